@@ -40,11 +40,11 @@ function overflowPx(page: Page): Promise<number> {
 test.describe('at a width of 320 px', () => {
   test.use({ viewport: { width: 320, height: 568 } });
 
-  test('the home page and the challenges do not scroll sideways', async ({ page }) => {
+  test('the home page and a lesson do not scroll sideways', async ({ page }) => {
     await open(page, 'page=home');
     expect(await overflowPx(page)).toBe(0);
-    await page.goto(`${offlineFile}?challenge=splitVote`);
-    await page.getByRole('button', { name: /^Let it run/ }).waitFor();
+    await page.goto(`${offlineFile}?lesson=split-vote`);
+    await page.getByLabel('Step 1 of').waitFor();
     expect(await overflowPx(page)).toBe(0);
   });
 
@@ -68,7 +68,7 @@ test.describe('at a width of 320 px', () => {
             await page.locator('body[data-fixture=ready]').waitFor();
             await measure(`${name}, ${role}`);
           }
-        for (const query of ['', 'challenge=splitVote', 'tabs', 'recording']) {
+        for (const query of ['', 'lesson=split-vote', 'tabs', 'recording']) {
           await page.goto(`${offlineFile}?${query}`);
           await page.locator('main :is(button, a, input)').first().waitFor({ state: 'attached' });
           await measure(query);

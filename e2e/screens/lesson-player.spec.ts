@@ -47,19 +47,6 @@ test('a learner switches a rule off, inspects the result beside the figure, and 
   ]);
 });
 
-test('Skip ahead finishes a challenge’s move without waiting for its playback @full', async ({ page }) => {
-  await page.clock.install({ time: 0 });
-  await page.goto(`${file}?challenge=splitVote`);
-  const move = page.locator('.challenge-moves > button').first();
-  await move.waitFor();
-  await page.clock.pauseAt(600_000);
-  await move.click();
-  await page.clock.runFor(100);
-  await page.getByRole('button', { name: 'Skip ahead' }).click();
-  await page.clock.runFor(100);
-  await expect(page).toHaveURL(/moves=0/);
-});
-
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {
   // Every arrow's layout calls this function.
   await page.addInitScript(() => Reflect.deleteProperty(Math, 'hypot'));

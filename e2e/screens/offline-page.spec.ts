@@ -9,23 +9,11 @@ import {
   encodeSavedRun,
   maxSavedDurationMs,
 } from '../../client/src/cluster/simulated/saved-run.js';
-import {
-  challengeNames,
-  challenges,
-  createChallengeSetup,
-  formatStudentAnswer,
-} from '../../client/src/lessons/challenges/index.js';
-import {
-  failingAttempts,
-  failureReasonsWithoutTraceEvent,
-  referenceSolutions,
-} from '../../client/testing/challenges/solutions.js';
 import { startFirefox } from '../support/firefox.js';
 import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
-import { fullOrSweep } from '../support/tags.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
@@ -33,71 +21,40 @@ const phone = { width: 390, height: 844 };
 
 test.use({ viewport: phone, offline: true, reducedMotion: 'reduce' });
 
-test('the offline page opens from a file, and a challenge can be solved with its buttons', async ({
-  page,
-}) => {
+test('the offline page opens from a file, and a lesson advances by one step', async ({ page }) => {
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(file);
-  await page.getByRole('link', { name: 'Challenge: Split vote', exact: true }).click();
-  await expect(page.getByRole('banner')).toContainText(/Split vote.*Raft · challenge/);
-  const continueButton = page.getByRole('button', { name: /^Let it run/, disabled: false });
-  await continueButton.click();
-  await expect(page.getByText(/vote first/)).toBeVisible();
-  // Replay the decisive event, then return to the present.
-  await page.getByRole('button', { name: 'See what happened' }).click();
-  await page.getByRole('button', { name: 'Back to now' }).click();
-  // The URL records the moves made so far.
-  await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(page).not.toHaveURL(/moves/);
-
-  // Only handing in asks for a name.
-  await expect(page.getByLabel('Your name')).toBeHidden();
-  await page.getByText('Hand in', { exact: true }).click();
-  await page.getByLabel('Your name').pressSequentially('Zoe 12');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(page.getByText('Zoe 12’s cluster')).toBeVisible();
-  const moves: readonly string[] = createChallengeSetup(challenges.splitVote, 'Zoe 12').challenge.moves.map(
-    ({ name }) => name,
-  );
-  const opening = referenceSolutions.splitVote.slice(0, -1).map((move) => moves.indexOf(move));
-  await page.goto(`${file}?challenge=splitVote&moves=${opening.join('.')}`);
-  await continueButton.click();
-  await expect(page.getByText('Solved.')).toBeVisible();
-  await page.reload();
-  await expect(page.getByText('Solved.')).toBeVisible();
-
-  // Typing in the answer for the teacher must not trigger the keyboard shortcuts for moves.
-  await page.getByText('Hand in', { exact: true }).click();
-  await page.getByLabel(/^Why/).pressSequentially('2 of 4');
-  await expect(page.getByText('Solved.')).toBeVisible();
-
-  await page.getByRole('link', { name: 'All lessons' }).click();
-  await expect(page.getByRole('link', { name: 'Completed' })).toHaveText('Challenge: Split vote');
-
-  await page.goto(`${file}?grade`);
-  const answer = formatStudentAnswer({
-    challenge: 'splitVote',
-    moves: [1, 3, 2, 0],
-    name: 'Zoe',
-    why: '2 of 4',
-  });
-  await page.getByLabel(/^Paste/).fill(`${answer} ${answer.replace('Zoe', 'Tom')}`);
-  await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
-  await expect(page.getByRole('row', { name: /Tom/ }).getByText('does not match its name')).toBeVisible();
+  await page.getByRole('link', { name: /^\d The election restriction/ }).click();
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(page.getByLabel('Step 2 of')).toBeVisible();
+  await expect(page).toHaveURL(/step=2/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
   expect(errors).toEqual([]);
 });
+
+for (const [locale, query, message] of [
+  ['en', 'challenge=splitVote&name=Zoe&moves=1.3.2.0&v=1.0.0', 'have been removed'],
+  ['ko', 'grade', '없어졌습니다'],
+] as const)
+  test.describe(locale, () => {
+    test.use({ locale });
+
+    test(`the old link ?${query} shows a notice above the learner’s progress`, async ({ page }) => {
+      await page.addInitScript(() =>
+        localStorage.setItem('quorate.completed', 'challenge:splitVote quiz:raft'),
+      );
+      await page.goto(`${file}?${query}`);
+      await expect(page.getByRole('main').getByRole('alert')).toContainText(message);
+      await expect(page.locator('.progress-mark.completed')).toHaveCount(1);
+    });
+  });
 
 test('the Copy button falls back to copying a text selection when a sandboxed iframe blocks the clipboard @full', async ({
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
-  const moves: readonly string[] = createChallengeSetup(challenges.splitVote, 'Zoe').challenge.moves.map(
-    ({ name }) => name,
-  );
-  const solved = referenceSolutions.splitVote.map((move) => moves.indexOf(move));
-  const src = `https://quorate.test/?challenge=splitVote&name=Zoe&moves=${solved.join('.')}`;
+  const src = 'https://quorate.test/?tabs=3';
   await page.route('https://quorate.test/**', (route) =>
     route.fulfill({ contentType: 'text/html', body: html }),
   );
@@ -105,19 +62,15 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
     `<textarea></textarea><iframe sandbox="allow-scripts" src="${src}" width="360" height="600"></iframe>`,
   );
   const frame = page.frameLocator('iframe');
-  await frame.getByText('Hand in', { exact: true }).click();
-  await frame.getByLabel(/^Why/).fill('two of four');
-  const line = formatStudentAnswer({
-    challenge: 'splitVote',
-    moves: solved,
-    name: 'Zoe',
-    why: 'two of four',
-  });
-  await expect(frame.getByLabel('Send this line')).toHaveValue(line);
+  await frame.getByRole('button', { name: 'Start Raft' }).click();
+  await frame.getByRole('banner').getByLabel('Menu').click();
+  await frame.getByRole('button', { name: 'Share this run' }).click();
+  const link = await frame.getByRole('textbox', { name: 'Link' }).inputValue();
   await frame.getByRole('button', { name: 'Copy' }).click();
-  await expect(frame.getByRole('button', { name: 'Copied' })).toBeFocused();
+  await expect(frame.getByText('Copied')).toBeVisible();
+  await expect(frame.getByRole('button', { name: 'Copy' })).toBeFocused();
   await page.locator('textarea').press('ControlOrMeta+v');
-  await expect(page.locator('textarea')).toHaveValue(line);
+  await expect(page.locator('textarea')).toHaveValue(link);
 
   await frame.locator('body').evaluate(() => Object.assign(document, { execCommand: () => false }));
   await frame.getByRole('button', { name: /^Cop/ }).click();
@@ -125,20 +78,18 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   await expect(frame.getByRole('alert')).toBeInViewport();
 });
 
-test('a student can enter a name in a sandboxed iframe @full', async ({ context, page }) => {
+test('a lesson opens its run in the playground in a sandboxed iframe @full', async ({ context, page }) => {
   await context.setOffline(false);
   // A real server, because Playwright adds CORS headers to the responses that it fulfils.
   const web = await serveFolder(path.join(repositoryRoot, 'client/dist/file'));
   try {
     await page.goto(`${web.url}playground/`);
     await page.setContent(
-      `<iframe sandbox="allow-scripts" src="${web.url}playground?challenge=splitVote" width="360" height="600"></iframe>`,
+      `<iframe sandbox="allow-scripts" src="${web.url}playground?lesson=election-restriction&step=7" width="360" height="600"></iframe>`,
     );
     const frame = page.frameLocator('iframe');
-    await frame.getByText('Hand in', { exact: true }).click();
-    await frame.getByLabel('Your name').fill('Zoe');
-    await frame.getByLabel('Your name').press('Enter');
-    await expect(frame.locator('.student-name')).toContainText('Zoe');
+    await frame.getByRole('button', { name: 'Try it yourself' }).click();
+    await expect(frame.getByRole('combobox', { name: 'Your node' })).toBeVisible();
   } finally {
     await web.close();
   }
@@ -178,44 +129,6 @@ test('shows a notice when JavaScript is disabled, as in a file preview @full', a
   await expect(page.getByText('scripts are off')).toBeVisible();
   await page.close();
 });
-
-/** Unit tests play every challenge. The full suite also presses the buttons of one for each kind of protocol. */
-const getChallengeTag = (name: string): string =>
-  fullOrSweep(['partialBroadcast', 'figureEight', 'adoptedValue', 'pbftDivergence'].includes(name));
-
-for (const name of challengeNames)
-  test(`following the published solution solves the challenge ${name} ${getChallengeTag(name)}`, async ({
-    page,
-  }) => {
-    await page.goto(`${file}?challenge=${name}&name=Minji`);
-    const moves: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
-      (move) => move.name,
-    );
-    for (const move of referenceSolutions[name]) {
-      const button = page.locator('.challenge-moves > .button').nth(moves.indexOf(move));
-      // The buttons are disabled while the previous move plays out.
-      await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
-      await button.click();
-    }
-    await expect(page.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
-  });
-
-for (const name of challengeNames)
-  test(`every failed attempt at the challenge ${name} offers to replay the event that caused the failure ${getChallengeTag(name)}`, async ({
-    page,
-  }) => {
-    const all: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
-      (move) => move.name,
-    );
-    for (const [, because, ...moves] of failingAttempts[name]) {
-      if (failureReasonsWithoutTraceEvent.has(because)) continue;
-      await page.goto(
-        `${file}?challenge=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
-      );
-      await page.getByRole('button', { name: 'See what happened' }).click();
-      await expect(page.getByRole('button', { name: 'Back to now' }), because).toBeVisible();
-    }
-  });
 
 test("the quiz shows the protocol's answer after each of the learner's answers @full", async ({ page }) => {
   await page.goto(file);
@@ -259,31 +172,12 @@ test('the table of contents marks a finished quiz as completed @full', async ({ 
 
 test('a link to an unknown lesson shows a notice above the table of contents @full', async ({ page }) => {
   await page.goto(`${file}?lesson=no-such-lesson`);
-  await expect(page.getByRole('alert')).toContainText('no lesson or challenge called “no-such-lesson”');
+  await expect(page.getByRole('alert')).toContainText('no lesson or lab called “no-such-lesson”');
   await page.getByRole('link', { name: /^Playground/ }).click();
   await page.getByRole('banner').getByLabel('Menu').click();
   await page.getByRole('link', { name: 'All lessons' }).click();
   await page.getByRole('link', { name: /^Start: / }).click();
   await expect(page.getByText(/ · lesson 1 of /)).toBeVisible();
-});
-
-test('a solved challenge keeps its buttons and all six nodes in view on a laptop', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  const moves: readonly string[] = createChallengeSetup(challenges.partialBroadcast, '').challenge.moves.map(
-    ({ name }) => name,
-  );
-  const solved = referenceSolutions.partialBroadcast.map((move) => moves.indexOf(move)).join('.');
-  await page.goto(`${file}?challenge=partialBroadcast&moves=${solved}`);
-  await expect(page.getByRole('link', { name: 'Next challenge' })).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('button', { name: 'Start over' })).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.delivered-commands tr').nth(5)).toBeInViewport({ ratio: 1 });
-});
-
-test('log values in a challenge have no buttons for redacting them @full', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(`${file}?challenge=staleRead&moves=0`);
-  await expect(page.getByRole('region', { name: 'Replicated log' }).getByText('pizza')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'pizza', exact: true })).toHaveCount(0);
 });
 
 test('the playground can fork a simulation at an earlier time and keeps both branches after a reload @full', async ({
@@ -376,7 +270,7 @@ test('opening a truncated URL shows instructions, and the rest of the page still
   for (const address of ['?name=Zoe#~~AQAAAXZ9', '?name=Tom#~~AQAAA']) {
     await page.goto(`${file}${address}`);
     await expect(page.getByRole('alert')).toContainText('Quorate no longer opens');
-    await expect(page.getByRole('link', { name: 'Challenge: Split vote' })).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
   }
 });
 
@@ -412,31 +306,27 @@ test('the page can save a recorded trace and open it again @full', async ({ page
 });
 
 // Tagged @full because `npm test` can only rely on Chromium being installed.
-test('a challenge can be solved on the offline page in Firefox @full', async () => {
+test('a lesson advances on the offline page in Firefox @full', async () => {
   const browser = await startFirefox();
   try {
     const page = await browser.newPage();
-    await page.goto(`${file}?challenge=splitVote&moves=3.2.1`);
-    await page.waitForSelector('.challenge-moves');
-    await page.keyboard.press('1');
-    await page.waitForSelector('.challenge-verdict .solved');
+    await page.goto(`${file}?lesson=election-restriction`);
+    await page.waitForSelector('[aria-label^="Step 1 of"]');
+    await page.keyboard.press('PageDown');
+    await page.waitForSelector('[aria-label^="Step 2 of"]');
   } finally {
     await browser.close();
   }
 });
 
-test('a challenge can be solved on the offline page in WebKit @full', async () => {
+test('a lesson advances on the offline page in WebKit @full', async () => {
   const safari = await startWebKit(phone.width, phone.height);
-  const readVerdict = (): string | undefined => document.querySelector('.challenge-verdict')?.textContent;
+  const readStep = () => document.querySelector('[aria-label^="Step "]')?.getAttribute('aria-label') ?? '';
   try {
-    await safari.goto(`${file}?challenge=splitVote&moves=3.2.1`);
-    const canMove = (): boolean =>
-      document.querySelector('.challenge-moves > [aria-disabled=false]') !== null;
-    await expect.poll(() => safari.run(canMove), { timeout: 30_000 }).toBe(true);
-    await safari.run(() =>
-      document.querySelector<HTMLElement>('.challenge-moves > .button:nth-of-type(1)')?.click(),
-    );
-    await expect.poll(() => safari.run(readVerdict), { timeout: 30_000 }).toContain('Solved.');
+    await safari.goto(`${file}?lesson=election-restriction`);
+    await expect.poll(() => safari.run(readStep), { timeout: 30_000 }).toContain('Step 1 of');
+    await safari.run(() => document.querySelector<HTMLElement>('main .button.main')?.click());
+    await expect.poll(() => safari.run(readStep), { timeout: 30_000 }).toContain('Step 2 of');
   } finally {
     await safari.close();
   }

@@ -12,9 +12,6 @@ import {
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
 import { branchesText } from '../features/playground/text.js';
 import { findMismatchedVersionParam } from '../features/playground/url-version.js';
-import { createChallengeActions } from '../lessons/challenges/session/actions.js';
-import { ChallengeSession } from '../lessons/challenges/session/challenge-session.js';
-import { ChallengePage } from '../lessons/challenges/views/ChallengePage.js';
 import { ContentsPage } from '../lessons/contents/ContentsPage.js';
 import { findLesson } from '../lessons/curriculum.js';
 import { findLab } from '../lessons/labs/all.js';
@@ -27,7 +24,6 @@ import {
 import { homeText } from '../screens/home/text.js';
 import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
 import { startRunAndShowCluster } from '../screens/lobby/StartPanel.js';
-import { createStores } from '../stores/index.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import { formatEditorUrl } from '../ui/platform/page-urls.js';
@@ -39,7 +35,7 @@ import { openLessonInPlayground, startLesson } from './start-lesson.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It shows the table of contents,
- * runs the lessons, the playground, challenges and quizzes, and displays recorded runs.
+ * runs the lessons, the playground, labs and quizzes, and displays recorded runs.
  */
 
 const root = document.getElementById('app');
@@ -47,7 +43,7 @@ if (root === null) throw new Error('the page has no #app element');
 root.replaceChildren();
 const params = new URLSearchParams(location.search);
 
-async function startChallengeOrPlayground(element: Element): Promise<void> {
+async function startPlaygroundOrShowContents(element: Element): Promise<void> {
   handleDroppedFiles(element);
   if (hasRunSavedFromClass(location.hash)) {
     await restoreLanguage();
@@ -57,24 +53,17 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   if (address === null) return showContents(element);
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
-  if ('tabs' in address) return startPlayground(address.tabs, element);
-  // A challenge's example commands depend on the language.
-  await restoreLanguage();
-  const session = new ChallengeSession(address);
-  const stores = createStores({ cluster: session.cluster, room: null, connection: null });
-  mountCluster(stores, element, {
-    page: { name: 'challenge', content: h(ChallengePage, { controls: session.controls }) },
-    actions: createChallengeActions(session.controls),
-  });
-  Object.assign(window, { quorate: createSimulationApi(session.cluster) });
-  return session.enter();
+  return startPlayground(address.tabs, element);
 }
 
 function showContents(element: Element): void {
-  // A lesson, challenge or lab that exists would have been opened instead.
-  const unknownId = params.get('lesson') || params.get('challenge') || params.get('lab') || null;
+  // A lesson or lab that exists would have been opened instead.
+  const unknownId = params.get('lesson') || params.get('lab') || null;
   loadFonts();
-  mountPage(h(ContentsPage, { unknownId }), element);
+  mountPage(
+    h(ContentsPage, { unknownId, isChallengeLink: params.has('challenge') || params.has('grade') }),
+    element,
+  );
 }
 
 async function startPlayground(nodeCount: number, element: Element): Promise<void> {
@@ -194,7 +183,7 @@ async function show(element: Element): Promise<void> {
     await restoreLanguage();
     element.before(notice(branchesText.peek().otherFormat));
     history.replaceState(null, '', `?tabs=${defaultTabCount}`);
-    return startChallengeOrPlayground(element);
+    return startPlaygroundOrShowContents(element);
   }
   const other = isRecorded ? null : findMismatchedVersionParam(location.search);
   if (other !== null) {
@@ -208,7 +197,7 @@ async function show(element: Element): Promise<void> {
   if (lesson !== undefined && params.get('open') === 'playground') return openLessonInPlayground(lesson);
   if (lesson !== undefined) return startLesson(lesson, parseLessonPosition(location.search), element);
   if (quizRoute !== null) return startQuiz(quizRoute, element);
-  return isRecorded ? showRecorded(element) : startChallengeOrPlayground(element);
+  return isRecorded ? showRecorded(element) : startPlaygroundOrShowContents(element);
 }
 
 show(root).catch(showFailure);

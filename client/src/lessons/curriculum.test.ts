@@ -1,18 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { listAssignments } from '@quorate/shared/assignments';
 import { describe, expect, it } from 'vitest';
-import { challengeNames } from './challenges/all.js';
 import { course, units } from './curriculum.js';
 import { experimentStep } from './lesson.js';
 import { extractFunction } from './player/source-code.js';
 
 it('gives every lesson its own id', () => {
   expect(new Set(course.map(({ id }) => id)).size).toBe(course.length);
-});
-
-it('puts every challenge in exactly one unit', () => {
-  const listed = Object.values(units).flatMap(({ challenges }) => challenges);
-  expect(listed.toSorted()).toEqual(challengeNames.toSorted());
 });
 
 it('links every assignment except Bracha’s broadcast to a lesson, and refers to no unknown lesson or assignment', () => {

@@ -1,5 +1,4 @@
 import { broadcastUnit } from './broadcast/unit.js';
-import type { ChallengeName } from './challenges/all.js';
 import { introductionUnit } from './introduction/unit.js';
 import type { Lesson } from './lesson.js';
 import { multiPaxosUnit } from './multi-paxos/unit.js';
@@ -42,11 +41,4 @@ export function findLesson(id: string | null): CourseEntry | undefined {
 
 export function findQuiz(name: string | null): QuizName | undefined {
   return unitNames.flatMap((unit) => units[unit].quizzes).find((quiz) => quiz === name);
-}
-
-/** Returns a challenge's unit, and its position among that unit's challenges, from 1. */
-export function locateChallenge(name: ChallengeName): Pick<CourseEntry, 'unit' | 'number'> {
-  const unit = unitNames.find((each) => units[each].challenges.includes(name));
-  if (unit === undefined) throw new Error(`No unit lists the challenge ${name}.`);
-  return { unit, number: units[unit].challenges.indexOf(name) + 1 };
 }

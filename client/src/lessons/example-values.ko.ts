@@ -8,5 +8,4 @@ export const koreanValues = {
   hello: '안녕',
   lunch: '점심은?',
   red: '빨강',
-  blue: '파랑',
 };

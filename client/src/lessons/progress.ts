@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { loadPreference, savePreference } from '../preferences.js';
 
 /** A part of the course that a learner can complete. */
-export type CourseItem = `${'lesson' | 'challenge' | 'quiz' | 'lab'}:${string}`;
+export type CourseItem = `${'lesson' | 'quiz' | 'lab'}:${string}`;
 
 const bookmarkSchema = v.object({
   lesson: v.string(),

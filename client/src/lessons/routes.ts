@@ -1,17 +1,10 @@
 import { defaultTabCount, maxTabCount } from '../features/playground/playground-url.js';
-import {
-  type ChallengeName,
-  challengeNames,
-  challenges,
-  maxMovesPerAttempt,
-  normaliseStudentName,
-} from './challenges/index.js';
 import { findQuiz } from './curriculum.js';
 import type { LessonPosition } from './player/lesson-session.js';
 import type { QuizName } from './quiz/all.js';
 
 /*
- * The query strings of the standalone page, which select a lesson, a challenge, a quiz or the playground.
+ * The query strings of the standalone page, which select a lesson, a lab, a quiz or the playground.
  * Without one, the page shows the table of contents.
  */
 
@@ -37,47 +30,15 @@ export function formatLessonQuery(
   return `?${params}`;
 }
 
-/**
- * The state of a challenge page, as in `?challenge=lostEntry&name=Minji&moves=0.2.1&attempts=2`. `?grade`
- * opens the grading view.
- */
-export type ChallengeRoute = {
-  readonly challenge: ChallengeName;
-  /** The student's name, which seeds the randomisation of their challenge. It is empty if none was given. */
-  readonly name: string;
-  readonly moves: readonly number[];
-  readonly attempts: number;
-  /** Whether the page shows the teacher's view for grading submitted answers. */
-  readonly isGrading?: boolean;
-};
-
-/** The state of a playground page without a challenge. `?tabs=9` requests nine tabs. */
+/** The state of a playground page. `?tabs=9` requests nine tabs. */
 export type PlaygroundRoute = { readonly tabs: number };
 
-/**
- * Parses the URL of the playground, a challenge or the grading view, and drops invalid values. Returns null if
- * the URL requests none of them.
- */
-export function parsePlaygroundRoute(search: string): ChallengeRoute | PlaygroundRoute | null {
+/** Parses the URL of the playground. Returns null if the URL does not request it. */
+export function parsePlaygroundRoute(search: string): PlaygroundRoute | null {
   const params = new URLSearchParams(search);
-  if (params.has('tabs')) {
-    const tabs = Math.trunc(Number(params.get('tabs')));
-    return { tabs: tabs >= 1 && tabs <= maxTabCount ? tabs : defaultTabCount };
-  }
-  const challenge = challengeNames.find((name) => params.has('grade') || name === params.get('challenge'));
-  if (challenge === undefined) return null;
-  const known = challenges[challenge].moves.length;
-  const moves = (params.get('moves') ?? '')
-    .split('.')
-    .filter((each) => /^\d$/.test(each))
-    .map(Number);
-  return {
-    challenge,
-    name: normaliseStudentName(params.get('name') ?? ''),
-    moves: moves.filter((move) => move < known).slice(0, maxMovesPerAttempt),
-    attempts: Math.max(1, Math.trunc(Number(params.get('attempts')) || 1)),
-    ...(params.has('grade') ? { isGrading: true } : {}),
-  };
+  if (!params.has('tabs')) return null;
+  const tabs = Math.trunc(Number(params.get('tabs')));
+  return { tabs: tabs >= 1 && tabs <= maxTabCount ? tabs : defaultTabCount };
 }
 
 /** Builds the query string of a lab that a learner plays alone. */
@@ -110,12 +71,4 @@ export function parseQuizRoute(search: string): QuizRoute | null {
 /** Builds the query string of a quiz, the inverse of `parseQuizRoute`. */
 export function formatQuizQuery({ quiz, seed, answers }: QuizRoute): string {
   return `?quiz=${quiz}&seed=${seed}${answers.length === 0 ? '' : `&answers=${answers.join('.')}`}`;
-}
-
-export function formatChallengeQuery({ challenge, name, moves, attempts }: ChallengeRoute): string {
-  const params = new URLSearchParams({ challenge });
-  if (name !== '') params.set('name', name);
-  if (moves.length > 0) params.set('moves', moves.join('.'));
-  if (attempts > 1) params.set('attempts', String(attempts));
-  return `?${params}`;
 }

@@ -1,6 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { PollsApi } from '../../src/api/types.js';
-import { leaveQuorumWithOneAcceptance } from '../../src/lessons/challenges/adopted-value/script.js';
 import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
 import { prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
 import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
@@ -8,6 +7,7 @@ import type { Stage } from '../../src/lessons/stage/stage.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import { leaveQuorumWithOneAcceptance } from './interrupted-proposal.js';
 import { createRoomStage } from './room-stage.js';
 
 /*

@@ -1,5 +1,6 @@
 import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/interrupted-proposal.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
@@ -8,7 +9,6 @@ import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtua
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { getPoll } from '../../features/polls/poll-state.js';
-import { leaveQuorumWithOneAcceptance } from '../../lessons/challenges/adopted-value/script.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
 import { leaderCrashScenario } from '../../lessons/scenarios/leader-crash/scenario.js';
 import { getShownLeader, needsLeader } from '../../lessons/scenarios/preconditions.js';

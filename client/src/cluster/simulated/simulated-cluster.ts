@@ -24,8 +24,6 @@ const pollIntervalMs = 5;
 const defaultTimeoutMs = 60_000;
 
 export type SimulatedClusterOptions = SimulatedNodes & {
-  /** True if Byzantine nodes are never shown as secret, as in a challenge. */
-  readonly revealsByzantineNodes?: boolean;
   readonly rewind?: ClusterRewind;
   /** The id of the user's own node. The default is the first node. */
   readonly ownNode?: string | undefined;
@@ -47,15 +45,13 @@ export class SimulatedCluster implements Cluster {
   readonly control: ClusterControl;
   readonly rewind: ClusterRewind | null;
   readonly #simulation: Simulation;
-  readonly #revealsByzantineNodes: boolean;
   readonly #listeners = new Set<(events: readonly TraceEvent[]) => void>();
   #updatedAtMs = 0;
   #isStale = false;
 
-  constructor({ revealsByzantineNodes = false, rewind, run = null, ...nodes }: SimulatedClusterOptions) {
+  constructor({ rewind, run = null, ...nodes }: SimulatedClusterOptions) {
     const onChange = this.#onChange.bind(this);
     this.#simulation = new Simulation({ ...nodes, isRewindable: rewind !== undefined, onChange }, run);
-    this.#revealsByzantineNodes = revealsByzantineNodes;
     this.control = createControl(this.#simulation);
     this.rewind = rewind ?? null;
     this.#updateSignals();
@@ -162,7 +158,7 @@ export class SimulatedCluster implements Cluster {
         node,
         strategy,
         ...(play && { play }),
-        revealed: revealed || this.#revealsByzantineNodes,
+        revealed,
         ended,
         canEnd: !ended,
       }),

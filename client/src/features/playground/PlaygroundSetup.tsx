@@ -84,17 +84,10 @@ function NodeCountSelect() {
   );
 }
 
-/** Links to the grading page and the recording viewer. */
-export function OtherPageLinks() {
-  const text = playgroundSetupText.value;
+export function RecordingViewerLink() {
   return (
-    <>
-      <a class="button" href="?grade" title={text.answersTitle}>
-        {text.answers}
-      </a>
-      <a class="button" href="?recording">
-        {text.openRecording}
-      </a>
-    </>
+    <a class="button" href="?recording">
+      {playgroundSetupText.value.openRecording}
+    </a>
   );
 }

@@ -5,14 +5,14 @@ import { BranchControls, BranchDifferenceMark } from './BranchControls.js';
 import { ExportRunButton } from './ExportRunButton.js';
 import { OwnNodeSelect } from './OwnNodeSelect.js';
 import { PastMessageButtons } from './PastMessageButtons.js';
-import { OtherPageLinks, PlaygroundSetup } from './PlaygroundSetup.js';
+import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
 import { openShareDialog, ShareDialog, shareDialogName } from './ShareDialog.js';
 
 /** The controls that only a simulated cluster has: its setup, the own node, undo, branches and sharing. */
 export const playground: Feature = {
   slots: {
     standaloneSetup: () => <PlaygroundSetup />,
-    lobbyMenuItems: ({ room }) => room === null && <OtherPageLinks />,
+    lobbyMenuItems: ({ room }) => room === null && <RecordingViewerLink />,
     menuItems: () => (
       <>
         <ActionButton action={openShareDialog} />

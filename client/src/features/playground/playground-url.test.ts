@@ -9,25 +9,9 @@ const setup = { run: 'run', protocol: 'raft', options: {}, voters: ['ada'], spee
 const branch = { actions: [{ atMs: 5, action: { type: 'crash', node: 'ada' } }], nowMs: 900 } as const;
 const encoded = encodeSavedRun({ setup, branch });
 
-test('parses challenge and playground URLs and drops invalid values', () => {
-  const first = { challenge: 'partialBroadcast', name: '', moves: [], attempts: 1 };
+test('parses playground URLs and drops invalid values', () => {
   for (const search of ['', '?', '?challenge', '?challenge=constructor', '?lesson=unknown'])
     expect(parsePlaygroundRoute(search), search).toBeNull();
-  expect(parsePlaygroundRoute('?grade')).toEqual({ ...first, isGrading: true });
-  expect(parsePlaygroundRoute('?challenge=partialBroadcast&moves=__proto__.0&attempts=-3')).toEqual({
-    ...first,
-    moves: [0],
-  });
-  expect(parsePlaygroundRoute('?challenge=lostEntry&name=%20Zoe%20|&moves=0.3.4.11..2&attempts=2')).toEqual({
-    ...first,
-    challenge: 'lostEntry',
-    name: 'Zoe',
-    moves: [0, 3, 2],
-    attempts: 2,
-  });
-  expect(parsePlaygroundRoute(`?challenge=lostEntry&moves=${'0.'.repeat(1_000)}`)).toMatchObject({
-    moves: { length: 50 },
-  });
   expect(parsePlaygroundRoute('?tabs=12')).toEqual({ tabs: 12 });
   expect(parsePlaygroundRoute('?tabs=1e9')).toEqual({ tabs: 5 });
 });
@@ -48,9 +32,9 @@ test('parses the name, seed and previous answers in a quiz URL', () => {
 });
 
 test('detects a URL that was created by a different version of the app', () => {
-  expect(findMismatchedVersionParam(addVersionParam('?challenge=lostEntry&moves=0'))).toBeNull();
-  expect(findMismatchedVersionParam('?challenge=lostEntry')).toBeNull();
-  expect(findMismatchedVersionParam('?challenge=lostEntry&v=0.0.9')).toBe('0.0.9');
+  expect(findMismatchedVersionParam(addVersionParam('?tabs=3'))).toBeNull();
+  expect(findMismatchedVersionParam('?tabs=3')).toBeNull();
+  expect(findMismatchedVersionParam('?tabs=3&v=0.0.9')).toBe('0.0.9');
 });
 
 test('recognises a link in an older format by its query parameters', () => {

@@ -34,7 +34,7 @@ export const branches: typeof branchesText.value = {
   otherFormat:
     '다른 버전의 Quorate에서 만든 링크라 열 수 없어 처음부터 시작합니다. 그 버전에서 열거나 새 링크를 받으세요.',
   savedFromClass:
-    '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 도전 과제를 풀어 보세요.',
+    '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 레슨을 살펴보세요.',
   goToDifference: '그 시점으로',
   share: {
     title: '이 실행 공유',
@@ -97,9 +97,6 @@ export const playgroundSetup: typeof playgroundSetupText.value = {
   nodeCount: '노드 수',
   ownNode: '내 노드',
   ownNodeTitle: '명령과 메시지를 이 노드에서 보냅니다',
-  again: '처음부터',
-  answersTitle: '선생님용: 모든 답을 표 하나로',
-  answers: '제출된 답 확인',
   isGone: '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
   openRecording: '실행 기록 열기',
 };

@@ -36,7 +36,7 @@ export const branchesText = defineText('branches', {
   otherFormat:
     'This link was made with another version of Quorate and can’t be opened here, so the page starts from the beginning. Open it in that version, or ask for a new link.',
   savedFromClass:
-    'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the challenges below.',
+    'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the lessons below.',
   goToDifference: 'Rewind to it',
   share: {
     title: 'Share this run',
@@ -102,9 +102,6 @@ export const playgroundSetupText = defineText('playgroundSetup', {
   nodeCount: 'Number of nodes',
   ownNode: 'Your node',
   ownNodeTitle: 'Your commands and messages are sent from this node',
-  again: 'Start over',
-  answersTitle: 'For teachers: all answers in one table',
-  answers: 'Check answers',
   isGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
   openRecording: 'Open a recording',
 });

@@ -19,6 +19,5 @@ export const broadcastUnit: Unit = {
     'reliable-broadcast': 'reliable-broadcast',
     gossip: 'gossip',
   },
-  challenges: ['partialBroadcast', 'causalOrder'],
   quizzes: ['broadcast'],
 };

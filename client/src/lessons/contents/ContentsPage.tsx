@@ -5,10 +5,15 @@ import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
-/**
- * The course's table of contents page. `unknownId` is set if the URL names an unknown lesson or challenge.
- */
-export function ContentsPage({ unknownId }: { readonly unknownId: string | null }) {
+type Props = {
+  /** Set if the URL names an unknown lesson or lab. */
+  readonly unknownId: string | null;
+  /** Whether the URL names a challenge or the homework checker of version 1. */
+  readonly isChallengeLink: boolean;
+};
+
+/** The course's table of contents page. */
+export function ContentsPage({ unknownId, isChallengeLink }: Props) {
   const text = contentsText.value;
   return (
     <>
@@ -25,9 +30,9 @@ export function ContentsPage({ unknownId }: { readonly unknownId: string | null 
         </div>
       </header>
       <main class="home contents-page">
-        {unknownId !== null && (
+        {(unknownId !== null || isChallengeLink) && (
           <p class="panel contents-notice" role="alert">
-            {text.notFound(unknownId)}
+            {unknownId === null ? text.challengesRemoved : text.notFound(unknownId)}
           </p>
         )}
         <h1>{homeText.value.title}</h1>

@@ -1,12 +1,11 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
-import { loadPlayerName, savePlayerName } from '../challenges/session/player.js';
 import { listBookmarks, listCompleted, resetProgress } from '../progress.js';
 import { contentsText } from './text.js';
 import './contents.css';
 
-/** Lets the next learner at a shared computer delete the previous one's progress and name. It asks first. */
+/** Lets the next learner at a shared computer delete the previous one's progress. It asks first. */
 export function ResetProgress() {
   const text = contentsText.value.reset;
   const [wasReset, setWasReset] = useState(false);
@@ -14,11 +13,10 @@ export function ResetProgress() {
   // The confirmation replaces the focused button.
   useLayoutEffect(() => confirmation.current?.focus(), [wasReset]);
   const reset = (): void => {
-    savePlayerName('');
     resetProgress();
     setWasReset(true);
   };
-  if (listCompleted().length > 0 || listBookmarks().length > 0 || loadPlayerName() !== '')
+  if (listCompleted().length > 0 || listBookmarks().length > 0)
     return (
       <Menu title={text.title}>
         <p>{text.warning}</p>

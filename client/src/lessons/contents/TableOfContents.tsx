@@ -12,7 +12,7 @@ import { plansText } from '../plans/text.js';
 import { type CourseItem, isCompleted, listBookmarks, listCompleted, reloadProgress } from '../progress.js';
 import { formatLabQuery, formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
-import { findResumePosition, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
+import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';
 import { ResetProgress } from './ResetProgress.js';
 import { contentsText } from './text.js';
 import './contents.css';
@@ -24,7 +24,7 @@ type Props = {
 
 const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);
 
-/** Lists the units of the course with their lessons, challenges and quizzes, and marks the completed ones. */
+/** Lists the units of the course with their lessons and quizzes, and marks the completed ones. */
 export function TableOfContents({ base }: Props) {
   useEffect(() => {
     // The Back button can restore this page from the browser's cache, with outdated ticks.
@@ -150,13 +150,13 @@ function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
           <LessonCard key={entry.id} entry={entry} base={base} />
         ))}
       </ol>
-      <ul class="buttons unit-exercises">
-        {listExercises(unit).map(({ item, query, kind, title }) => (
+      <ul class="buttons unit-quizzes">
+        {listQuizzes(unit).map(({ item, query, title }) => (
           <li key={item}>
             <a class="button quiet" href={base + query}>
               <ProgressMark item={item} />
               <span>
-                <span class="muted">{text[kind]}</span> {title}
+                <span class="muted">{text.quiz}</span> {title}
               </span>
             </a>
           </li>

@@ -1,23 +1,14 @@
 import { expect, it } from 'vitest';
-import { unitNames } from '../curriculum.js';
-import { findNextItem, listExercises, listKeyTerms, suggestLesson } from './course-items.js';
-
-it.each(unitNames.filter((unit) => unit !== 'introduction'))(
-  'ends the unit %s with a challenge or a quiz',
-  (unit) => {
-    expect(listExercises(unit)).not.toHaveLength(0);
-  },
-);
+import { findNextItem, listKeyTerms, suggestLesson } from './course-items.js';
 
 it.each([
   ['lesson:why-consensus', 'Next unit: Broadcast', '?lesson=best-effort'],
   ['lesson:best-effort', 'Next lesson', '?lesson=failure-detection'],
-  ['lesson:atomic-broadcast', 'Next challenge', '?challenge=partialBroadcast&name=Zoe'],
-  ['challenge:causalOrder', 'Take the quiz', '?quiz=broadcast&seed=1'],
+  ['lesson:atomic-broadcast', 'Take the quiz', '?quiz=broadcast&seed=1'],
   ['quiz:broadcast', 'Next unit: Raft', '?lesson=leader-election'],
-  ['challenge:staleRead', 'Next unit: ZAB', '?lesson=zab-broadcast'],
+  ['lesson:leases', 'Next unit: ZAB', '?lesson=zab-broadcast'],
 ] as const)('leads from %s to "%s"', (item, label, query) => {
-  expect(findNextItem(item, 'Zoe')).toEqual({ label, query });
+  expect(findNextItem(item)).toEqual({ label, query });
 });
 
 it('finds nothing after the last quiz', () => {
@@ -34,6 +25,8 @@ it('links a key term to the step that shows it', () => {
 
 it.each([
   [[], 'why-consensus'],
+  // Version 1 also stored completed challenges.
+  [['lesson:why-consensus', 'challenge:splitVote'], 'best-effort'],
   [['lesson:why-3f-plus-1', 'quiz:raft'], 'cost-of-byzantine-tolerance'],
   [['lesson:why-3f-plus-1', 'lesson:split-vote', 'lesson:leader-election'], 'log-replication'],
   [['lesson:why-consensus', 'lesson:best-effort', 'lesson:cost-of-byzantine-tolerance'], 'failure-detection'],

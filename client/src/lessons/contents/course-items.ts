@@ -1,43 +1,26 @@
-import { challenges } from '../challenges/all.js';
 import { type CourseEntry, course, type UnitName, unitNames, units } from '../curriculum.js';
 import type { Bookmark, CourseItem } from '../progress.js';
-import { formatChallengeQuery, formatLessonQuery, formatQuizQuery } from '../routes.js';
+import { formatLessonQuery, formatQuizQuery } from '../routes.js';
 import { unitsText } from '../text.js';
 import { contentsText } from './text.js';
 
-/** A lesson, challenge or quiz, with the query string that opens it. */
+/** A lesson or quiz, with the query string that opens it. */
 type CourseLink = {
   readonly item: CourseItem;
-  readonly kind: 'lesson' | 'challenge' | 'quiz';
+  readonly kind: 'lesson' | 'quiz';
   readonly unit: UnitName;
   readonly title: string;
   readonly query: string;
 };
 
-/** Returns a unit's challenges, followed by its quizzes. `name` selects a student's variant of the challenges. */
-export function listExercises(unit: UnitName, name = '') {
-  return [
-    ...units[unit].challenges.map(
-      (challenge) =>
-        ({
-          item: `challenge:${challenge}`,
-          kind: 'challenge',
-          unit,
-          title: challenges[challenge].text.value.title,
-          query: formatChallengeQuery({ challenge, name, moves: [], attempts: 1 }),
-        }) as const,
-    ),
-    ...units[unit].quizzes.map(
-      (quiz) =>
-        ({
-          item: `quiz:${quiz}`,
-          kind: 'quiz',
-          unit,
-          title: contentsText.value.quizTitle,
-          query: formatQuizQuery({ quiz, seed: 1, answers: [] }),
-        }) as const,
-    ),
-  ];
+export function listQuizzes(unit: UnitName): readonly CourseLink[] {
+  return units[unit].quizzes.map((quiz) => ({
+    item: `quiz:${quiz}`,
+    kind: 'quiz',
+    unit,
+    title: contentsText.value.quizTitle,
+    query: formatQuizQuery({ quiz, seed: 1, answers: [] }),
+  }));
 }
 
 /** Returns a unit's key terms in the order of the course, each with the query string of the step that shows it. */
@@ -61,11 +44,8 @@ function listLessons(unit: UnitName): readonly CourseLink[] {
 }
 
 /** Returns the link to what follows an item in the course, and its label. Returns null after the last item. */
-export function findNextItem(
-  item: CourseItem,
-  name = '',
-): { readonly query: string; readonly label: string } | null {
-  const all = unitNames.flatMap((unit) => [...listLessons(unit), ...listExercises(unit, name)]);
+export function findNextItem(item: CourseItem): { readonly query: string; readonly label: string } | null {
+  const all = unitNames.flatMap((unit) => [...listLessons(unit), ...listQuizzes(unit)]);
   const at = all.findIndex((each) => each.item === item);
   const next = all[at + 1];
   if (next === undefined) return null;

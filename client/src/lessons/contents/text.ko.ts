@@ -3,7 +3,9 @@ import type { contentsText } from './text.js';
 export const contents: typeof contentsText.value = {
   home: '첫 화면',
   intro: '레슨마다 실제 프로토콜이 시뮬레이션 클러스터에서 실행됩니다. 결과를 먼저 예측하고 확인해 보세요.',
-  notFound: (id) => `“${id}” 레슨이나 도전 과제는 없습니다. 아래 목록에서 고르세요.`,
+  notFound: (id) => `“${id}” 레슨이나 실습은 없습니다. 아래 목록에서 고르세요.`,
+  challengesRemoved:
+    '도전 과제와 답 확인 기능은 없어졌습니다. 아래에서 같은 주제의 실습, 레슨, 퀴즈를 고르세요. 이미 제출된 답은 Quorate 1.1이나 그 버전의 오프라인 파일에서 확인할 수 있습니다.',
   title: '레슨',
   about: '하나에 3분쯤 걸립니다. 혼자서도, 수업에서도 할 수 있습니다.',
   start: (title) => `시작하기: ${title}`,
@@ -14,7 +16,7 @@ export const contents: typeof contentsText.value = {
   reset: {
     title: '진도 초기화…',
     warning:
-      '이 브라우저에 저장된 완료 표시, 레슨별 진행 위치, 도전 과제에 입력한 이름을 지웁니다. 편집기의 코드와 과제 통과 기록은 그대로 남습니다.',
+      '이 브라우저에 저장된 완료 표시와 레슨별 진행 위치를 지웁니다. 편집기의 코드와 과제 통과 기록은 그대로 남습니다.',
     confirm: '진도 지우기',
     done: '진도를 초기화했습니다.',
   },
@@ -23,12 +25,10 @@ export const contents: typeof contentsText.value = {
   progress: (completed, count) => (completed === 0 ? `레슨 ${count}개` : `${count}개 중 ${completed}개 완료`),
   completed: '완료',
   keyTerms: '핵심 용어 찾아보기',
-  challenge: '도전 과제:',
   quiz: '퀴즈:',
   quizTitle: '노드가 되어 보기',
   next: {
     lesson: '다음 레슨',
-    challenge: '다음 도전 과제',
     quiz: '퀴즈 풀기',
     unit: (title) => `다음 단원: ${title}`,
   },

@@ -4,7 +4,9 @@ import { formatCount } from '../../ui/text/sentence.js';
 export const contentsText = defineText('contents', {
   home: 'Home page',
   intro: 'Each lesson runs a real protocol in a simulated cluster. Predict what happens, then watch.',
-  notFound: (id: string) => `There is no lesson or challenge called “${id}”. Choose one from the list below.`,
+  notFound: (id: string) => `There is no lesson or lab called “${id}”. Choose one from the list below.`,
+  challengesRemoved:
+    'Challenges and their homework checker have been removed. Choose a lab, lesson or quiz on the same topic below. To check a solution that was already handed in, use Quorate 1.1 or its offline copy.',
   title: 'Lessons',
   about: 'About three minutes each, alone or with a class.',
   start: (title: string) => `Start: ${title}`,
@@ -15,7 +17,7 @@ export const contentsText = defineText('contents', {
   reset: {
     title: 'Reset progress…',
     warning:
-      'This deletes the ticks, your place in each lesson and your name for challenges from this browser. Code and passed assignments in the editor are kept.',
+      'This deletes the ticks and your place in each lesson from this browser. Code and passed assignments in the editor are kept.',
     confirm: 'Delete progress',
     done: 'Progress was reset.',
   },
@@ -25,12 +27,10 @@ export const contentsText = defineText('contents', {
     completed === 0 ? formatCount(count, 'lesson') : `${completed} of ${count} completed`,
   completed: 'Completed',
   keyTerms: 'Key terms',
-  challenge: 'Challenge:',
   quiz: 'Quiz:',
   quizTitle: 'Be the node',
   next: {
     lesson: 'Next lesson',
-    challenge: 'Next challenge',
     quiz: 'Take the quiz',
     unit: (title: string) => `Next unit: ${title}`,
   },

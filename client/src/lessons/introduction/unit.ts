@@ -3,6 +3,5 @@ import { whyConsensus } from './why-consensus/lesson.js';
 
 export const introductionUnit: Unit = {
   lessons: { 'why-consensus': whyConsensus },
-  challenges: [],
   quizzes: [],
 };

@@ -4,6 +4,5 @@ import { stableLeader } from './stable-leader/lesson.js';
 
 export const multiPaxosUnit: Unit = {
   lessons: { 'stable-leader': stableLeader, leases },
-  challenges: ['staleRead'],
   quizzes: [],
 };

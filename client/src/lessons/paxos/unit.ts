@@ -14,6 +14,5 @@ export const paxosUnit: Unit = {
     'competing-proposers': 'paxos',
     'accepted-value-survives': 'paxos',
   },
-  challenges: ['adoptedValue'],
   quizzes: ['paxos'],
 };

@@ -17,6 +17,5 @@ export const pbftUnit: Unit = {
     'why-3f-plus-1': 'pbft',
     'cost-of-byzantine-tolerance': 'pbft',
   },
-  challenges: ['primaryRotation', 'pbftDivergence'],
   quizzes: ['pbft'],
 };

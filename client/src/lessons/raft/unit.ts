@@ -31,6 +31,5 @@ export const raftUnit: Unit = {
     'recovery-and-duplicates': 'raft',
     'figure-8': 'raft',
   },
-  challenges: ['underdogElection', 'splitVote', 'lostEntry', 'figureEight'],
   quizzes: ['raft'],
 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/interrupted-proposal.js';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { leaveQuorumWithOneAcceptance } from '../challenges/adopted-value/script.js';
 import { takeNodes } from '../stage/nodes.js';
 import { StageCancelledError } from '../stage/stage.js';
 import { chooseReceivers, crashMidBroadcast } from './mid-broadcast-crash/script.js';

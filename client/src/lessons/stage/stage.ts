@@ -5,14 +5,7 @@ import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
-import type {
-  ClusterStatus,
-  Command,
-  NodeInfo,
-  OperationHistoryEvent,
-  PauseReason,
-  StartOptions,
-} from '../../api/types.js';
+import type { ClusterStatus, Command, NodeInfo, PauseReason, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import { without } from './nodes.js';
@@ -394,14 +387,6 @@ export class Stage {
     this.#send(node, request).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error;
     });
-  }
-
-  /** Returns the store commands that a node has submitted, with their results. Throws if it is in another tab. */
-  history(node: NodeId): readonly OperationHistoryEvent[] {
-    const client = this.#control.clientOf(node);
-    if (client === null)
-      throw new QuorateError('unsupported', `This page cannot read the history of ${node}.`);
-    return client.history();
   }
 
   /** Makes the script throw a `StageCancelledError` when its current action or wait ends. */

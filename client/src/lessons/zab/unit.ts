@@ -9,6 +9,5 @@ export const zabUnit: Unit = {
     'zab-discovery': zabDiscovery,
     'zab-synchronization': zabSynchronization,
   },
-  challenges: ['rescuedEntry'],
   quizzes: ['zab'],
 };

@@ -94,7 +94,7 @@ export const toggleShortcutHelp = {
 
 /**
  * Returns the actions whose shortcuts the page listens for, in the order of the shortcut help. A page such as
- * a challenge can pass its own actions, which replace the default actions for a room.
+ * a lesson can pass its own actions, which replace the default actions for a room.
  */
 export function getPageActions(
   { connection }: Stores<'connection'>,

@@ -35,7 +35,6 @@ export function HomePage({ demo, contents, saveButton }: Props) {
       <p class="landing-links">
         <span>{text.forTeachers}</span>
         {!isStaticSite && <a href="check/?host=1">{text.check}</a>}
-        <a href="playground/?grade">{text.grade}</a>
         <a href={text.urls.docs}>{text.docs}</a>
         {saveButton}
       </p>

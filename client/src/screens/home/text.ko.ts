@@ -25,7 +25,6 @@ export const home: typeof homeText.value = {
   needName: '먼저 이름을 입력하세요.',
   forTeachers: '선생님용:',
   check: '네트워크 점검',
-  grade: '제출된 답 확인',
   docs: '문서',
   urls: { docs: 'docs/ko/', hosting: 'docs/ko/#수업-열기' },
   staticSite:

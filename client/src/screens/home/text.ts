@@ -25,7 +25,6 @@ export const homeText = defineText('home', {
   needName: 'Enter your name first.',
   forTeachers: 'For teachers:',
   check: 'Check the network',
-  grade: 'Check students’ answers',
   docs: 'Documentation',
   urls: { docs: 'docs/', hosting: 'docs/#host-a-class' },
   staticSite:

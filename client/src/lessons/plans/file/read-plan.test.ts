@@ -187,6 +187,8 @@ test.each([
   ['a lab that is called a lesson', '## Lesson: Break PBFT', 1, '“Lab: Break PBFT”?'],
   ['a property of every object', '## Lab: __proto__', 1, 'was not found'],
   ['an unknown kind of item', '## Coffee', 1, '“## Poll:”'],
+  ['a challenge', '## Challenge: Split vote', 1, 'Challenges have been removed'],
+  ['a challenge in Korean', '## 도전 과제: 표 분산', 1, 'Challenges have been removed'],
   ['an unknown step', `${lesson}### Step 8: Hi\nText`, 2, 'steps 1 to 7'],
   ['a step without a number', `${lesson}### constructor`, 2, 'steps 1 to 7'],
   ['a step outside a lesson', '### Step 1: Hi', 1, 'not used here'],

@@ -54,7 +54,8 @@ async function readItem(
   const name = removeKind(heading.text);
   const kind = findKind(heading.text, catalogues);
   if (kind === undefined) {
-    report(heading.line, text.unknownKind);
+    const isChallenge = /^(?:challenge|도전\s*과제)/i.test(heading.text);
+    report(heading.line, isChallenge ? text.challengesRemoved : text.unknownKind);
     return null;
   }
   if (kind === 'poll') return readPoll({ heading: { ...heading, text: name }, blocks }, report);

@@ -23,6 +23,7 @@ export const planFile: typeof planFileText.value = {
   joinedToChoice: '이 행은 바로 위 선택지나 해설에 이어 붙습니다. 앞에 빈 행을 넣으세요.',
   ignoredUntil: (line) => `${line}행까지는 무시됩니다.`,
   unknownKind: '제목을 “## 레슨:”, “## 그룹 레슨:”, “## 실습:”, “## 설문:” 중 하나로 시작하세요.',
+  challengesRemoved: '도전 과제는 없어졌습니다. “## 실습:”이나 “## 레슨:”으로 바꾸거나 퀴즈를 숙제로 내세요.',
   unknownName: (name, heading) => `“${name}” 항목은 없습니다. 혹시 “${heading}”인가요?`,
   misplaced:
     '여기서는 쓰이지 않습니다. 장면은 “## 레슨: …” 아래에, 직접 만든 질문의 선택지는 “## 설문: …” 아래에 적으세요.',

@@ -24,6 +24,8 @@ Students see a poll's paragraph above its choices at once, and a choice's indent
   joinedToChoice: 'This line would become part of the choice or reply above it. Put a blank line before it.',
   ignoredUntil: (line: number) => `Everything up to line ${line} is ignored.`,
   unknownKind: 'Start this heading with “## Lesson:”, “## Group lesson:”, “## Lab:” or “## Poll:”.',
+  challengesRemoved:
+    'Challenges have been removed. Use “## Lab:” or “## Lesson:” here, or set a quiz as homework.',
   unknownName: (name: string, heading: string) => `“${name}” was not found. Did you mean “${heading}”?`,
   misplaced:
     'This is not used here. Put a step below “## Lesson: …”, and the choices of your own question below “## Poll: …”.',

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
-import { takeNodes, without } from '../../stage/nodes.js';
-import type { Stage } from '../../stage/stage.js';
+import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
+import type { Stage } from '../../src/lessons/stage/stage.js';
 
-export type InterruptedProposal = {
+type InterruptedProposal = {
   readonly value: string;
   readonly proposer: NodeId;
   /** The only node besides the proposer that accepts the value. */
@@ -15,7 +15,7 @@ export type InterruptedProposal = {
  * Crashes a Paxos proposer in phase 2, when exactly one other node has accepted its value and stored it on
  * disk. Leaves the run paused, before that node has reported its acceptance to anyone.
  */
-export async function interruptProposal(
+async function interruptProposal(
   stage: Stage,
   { value, proposer, acceptor, promisers }: InterruptedProposal,
 ): Promise<void> {
