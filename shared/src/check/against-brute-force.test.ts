@@ -105,13 +105,14 @@ function sampleHistory(
   operations: number,
   keys: readonly string[],
   withLists: boolean,
+  lostRate: number,
 ): ExecutedOperation[] {
   const random = seedRandom(seed, 'history');
   let tree: Tree = new Map();
   const ran: ExecutedOperation[] = [];
   for (let at = 0; at < operations; at++) {
     const asked = sampleInvocation(random, keys, withLists);
-    const lost = nextBoolean(random, 0.2);
+    const lost = nextBoolean(random, lostRate);
     const outcome =
       lost && nextBoolean(random, 0.5) ? { ok: true, found: asked.value } : execute(tree, asked);
     if ('tree' in outcome) tree = outcome.tree;
@@ -140,11 +141,11 @@ function corruptResult(ran: ExecutedOperation[], random: RandomState): void {
 
 describe('the linearizability checker agrees with a brute-force search', () => {
   const seeds = fc.integer({ min: 0, max: 0x7fffffff });
-  const verdicts = (withLists: boolean, keys: readonly string[]): Set<string> => {
+  const verdicts = (withLists: boolean, keys: readonly string[], lostRate = 0.2): Set<string> => {
     const seen = new Set<string>();
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 8 }), (seed, operations) => {
-        const ran = sampleHistory(seed, operations, keys, withLists);
+        const ran = sampleHistory(seed, operations, keys, withLists, lostRate);
         const expected = hasOrder(ran, new Map()) ? 'linearizable' : 'violated';
         seen.add(expected);
         expect(checkLinearizability(linesOf(ran)).verdict).toBe(expected);
@@ -156,6 +157,10 @@ describe('the linearizability checker agrees with a brute-force search', () => {
 
   it('for histories that use a single key', () => {
     expect(verdicts(false, ['/a'])).toEqual(new Set(['linearizable', 'violated']));
+  });
+
+  it('for histories in which half of the outcomes are unknown', () => {
+    expect(verdicts(false, ['/a'], 0.5)).toEqual(new Set(['linearizable', 'violated']));
   });
 
   it('for histories that use several keys', () => {

@@ -274,6 +274,28 @@ describe('checkLinearizability reports a violation', () => {
   });
 });
 
+describe('a history with many writes of unknown outcome whose values are never read', () => {
+  // The conditional put makes the number of writes observable, so that none of them can be ignored.
+  const timedOut = [
+    operation('c', 0, 1, put('/a', 'conditional', 4), info),
+    ...Array.from({ length: 30 }, (_, i) => operation(`w${i}`, 0, 1, put('/a', i), info)),
+  ];
+
+  it.each([
+    ['linearizable', 2],
+    ['violated', 5],
+  ])('is found to be %s without trying every subset of them', (verdict, putInvokedAt) => {
+    const lines = historyOf([
+      ...timedOut,
+      operation('p', putInvokedAt, 6, put('/a', 'slow')),
+      operation('q', 3, 4, remove('/a')),
+      operation('q', 7, 8, get('/a'), ok(null)),
+      operation('q', 9, 10, remove('/a')),
+    ]);
+    expect(checkLinearizability(lines, { maxSteps: 20_000 }).verdict).toBe(verdict);
+  });
+});
+
 describe('the limits on the linearizability search', () => {
   /**
    * A history that is expensive to check: many concurrent writes and a read of a value that none of them

@@ -66,11 +66,12 @@ const expiryInterval = 1_024;
  * results.
  *
  * It is a backtracking search with memoisation that places each operation as late as possible (Lowe, "Testing
- * for linearizability", 2017). It adds four optimisations:
+ * for linearizability", 2017). It adds five optimisations:
  * - A read is placed as soon as the state matches, because it changes nothing.
  * - A search state is skipped if it was already reached with a subset of its operations of unknown outcome.
  * - A value that some operation has yet to read is not overwritten, unless another write can restore it.
  * - An operation of unknown outcome is placed only directly before an operation that needs it.
+ * - Of several interchangeable operations of unknown outcome, only the first is tried (symmetry reduction).
  */
 export function findLinearization(
   model: StoreModel,
@@ -85,6 +86,7 @@ class Search {
   /** The operations whose outcome is known, sorted by completion time. */
   readonly #completed: readonly ModelOperation[];
   readonly #optional: readonly ModelOperation[];
+  readonly #symmetryClasses: readonly number[];
   readonly #pending: readonly Pending[];
   readonly #needs: ReadonlyMap<string, ValueUsers>;
   readonly #seen = new Map<string, (readonly number[])[]>();
@@ -100,6 +102,7 @@ class Search {
       .filter(({ optional }) => !optional)
       .sort((a, b) => a.operation.until - b.operation.until || byPlace(a, b));
     this.#optional = model.steps.filter(({ optional }) => optional).sort(byPlace);
+    this.#symmetryClasses = listSymmetryClasses(this.#optional, model.steps);
     this.#pending = listPendingOperations(this.#completed, this.#optional);
     this.#needs = needsOf(this.#completed, this.#optional);
   }
@@ -222,8 +225,11 @@ class Search {
     const open = (rank: number): boolean => !done.includes(rank);
     const writes = pending.writes.filter(open).flatMap((rank) => this.#candidate(rank, false));
     const optionals: Candidate[] = [];
-    for (let rank = 0; rank < pending.optionals; rank++) {
-      if (!used.includes(rank)) optionals.push(...this.#candidate(rank, true));
+    const classes = new Set<number>();
+    for (const [rank, symmetryClass] of this.#symmetryClasses.slice(0, pending.optionals).entries()) {
+      if (classes.has(symmetryClass) || used.includes(rank)) continue;
+      classes.add(symmetryClass);
+      optionals.push(...this.#candidate(rank, true));
     }
     const reads = pending.reads.filter(open).flatMap((rank) => this.#candidate(rank, false));
     const blocked = new BlockedConditions(this.#model, state, [...reads, ...writes, ...optionals]);
@@ -300,6 +306,25 @@ function listPendingOperations(
     open.delete(rank);
     const writes = ranks.filter((other) => completed[other]?.effect !== null);
     return { reads: ranks.filter((other) => completed[other]?.effect === null), writes, optionals };
+  });
+}
+
+/**
+ * Returns a number for each operation of unknown outcome, which is equal for interchangeable operations. Such
+ * operations have the same condition, and their effects differ at most in values that no condition mentions.
+ * They have no completion time, so any one that has been invoked can replace another in a linearization.
+ */
+function listSymmetryClasses(optional: readonly ModelOperation[], all: readonly ModelOperation[]): number[] {
+  const mentioned = new Set<string>();
+  for (const { condition } of all)
+    if (condition.kind === 'value') mentioned.add(`${condition.cell} ${condition.wanted}`);
+  const classes = new Map<string, number>();
+  return optional.map(({ condition, effect }) => {
+    const isMentioned = effect !== null && mentioned.has(`${effect.cell} ${effect.value}`);
+    const key = JSON.stringify([condition, isMentioned ? effect : { ...effect, value: null }]);
+    const symmetryClass = classes.get(key) ?? classes.size;
+    classes.set(key, symmetryClass);
+    return symmetryClass;
   });
 }
 
