@@ -41,8 +41,9 @@ export const commitmentMutants: readonly Mutant[] = [
     edits: [
       {
         file: leader,
-        find: 'node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex',
-        replace: 'node === self ? logs.lastIndex(log) : getFollowerProgress(leader, node).matchIndex',
+        find: 'node === self ? durability.durableIndex : getReplicatedIndex(getFollowerProgress(leader, node))',
+        replace:
+          'node === self ? logs.lastIndex(log) : getReplicatedIndex(getFollowerProgress(leader, node))',
       },
     ],
     nodes: 3,

@@ -21,9 +21,8 @@ export const replicationMutants: readonly Mutant[] = [
     foundBy: ['log-matching', 'state-machine-safety'],
   },
   {
-    name: 'stale-rejection-resets-match-index',
-    description:
-      'matchIndex increases monotonically, even if a rejection is delayed or duplicated (Figure 2).',
+    name: 'stale-rejection-invalidates-match-index',
+    description: 'matchIndex remains valid, even if a rejection is delayed or duplicated (Figure 2).',
     edits: [
       {
         file: 'protocols/raft/replication',

@@ -24,7 +24,13 @@ import { advanceLeadershipTransfer, retryOrAbortTransfer } from './extensions/tr
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './messages.js';
-import { enterProbeMode, getFollowerProgress, isRecentlyActive, pauseReplication } from './progress.js';
+import {
+  enterProbeMode,
+  getFollowerProgress,
+  getReplicatedIndex,
+  isRecentlyActive,
+  pauseReplication,
+} from './progress.js';
 import {
   appendAsLeader,
   ensureEntryOfCurrentTerm,
@@ -252,7 +258,7 @@ function advanceCommit(step: RaftStepContext, leader: LeaderRole): void {
   const { state } = step;
   const { log, configuration, self, durability, currentTerm: term } = state;
   const matchIndexOf = (node: NodeId): number =>
-    node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex;
+    node === self ? durability.durableIndex : getReplicatedIndex(getFollowerProgress(leader, node));
   const index = computeQuorumValue(configuration, matchIndexOf);
   if (index <= state.commitIndex) return;
   if (logs.getTermAtIndex(log, index) !== term && !isRuleDisabled(state, 'commit-current-term-only')) return;

@@ -48,9 +48,8 @@ function observeProgress(leader: LeaderRole): {
   readonly [node: NodeId]: { readonly match: Index; readonly next: Index };
 } {
   return Object.fromEntries(
-    Object.entries(leader.progress).map(([node, { matchIndex, nextIndex }]) => [
-      node,
-      { match: matchIndex, next: nextIndex },
-    ]),
+    Object.entries(leader.progress)
+      .filter(([node]) => leader.others.includes(node))
+      .map(([node, { matchIndex, nextIndex }]) => [node, { match: matchIndex, next: nextIndex }]),
   );
 }

@@ -11,6 +11,7 @@ export function createFollowerProgress(nextIndex: Index, now: number): RaftFollo
   return {
     matchIndex: 0,
     matchRound: 0,
+    hasLostEntries: false,
     nextIndex,
     mode: 'probe',
     isPaused: false,
@@ -28,6 +29,11 @@ export function getFollowerProgress(leader: LeaderRole, node: NodeId): RaftFollo
   const progress = leader.progress[node];
   assert(progress !== undefined, 'a leader tracks the progress of every other member');
   return progress;
+}
+
+/** Returns the highest index known to be on a follower's disk: `matchIndex`, unless it has lost entries. */
+export function getReplicatedIndex({ matchIndex, hasLostEntries }: RaftFollowerProgress): Index {
+  return hasLostEntries ? 0 : matchIndex;
 }
 
 /**
@@ -48,7 +54,7 @@ export function isRecentlyActive({ state, now }: RaftStepContext, leader: Leader
  */
 export function enterProbeMode(progress: RaftFollowerProgress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);
-  progress.nextIndex = Math.max(progress.matchIndex + 1, from);
+  progress.nextIndex = Math.max(getReplicatedIndex(progress) + 1, from);
   enterMode(progress, 'probe');
 }
 

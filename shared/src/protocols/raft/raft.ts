@@ -158,7 +158,7 @@ function onLinkChange(state: RaftState, peer: NodeId, isUp: boolean): void {
 }
 
 function isTrackedFollower(leader: LeaderRole, node: NodeId): boolean {
-  return Object.hasOwn(leader.progress, node);
+  return leader.others.includes(node);
 }
 
 function onTimeout(step: RaftStepContext, timer: string): void {

@@ -9,6 +9,7 @@ import {
   enterProbeMode,
   enterReplicateMode,
   getFollowerProgress,
+  getReplicatedIndex,
   pauseReplication,
 } from './progress.js';
 import type { LeaderRole, RaftFollowerProgress, RaftState } from './state.js';
@@ -39,7 +40,8 @@ export function replicateToAllFollowers(step: RaftStepContext, leader: LeaderRol
 
 /**
  * Updates the leader's replication targets to the members of the current configuration, plus the `leaving`
- * servers that have yet to learn of their removal.
+ * servers that have yet to learn of their removal. The record of a removed server is kept for the rest of
+ * the term, so that its `matchIndex` does not decrease if it is added again.
  */
 export function syncProgressWithConfiguration(
   step: RaftStepContext,
@@ -48,15 +50,14 @@ export function syncProgressWithConfiguration(
 ): void {
   const { state, now } = step;
   const members = getReplicationTargets(state.configuration, state.self);
+  const added = members.filter((node) => !leader.others.includes(node));
   leader.others = [...new Set([...members, ...leaving])];
-  for (const node of leader.others) {
+  const nextIndex = logs.lastIndex(state.log) + 1;
+  for (const node of added) {
     // Use `Object.hasOwn`, because a node id could be the name of an inherited property such as
     // `constructor`.
-    if (!Object.hasOwn(leader.progress, node))
-      leader.progress[node] = createFollowerProgress(logs.lastIndex(state.log) + 1, now);
-  }
-  for (const node of Object.keys(leader.progress)) {
-    if (!leader.others.includes(node)) delete leader.progress[node];
+    if (Object.hasOwn(leader.progress, node)) enterProbeMode(getFollowerProgress(leader, node), nextIndex);
+    else leader.progress[node] = createFollowerProgress(nextIndex, now);
   }
 }
 
@@ -168,14 +169,16 @@ export function recordFollowerMatchIndex(
 ): void {
   // Only a Byzantine follower can claim more entries than the leader has. Ignore it instead of crashing.
   if (matchIndex > logs.lastIndex(state.log)) return;
-  if (matchIndex > progress.matchIndex) {
+  const isRepaired = progress.hasLostEntries && matchIndex === progress.matchIndex;
+  if (matchIndex > progress.matchIndex || isRepaired) {
     progress.matchIndex = matchIndex;
     progress.matchRound = leader.round;
+    progress.hasLostEntries = false;
   }
-  progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
+  progress.nextIndex = Math.max(progress.nextIndex, matchIndex + 1);
   let arrived = 0;
   for (const { lastIndex, bytes } of progress.inflight) {
-    if (lastIndex > progress.matchIndex) break;
+    if (lastIndex > matchIndex) break;
     arrived += 1;
     progress.inflightBytes -= bytes;
   }
@@ -199,9 +202,9 @@ export function onAppendEntriesRejected(
   const isCurrentProbe =
     prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
   if (!isCurrentProbe && progress.mode === 'probe') return false;
-  if (prevLogIndex <= progress.matchIndex) {
+  if (prevLogIndex <= getReplicatedIndex(progress)) {
     if (!hasLostAcknowledgedEntries(progress, message)) return false;
-    progress.matchIndex = 0;
+    progress.hasLostEntries = true;
   }
   const lastOfTerm =
     conflictTerm === null ? null : logs.findLastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
@@ -212,7 +215,7 @@ export function onAppendEntriesRejected(
 
 /**
  * Returns whether a rejection at or below `matchIndex` proves that the follower's disk has lost entries. Raft
- * assumes that this never happens, so `matchIndex` otherwise only increases (Figure 2).
+ * assumes that this never happens, but the leader can repair it by sending the entries again.
  *
  * The rejected request must have been sent after the acknowledgement arrived, or the rejection may merely be
  * delayed. A hint beyond `prevLogIndex` comes from a follower that has the entry but is installing a snapshot.

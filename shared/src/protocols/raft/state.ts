@@ -28,10 +28,12 @@ export type VoteResponses = { [node: NodeId]: 'yes' | 'no' };
 
 /** The leader's record of one follower's replication progress. */
 export type RaftFollowerProgress = {
-  /** The highest index known to be durable on the follower (Figure 2). */
+  /** The highest index that the follower has acknowledged in this term. It never decreases (Figure 2). */
   matchIndex: Index;
-  /** The leader's heartbeat round when `matchIndex` last increased. Later rounds were sent after that. */
+  /** The leader's heartbeat round when `matchIndex` was acknowledged. Later rounds were sent after that. */
   matchRound: number;
+  /** True if the follower's disk has lost entries up to `matchIndex`, until it acknowledges them again. */
+  hasLostEntries: boolean;
   /** The index of the next entry to send. In `replicate` mode it advances without waiting for responses. */
   nextIndex: Index;
   /**
@@ -105,6 +107,7 @@ export type LeaderRole = LeaderPendingRequests & {
    * yet committed.
    */
   others: readonly NodeId[];
+  /** A record for every server that has been in `others` during this term. */
   readonly progress: { [node: NodeId]: RaftFollowerProgress };
   readonly lease: Lease;
   /** When the heartbeat timer expires, in ms on this node's clock. */

@@ -10,7 +10,7 @@ import {
   isVoter,
 } from '../configuration.js';
 import * as logs from '../log.js';
-import { getFollowerProgress, isRecentlyActive } from '../progress.js';
+import { getFollowerProgress, getReplicatedIndex, isRecentlyActive } from '../progress.js';
 import {
   appendAsLeader,
   ensureEntryOfCurrentTerm,
@@ -183,7 +183,7 @@ export function advanceLearnerCatchUp(step: RaftStepContext, leader: LeaderRole,
   const { change } = leader;
   const catchUp = change?.newcomers?.find((newcomer) => newcomer.node === node);
   if (change === null || catchUp === undefined || catchUp.isCaughtUp) return;
-  if (getFollowerProgress(leader, node).matchIndex < catchUp.roundEnd) return;
+  if (getReplicatedIndex(getFollowerProgress(leader, node)) < catchUp.roundEnd) return;
   const { options } = state;
   if (now - catchUp.roundStartedAt <= options.electionTimeoutMinMs) {
     catchUp.isCaughtUp = true;

@@ -2,7 +2,7 @@ import { addTraceNote, type NodeId } from '../../../core/index.js';
 import { disableLease } from '../../common/log/index.js';
 import { stepDown } from '../follower.js';
 import * as logs from '../log.js';
-import { getFollowerProgress, isRecentlyActive } from '../progress.js';
+import { getFollowerProgress, getReplicatedIndex, isRecentlyActive } from '../progress.js';
 import { replicateToFollower } from '../replication.js';
 import { addAdminRequester, respondToAdminRequest } from '../requests.js';
 import type { AdminRequestId, LeaderRole, LeadershipTransfer } from '../state.js';
@@ -50,7 +50,7 @@ export function advanceLeadershipTransfer(
   transfer: LeadershipTransfer,
 ): void {
   if (transfer.timeoutNowSent) return;
-  const { matchIndex } = getFollowerProgress(leader, transfer.to);
+  const matchIndex = getReplicatedIndex(getFollowerProgress(leader, transfer.to));
   if (matchIndex < logs.lastIndex(step.state.log)) replicateToFollower(step, leader, transfer.to);
   else sendTimeoutNow(step, leader, transfer);
 }
@@ -84,7 +84,7 @@ export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole):
 export function handOverLeadership(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration } = step.state;
   const match = (node: NodeId): number =>
-    isRecentlyActive(step, leader, node) ? getFollowerProgress(leader, node).matchIndex : 0;
+    isRecentlyActive(step, leader, node) ? getReplicatedIndex(getFollowerProgress(leader, node)) : 0;
   const [best] = [...configuration.voters].sort((a, b) => match(b) - match(a));
   if (leader.handedOver || best === undefined) return stepDown(step, 'removed');
   leader.handedOver = true;

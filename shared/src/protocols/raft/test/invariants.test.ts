@@ -4,6 +4,7 @@ import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
 import * as logs from '../log.js';
 import { createFollowerProgress } from '../progress.js';
+import type { RaftFollowerProgress } from '../state.js';
 import { raftInvariants } from '../verification/invariant-definitions.js';
 import {
   commandEntry,
@@ -40,21 +41,23 @@ describe('the Raft invariant checker', () => {
   });
 
   it.each([
-    ['detects a matchIndex that decreases within a term', true, 1, 'match-index-monotonic'],
-    ['allows a lower matchIndex for a follower that has lost the entry', false, 1, null],
-    ['allows a lower matchIndex in a later term', true, 2, null],
-  ])('%s', (_name, hasEntry, term, violated) => {
+    ['detects a matchIndex that decreases within a term', true, 1, { matchIndex: 0 }, true],
+    ['detects a lower matchIndex even if the follower has lost the entry', false, 1, { matchIndex: 0 }, true],
+    ['allows a lower matchIndex in a later term', true, 2, { matchIndex: 0 }, false],
+    ['detects a leader that treats a durable entry as lost', true, 1, { hasLostEntries: true }, true],
+    ['allows a leader to record a real loss', false, 1, { hasLostEntries: true }, false],
+  ])('%s', (_name, hasEntry, term, change, isViolated) => {
     const harness = new RaftCheckerHarness();
-    const reportMatchIndex = (matchIndex: number): string | null => {
-      const progress = { b: { ...createFollowerProgress(2, testNowMs), matchIndex } };
+    const reportProgress = (fields: Partial<RaftFollowerProgress>): string | null => {
+      const progress = { b: { ...createFollowerProgress(2, testNowMs), matchIndex: 1, ...fields } };
       Object.assign(harness.state('a').role, { progress });
       return harness.check('a');
     };
     harness.lead('a', 1);
     for (const node of hasEntry ? ['a', 'b'] : ['a']) harness.append(node, [commandEntry(1)]);
-    expect(reportMatchIndex(1)).toBeNull();
+    expect(reportProgress({})).toBeNull();
     if (term > 1) harness.lead('a', term);
-    expect(reportMatchIndex(0)).toBe(violated);
+    expect(reportProgress(change)).toBe(isViolated ? 'match-index-monotonic' : null);
   });
 
   it('detects a second vote in the same term', () => {

@@ -107,6 +107,21 @@ describe('a rejection that arrives after the follower has acknowledged the entry
 });
 
 describe('a follower whose disk has lost acknowledged entries', () => {
+  it('keeps its matchIndex, but does not count towards a commit until it has the entries again', () => {
+    const server = electAsLeader(
+      createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c', 'd', 'e'] }),
+    );
+    server.deliver('b', makeAppendSuccess(2, 2));
+    server.fireAt('heartbeat', testNowMs);
+    server.deliver('b', makeAppendRejection(2, 2, null, 1, 1));
+    expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 1 } } });
+    server.deliver('c', makeAppendSuccess(2, 2));
+    server.deliver('b', makeAppendSuccess(1, 2, 1));
+    expect(server.state.commitIndex).toBe(0);
+    server.deliver('b', makeAppendSuccess(2, 2, 1));
+    expect(server.state.commitIndex).toBe(2);
+  });
+
   it.each([
     ['receives the lost entries again', 4_096, 11],
     ['receives the whole log if none of it is left', 4_096, 0],

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { isolating } from '../../../../testing/index.js';
+import { isolating, makeControlRequest } from '../../../../testing/index.js';
+import { summarizeRaftState } from '../observe.js';
 import {
   createClusterWithLeader,
   createServer,
+  createServerWithConfiguration,
   dropFinalConfigurationEntries,
   electAsLeader,
   type InFlightRaftMessage,
+  makeAppendRejection,
   makeAppendSuccess,
   makeJointConfiguration,
   makeReconfigureRequest,
@@ -147,5 +150,32 @@ describe('removing servers', () => {
     answer('b', 2, testNowMs + 320);
     for (const from of ['c', 'd']) answer(from, 3, testNowMs + 320);
     expect(server.state.role).toMatchObject({ name: 'leader', transfer: { to: 'c' } });
+  });
+});
+
+describe('a server that is removed and added again in one term', () => {
+  it.each([
+    ['in the step that commits its removal', true],
+    ['after its removal is committed', false],
+  ])('keeps its matchIndex if it is added %s (Figure 2)', (_when, isImmediate) => {
+    const server = electAsLeader(
+      createServerWithConfiguration(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b'])),
+    );
+    const acknowledge = (from: string, index: number): void => {
+      server.completeWrite(server.state.durability.lastWrite);
+      server.deliver(from, makeAppendSuccess(index, 2));
+    };
+    for (const from of ['c', 'b']) acknowledge(from, 2);
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'b'));
+    if (!isImmediate) {
+      acknowledge('b', 3);
+      expect(summarizeRaftState(server.state).progress).not.toHaveProperty('c');
+      expect(server.deliver('c', makeAppendRejection(2, 3, null, 3))).toEqual([]);
+    }
+    const request = makeControlRequest(7, { kind: 'reconfigure', voters: ['a', 'b', 'c'] });
+    server.deliver('z', { ...request, configuration: { term: 2, index: 3 } });
+    acknowledge('b', 3);
+    expect(server.state.configuration.learners).toEqual(['c']);
+    expect(server.state.role).toMatchObject({ progress: { c: { matchIndex: 2, mode: 'probe' } } });
   });
 });

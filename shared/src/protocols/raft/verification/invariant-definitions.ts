@@ -9,7 +9,7 @@ const descriptions = {
   'vote-for-newer-logs': 'A server never votes for a candidate whose log is less up to date than its own.',
   'leader-append-only': 'A leader never overwrites or deletes entries in its own log.',
   'match-index-monotonic':
-    'Within a term, a leader never lowers the matchIndex of a follower that still has the entry on disk.',
+    'Within a term, a leader never lowers the matchIndex of a follower, and disregards it only if the follower has lost the entry.',
   'log-matching':
     'If two logs contain an entry with the same index and term, they are identical up to that entry.',
   'leader-completeness': 'A committed entry is in the log of every leader of a later term.',

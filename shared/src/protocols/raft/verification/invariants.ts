@@ -36,8 +36,8 @@ type RaftHistory = {
   term: Epoch;
   votedFor: NodeId | null;
   isLeader: boolean;
-  /** The `matchIndex` of each follower, if the node was the leader. */
-  readonly matchIndexes: Map<NodeId, Index>;
+  /** The progress of each follower, if the node was the leader. */
+  readonly followers: Map<NodeId, { readonly matchIndex: Index; readonly hasLostEntries: boolean }>;
 };
 
 type NodeHistory = LogHistory & RaftHistory;
@@ -88,7 +88,7 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
       term: 0,
       votedFor: null,
       isLeader: false,
-      matchIndexes: new Map(),
+      followers: new Map(),
     };
   }
 
@@ -182,27 +182,32 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
     ];
   }
 
-  /** Checks that `matchIndex` increases monotonically (Figure 2), unless the follower's disk has lost data. */
+  /** Checks that `matchIndex` never decreases (Figure 2), and that entries recorded as lost really are. */
   private checkMatchIndexes(history: NodeHistory, state: RaftState): InvariantFinding | null {
-    const { matchIndexes } = history;
+    const { followers } = history;
     const { role, currentTerm } = state;
-    if (!history.isLeader || history.term !== currentTerm) matchIndexes.clear();
+    if (!history.isLeader || history.term !== currentTerm) followers.clear();
     if (role.name !== 'leader') return null;
-    // A server that is removed and later added again starts with a new record.
-    for (const node of matchIndexes.keys())
-      if (!Object.hasOwn(role.progress, node)) matchIndexes.delete(node);
-    for (const [node, { matchIndex }] of Object.entries(role.progress)) {
-      const before = matchIndexes.get(node) ?? 0;
-      matchIndexes.set(node, matchIndex);
-      if (matchIndex >= before) continue;
-      const mirror = this.nodes.get(node)?.mirror;
-      if (mirror === undefined || getDurableLastIndexAfterWrite(mirror, 0) < before) continue;
-      return [
-        'match-index-monotonic',
-        `the matchIndex of ${node} decreased from ${before} to ${matchIndex} in term ${currentTerm}`,
-      ];
+    for (const [node, { matchIndex, hasLostEntries }] of Object.entries(role.progress)) {
+      const before = followers.get(node) ?? { matchIndex: 0, hasLostEntries: false };
+      followers.set(node, { matchIndex, hasLostEntries });
+      if (matchIndex < before.matchIndex)
+        return [
+          'match-index-monotonic',
+          `the matchIndex of ${node} decreased from ${before.matchIndex} to ${matchIndex} in term ${currentTerm}`,
+        ];
+      if (hasLostEntries && !before.hasLostEntries && this.hasDurableEntry(node, matchIndex))
+        return [
+          'match-index-monotonic',
+          `entry ${matchIndex} is recorded as lost, but ${node} has it on disk`,
+        ];
     }
     return null;
+  }
+
+  private hasDurableEntry(node: NodeId, index: Index): boolean {
+    const mirror = this.nodes.get(node)?.mirror;
+    return mirror !== undefined && getDurableLastIndexAfterWrite(mirror, 0) >= index;
   }
 
   private checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): InvariantFinding | null {
