@@ -17,7 +17,6 @@ test('the projector shows each panel that the host selects, in large type and wi
   await page.getByRole('button', { name: 'Request lock' }).click();
   for (const [label, text] of [
     ['Presence and locks', /Ada\s*holds the lock/],
-    ['Costs', 'Nothing measured yet.'],
     ['Membership', 'Voters (5)'],
     ['Events', 'Events'],
     ['Safety', /invariants hold/],
@@ -32,21 +31,14 @@ test('the projector shows each panel that the host selects, in large type and wi
   }
 });
 
-test('a projector on another machine follows the host’s panel, and survives malformed data', async ({
+test('a projector on another machine follows the host’s panel, and ignores an unknown one', async ({
   page,
 }) => {
   await open(page, 'tabs=9&fixture=leader-elected&watch=1');
   await page.locator('body[data-fixture=ready]').waitFor();
   const pane = page.locator('.projector .results-pane');
-  const cost = { messages: 10, bytes: 1, writes: 5, delays: 2 };
   for (const [name, data, text] of [
-    [
-      'costs',
-      JSON.stringify([{ protocol: 'zab', nodes: 3, roomCode: 'ABCDE', isViaFollower: false, cost }]),
-      'ZAB, 3 nodes',
-    ],
     ['events', null, 'became the leader'],
-    ['costs', '[{"protocol":', 'Nothing measured yet.'],
     ['no-such-panel', null, 'Replicated log'],
   ] as const) {
     await page.evaluate((panel) => window.dev.sim.host.room.projector.setProjectorPanel(panel), {

@@ -368,7 +368,7 @@ test('no panel moves or covers the command input, and the selected panel survive
   await page.evaluate(() => window.quorate.pause());
   await expect(page.locator('.cluster .playback-indicator.paused')).toBeVisible();
   const before = await places();
-  for (const label of ['Logs by node', 'Messages', 'Events', 'Membership', 'Costs', 'Safety']) {
+  for (const label of ['Logs by node', 'Messages', 'Events', 'Membership', 'Safety']) {
     await selectPanel(page, label);
     await input.click({ trial: true });
     expect(await places(), label).toEqual(before);

@@ -49,7 +49,6 @@ export type ProtocolView = {
   };
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
-  readonly costs?: CostTable;
   /** True if the first node whose election timeout expires tries to become leader. */
   readonly hasElectionTimeout?: boolean;
   /** True if only the sender transmits a broadcast, so that its crash can leave the broadcast incomplete. */
@@ -144,10 +143,3 @@ export type DisplayedRun = NarratedRun & {
 
 export type PanelProps = { readonly run: DisplayedRun };
 export type OwnStateProps = PanelProps & { readonly node: NodeId; readonly observation: Observation };
-
-type CostFigures = readonly [messages: number, bytes: number, writes: number, delays: number];
-
-/** The cost of one command for each cluster size, measured in the simulator and listed in docs/costs.md. */
-export type CostTable = {
-  readonly [voters: number]: { readonly atLeader: CostFigures; readonly viaFollower: CostFigures };
-};

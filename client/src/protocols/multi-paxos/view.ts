@@ -60,13 +60,4 @@ export const multiPaxosView: ProtocolView = {
     if (role === 'preparing') return 'phase-1';
     return leader === null ? null : 'phase-2';
   }),
-  costs: {
-    3: { atLeader: [4, 360, 6, 2], viaFollower: [6, 694, 6, 4] },
-    4: { atLeader: [6, 540, 8, 2], viaFollower: [8, 874, 8, 4] },
-    5: { atLeader: [8, 720, 10, 2], viaFollower: [10, 1054, 10, 4] },
-    6: { atLeader: [10, 900, 12, 2], viaFollower: [12, 1235, 12, 4] },
-    7: { atLeader: [12, 1091, 14, 2], viaFollower: [14, 1428, 14, 4] },
-    8: { atLeader: [14, 1274, 16, 2], viaFollower: [16, 1610, 16, 4] },
-    9: { atLeader: [16, 1456, 18, 2], viaFollower: [18, 1793, 18, 4] },
-  },
 };

@@ -111,12 +111,4 @@ export const pbftView: ProtocolView = {
     return primary === null ? null : sequencesText.value.ownLoneViewChange(markUpNodeName(nameOf(primary)));
   },
   phase: { ofNode: getReplicaPhase, ofCluster: getClusterPhase },
-  costs: {
-    4: { atLeader: [27, 4979, 8, 4], viaFollower: [28, 5191, 8, 5] },
-    5: { atLeader: [44, 8048, 10, 4], viaFollower: [45, 8237, 10, 5] },
-    6: { atLeader: [65, 11780, 12, 4], viaFollower: [66, 11969, 12, 5] },
-    7: { atLeader: [90, 16200, 14, 4], viaFollower: [91, 16389, 14, 5] },
-    8: { atLeader: [119, 21399, 16, 4], viaFollower: [120, 21617, 16, 5] },
-    9: { atLeader: [152, 27256, 18, 4], viaFollower: [153, 27446, 18, 5] },
-  },
 };

@@ -60,13 +60,4 @@ export const raftView: ProtocolView = {
   },
   // The inspector already shows the term.
   isFieldHidden: (name) => name === 'currentTerm',
-  costs: {
-    3: { atLeader: [4, 538, 3, 2], viaFollower: [6, 872, 3, 4] },
-    4: { atLeader: [6, 807, 4, 2], viaFollower: [8, 1141, 4, 4] },
-    5: { atLeader: [8, 1076, 5, 2], viaFollower: [10, 1417, 5, 4] },
-    6: { atLeader: [10, 1355, 6, 2], viaFollower: [12, 1691, 6, 4] },
-    7: { atLeader: [12, 1626, 7, 2], viaFollower: [14, 1962, 7, 4] },
-    8: { atLeader: [14, 1897, 8, 2], viaFollower: [16, 2233, 8, 4] },
-    9: { atLeader: [16, 2168, 9, 2], viaFollower: [18, 2504, 9, 4] },
-  },
 };

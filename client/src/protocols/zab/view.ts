@@ -113,13 +113,4 @@ export const zabView: ProtocolView = {
     ofNode,
     ofCluster: (running) => ofCluster(running.filter((node) => !isAbandonedLeader(node, running))),
   },
-  costs: {
-    3: { atLeader: [4, 430, 3, 2], viaFollower: [6, 764, 3, 4] },
-    4: { atLeader: [6, 651, 4, 2], viaFollower: [8, 987, 4, 4] },
-    5: { atLeader: [8, 868, 5, 2], viaFollower: [10, 1204, 5, 4] },
-    6: { atLeader: [10, 1085, 6, 2], viaFollower: [12, 1436, 6, 4] },
-    7: { atLeader: [12, 1320, 7, 2], viaFollower: [14, 1659, 7, 4] },
-    8: { atLeader: [14, 1540, 8, 2], viaFollower: [16, 1879, 8, 4] },
-    9: { atLeader: [16, 1760, 9, 2], viaFollower: [18, 2099, 9, 4] },
-  },
 };

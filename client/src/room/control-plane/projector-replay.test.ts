@@ -58,15 +58,15 @@ test('the projector shows the panel that the host or a co-host selected last, an
     return projector.room.info().projectorPanel;
   };
   expect(select(student, 'events')).toBeNull();
-  expect(select(host, 'costs', '[]')).toEqual({ name: 'costs', data: '[]' });
+  expect(select(host, 'group', '1')).toEqual({ name: 'group', data: '1' });
   expect(select(coHost, 'messages')?.name).toBe('messages');
   // New data is not a new selection.
-  expect(select(host, 'costs', '[1]')?.name).toBe('messages');
+  expect(select(host, 'group', '2')?.name).toBe('messages');
   // Nor is the same panel after a reload.
   host.close();
   host.open();
   sim.advance(3_000);
-  expect(select(host, 'costs', '[]')?.name).toBe('messages');
+  expect(select(host, 'group', '1')?.name).toBe('messages');
   expect(select(host, 'events')?.name).toBe('events');
 });
 

@@ -4,8 +4,8 @@ import { loadPreference, overridePreference, savePreference } from '../../prefer
 /*
  * UI text lives beside the code that shows it, in one file per language:
  *
- *   text.ts      export const costsText = defineText('costs', { title: 'Cost per command' });
- *   text.ko.ts   export const costs: typeof costsText.value = { title: '명령당 비용' };
+ *   text.ts      export const leasesText = defineText('leases', { title: 'Leases' });
+ *   text.ko.ts   export const leases: typeof leasesText.value = { title: '리스' };
  *
  * A folder with several tables names them NAME.text.ts and NAME.text.ko.ts. English is bundled with the code
  * that imports it. The other languages are loaded lazily, in a small chunk for joining a room and a large one
