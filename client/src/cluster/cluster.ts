@@ -93,15 +93,6 @@ export type ClusterBranch = {
   readonly change: (TimedAction & { readonly isLeftOut: boolean }) | null;
 };
 
-/** The trace of a branch, up to the time `nowMs` that the branch has reached. */
-export type BranchTrace = {
-  /** The id of the branch. */
-  readonly branch: number;
-  readonly run: string;
-  readonly events: readonly TraceEvent[];
-  readonly nowMs: number;
-};
-
 /**
  * The capability to go back to an earlier time and continue from there in a new branch. Showing a branch
  * replaces the page's cluster with a new one.
@@ -114,11 +105,6 @@ export interface ClusterRewind {
    * added together, such as the cuts of a partition, form one action.
    */
   readonly actions: ReadonlySignal<readonly TimedAction[]>;
-  /**
-   * The trace of the branch that was displayed before this one. Null if there is no other branch, or if the
-   * user stopped its replay.
-   */
-  readonly previousTrace: ReadonlySignal<BranchTrace | null>;
   /** Creates and shows a paused branch with the state at an earlier time on the cluster's clock. */
   branchAt(atMs: number): Promise<void>;
   /** Creates and shows a branch in which the action never happened, and runs it to the current time. */

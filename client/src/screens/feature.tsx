@@ -37,8 +37,6 @@ export type SlotProps = {
 
   /** Replaces the buttons that step through time. */
   headlineControls: NoProps;
-  /** Extra marks on the timeline, which shows the events with indexes from `first` up to `end`. */
-  timelineMarks: { readonly first: number; readonly end: number };
   belowTimeline: NoProps;
   aboveDiagram: NoProps;
   /** Extra buttons in the footer of the cluster view. */

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { createSimulationApi } from '../../src/cluster/simulated/script-api.js';
 import type { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { compareWithPreviousBranch } from '../../src/features/playground/branch-comparison.js';
 import { Playground } from '../../src/features/playground/playground.js';
 import { reducers } from '../../src/screens/reducers.js';
 import { loadedReducers } from '../../src/stores/view-store.js';
@@ -43,7 +42,6 @@ export async function openPlayground(nodeCount: number) {
         stores,
         play,
         quorate: createSimulationApi(cluster),
-        compare: () => compareWithPreviousBranch(stores),
       };
     },
   };

@@ -25,8 +25,7 @@ async function startRaft() {
     const cuts = createLinkCutFaults(['Minji', 'Jun'].map(idOf), ['Kim', 'Ada', 'Tomás'].map(idOf));
     return act(now().quorate.faults.set(cuts));
   };
-  const readComparison = () => stripMarkup(now().compare()?.description ?? '');
-  return { now, pass, idOf, act, partition, readComparison };
+  return { now, pass, idOf, act, partition };
 }
 
 const readTimeline = (stores: Stores) =>
@@ -53,38 +52,14 @@ test('the headline reports that the network has healed, and does not fall back t
   expect(readHeadline(stores)).toBe('The network has healed.');
 });
 
-test('each of two branches is compared with the other, even after a reload', async () => {
-  const { now, idOf, act, readComparison } = await startRaft();
-  await act(now().quorate.crash(idOf('Jun')));
-  await act(now().controls.undo());
-  await act(now().quorate.crash(idOf('Kim')));
-  expect(readComparison()).toBe(
-    'First difference: Kim crashed in this branch, but Jun crashed in “First branch”.',
-  );
-  await act(now().controls.show(1));
-  const fromFirst = 'First difference: Jun crashed in this branch, but Kim crashed in “Kim crashes”.';
-  expect(readComparison()).toBe(fromFirst);
-  vi.clearAllTimers();
-  const reloaded = (await openPlayground(5)).now();
-  expect(stripMarkup(reloaded.compare()?.description ?? '')).toBe(fromFirst);
-});
-
-test('an event that the other branch has not reached is not marked as a difference', async () => {
-  const { now, pass, idOf, act } = await startRaft();
-  await act(now().controls.branchAt(Infinity));
-  await Promise.all([now().quorate.resume(), pass(500)]);
-  await act(now().quorate.crash(idOf('Jun')));
-  expect(now().compare()).toEqual({ description: expect.stringContaining('as far as'), position: null });
-});
-
 test('a stopped branch keeps its history, also after switching branches and after a reload', async () => {
-  const { now, idOf, act, partition, readComparison } = await startRaft();
+  const { now, idOf, act, partition } = await startRaft();
   await act(now().quorate.crash(idOf('Jun')));
   await act(now().controls.undo());
   await act(now().quorate.resume());
   await act(now().quorate.crash(idOf('Minji')));
   await partition();
-  const [timeline, comparison] = [readTimeline(now().stores), readComparison()];
+  const timeline = readTimeline(now().stores);
   expect(timeline).toEqual(['Ada leads', 'Minji crashed', expect.stringMatching(/^partition: /)]);
   const expectHistory = (stores: Stores): void => {
     expect([readTimeline(stores), readHeadline(stores)]).toEqual([timeline, 'The run has stopped.']);
@@ -94,11 +69,9 @@ test('a stopped branch keeps its history, also after switching branches and afte
   };
   await act(now().quorate.stop());
   expectHistory(now().stores);
-  expect(readComparison()).toBe(comparison);
   await act(now().controls.show(1));
   await act(now().controls.show(2));
   expectHistory(now().stores);
-  expect(readComparison()).toBe(comparison);
   vi.clearAllTimers();
   expectHistory((await openPlayground(5)).now().stores);
 });

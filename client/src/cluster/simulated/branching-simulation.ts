@@ -7,7 +7,7 @@ import {
   type TimedAction,
   undoLastAction,
 } from '@quorate/shared/simulator';
-import type { BranchTrace, ClusterBranch, ClusterRewind } from '../cluster.js';
+import type { ClusterBranch, ClusterRewind } from '../cluster.js';
 import { SimulatedCluster } from './simulated-cluster.js';
 import { type RunSetup, type SimulatedNodes, SimulatedRun } from './simulated-run.js';
 
@@ -62,7 +62,6 @@ export function createFirstBranch(branch: Branch): StoredBranch {
 export class BranchingSimulation implements ClusterRewind {
   readonly branches: Signal<readonly ClusterBranch[]> = signal([]);
   readonly actions: Signal<readonly TimedAction[]> = signal([]);
-  readonly previousTrace: Signal<BranchTrace | null> = signal(null);
   readonly pausesOnViolation = signal(false);
   readonly #options: BranchingSimulationOptions;
   #cluster: SimulatedCluster;
@@ -93,7 +92,7 @@ export class BranchingSimulation implements ClusterRewind {
    * the run is not valid for this simulation's nodes.
    */
   async restore(setup: RunSetup, tree: BranchTree): Promise<void> {
-    await this.#replaceCluster(new SimulatedRun(this.#options, setup), tree, null);
+    await this.#replaceCluster(new SimulatedRun(this.#options, setup), tree);
     this.#options.onShow(this.#cluster);
   }
 
@@ -149,26 +148,19 @@ export class BranchingSimulation implements ClusterRewind {
   async #switchTo(run: SimulatedRun, target: StoredBranch): Promise<void> {
     const { shown, others } = this.#tree;
     const kept = [...others.filter(({ id }) => id !== target.id), ...[shown].filter(isWorthKeeping)];
-    const knownTrace = isWorthKeeping(shown) ? readTrace(run, shown) : this.previousTrace.peek();
-    await this.#replaceCluster(run, { shown: target, others: kept.slice(1 - maxBranches) }, knownTrace);
+    await this.#replaceCluster(run, { shown: target, others: kept.slice(1 - maxBranches) });
     const status = this.#cluster.readStatus();
     if (status.run !== null && !status.paused) await this.#cluster.control.pause();
     this.#options.onShow(this.#cluster);
   }
 
   /** Moves the simulator to the tree's shown branch, and creates a cluster for it. */
-  async #replaceCluster(run: SimulatedRun, tree: BranchTree, knownTrace: BranchTrace | null): Promise<void> {
+  async #replaceCluster(run: SimulatedRun, tree: BranchTree): Promise<void> {
     const { shown, others } = tree;
-    const previous = others.at(-1);
-    let previousTrace = knownTrace?.branch === previous?.id ? knownTrace : null;
     this.#isReplaying = true;
     if (run === this.#run) this.#cluster.detach();
     try {
-      const isReached = await this.#replay(run, shown.branch);
-      if (isReached && previous !== undefined && previousTrace === null) {
-        if (await this.#replay(run, previous.branch)) previousTrace = readTrace(run, previous);
-        run.history.seek(shown.branch);
-      }
+      await this.#replay(run, shown.branch);
     } finally {
       this.#isReplaying = false;
     }
@@ -180,7 +172,7 @@ export class BranchingSimulation implements ClusterRewind {
     });
     this.#violationCount = this.#countViolations();
     this.#run = run;
-    this.#publish({ shown: { ...shown, branch: run.history.branch }, others }, previousTrace);
+    this.#publish({ shown: { ...shown, branch: run.history.branch }, others });
     await this.#removeAbandonedBreakpoints();
   }
 
@@ -196,13 +188,12 @@ export class BranchingSimulation implements ClusterRewind {
         await breakpoints.remove(id);
   }
 
-  /** Replays up to the end of a branch. Resolves to false if the user stopped the replay. */
-  async #replay({ history }: SimulatedRun, branch: Branch): Promise<boolean> {
+  /** Replays up to the end of a branch, or until the user stops the replay. */
+  async #replay({ history }: SimulatedRun, branch: Branch): Promise<void> {
     const { onProgress } = this.#options;
     try {
       while (!history.seek(branch, replayChunkMs))
-        if ((await onProgress?.(history.nowMs / branch.nowMs)) === 'stop') return false;
-      return true;
+        if ((await onProgress?.(history.nowMs / branch.nowMs)) === 'stop') return;
     } finally {
       await onProgress?.(1);
     }
@@ -221,16 +212,15 @@ export class BranchingSimulation implements ClusterRewind {
     if (run !== this.#run) {
       this.#run = run;
       this.pausesOnViolation.value = false;
-      this.#publish({ shown: createFirstBranch(branch), others: [] }, null);
-    } else if (branch.actions !== shown.branch.actions) this.#publish(this.#tree, this.previousTrace.peek());
+      this.#publish({ shown: createFirstBranch(branch), others: [] });
+    } else if (branch.actions !== shown.branch.actions) this.#publish(this.#tree);
     return run;
   }
 
-  #publish(tree: BranchTree, previousTrace: BranchTrace | null): void {
+  #publish(tree: BranchTree): void {
     const { shown, others } = tree;
     this.#tree = tree;
     batch(() => {
-      this.previousTrace.value = previousTrace;
       this.actions.value = listUserActions(shown.branch.actions);
       this.branches.value = [shown, ...others]
         .sort((a, b) => a.id - b.id)
@@ -262,13 +252,4 @@ function findChange({ leftOut, branch, inheritedCount }: StoredBranch): ClusterB
 /** Returns whether a branch is the first one or differs from its parent by at least one action. */
 function isWorthKeeping(stored: StoredBranch): boolean {
   return stored.from === null || findChange(stored) !== null;
-}
-
-function readTrace({ history, startMs }: SimulatedRun, { id }: StoredBranch): BranchTrace {
-  return {
-    branch: id,
-    run: history.cluster.options.run,
-    events: history.trace.all,
-    nowMs: startMs + history.nowMs,
-  };
 }

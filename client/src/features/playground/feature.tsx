@@ -1,7 +1,7 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { BranchButtons, undoLastAction } from './BranchButtons.js';
-import { BranchControls, BranchDifferenceMark } from './BranchControls.js';
+import { BranchControls } from './BranchControls.js';
 import { ExportRunButton } from './ExportRunButton.js';
 import { OwnNodeSelect } from './OwnNodeSelect.js';
 import { PastMessageButtons } from './PastMessageButtons.js';
@@ -21,7 +21,6 @@ export const playground: Feature = {
     ),
     dialog: (_, { name }) => name === shareDialogName && <ShareDialog />,
     aboveCommandInput: () => <OwnNodeSelect />,
-    timelineMarks: (_, range) => <BranchDifferenceMark {...range} />,
     belowTimeline: () => <BranchControls />,
     clusterButtons: ({ cluster }) => cluster.rewind !== null && <BranchButtons rewind={cluster.rewind} />,
     messageButtons: ({ cluster, viewStore }, props) =>

@@ -116,18 +116,12 @@ async function afterCrash() {
   await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
   const crash = now().controls.actions.value.at(-1);
   if (crash === undefined) throw new Error('expected a crash action');
-  expect(now().compare()).toBeNull();
   return { ...page, crash };
 }
 
-test('a simulation branch describes how it differs from its parent branch, even after a page reload', async () => {
+test('keeps a branch that omits an action after a page reload', async () => {
   const { now, pass, crash } = await afterCrash();
   await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
-  const comparison = {
-    description: expect.stringMatching(/^First difference: .* crashed. in “.First branch.”, but not in this/),
-    position: expect.closeTo(1.4, 0),
-  };
-  expect(now().compare()).toEqual(comparison);
   const savedBranches = now().controls.branches.value.map(({ id, isShown, change }) => ({
     id,
     isShown,
@@ -136,7 +130,6 @@ test('a simulation branch describes how it differs from its parent branch, even 
   vi.clearAllTimers();
   const reloaded = (await openPlayground(3)).now();
   expect(reloaded.controls.branches.value).toMatchObject(savedBranches);
-  expect(reloaded.compare()).toEqual(comparison);
 });
 
 test('shows the same past point of the timeline after a page reload', async () => {
@@ -165,10 +158,6 @@ test('dropping a message at a past point of the run creates a new branch of the 
   expect(now().stores.viewStore.now.value.completed).toContainEqual(
     expect.objectContaining({ id: sent.id, end: 'lost' }),
   );
-  expect(now().compare()).toEqual({
-    description: expect.stringMatching(/^So far, the timeline has the same events/),
-    position: null,
-  });
 });
 
 test.each(listProtocolNames('log'))(
@@ -203,13 +192,12 @@ test('a new protocol run starts without the history of the previous run', async 
   expect(now().controls.branches.value).toHaveLength(2);
   await Promise.all([quorate.stop(), pass(1_000)]);
   await Promise.all([quorate.start({ protocol: 'zab' }), pass(3_000)]);
-  const summary = ({ controls, stores, compare }: ReturnType<typeof now>) => ({
+  const summary = ({ controls, stores }: ReturnType<typeof now>) => ({
     timeline: stores.viewStore.now.value.narration.events.map(({ kind }) => kind),
     branches: controls.branches.value.map((branch) => getBranchLabel(stores, branch)),
     actions: controls.actions.value,
-    comparison: compare(),
   });
-  const clean = { timeline: ['elected'], branches: ['First branch'], actions: [], comparison: null };
+  const clean = { timeline: ['elected'], branches: ['First branch'], actions: [] };
   expect(summary(now())).toEqual(clean);
   await Promise.all([now().controls.undo(), pass(500)]);
   expect(now().quorate.status()).toMatchObject({ protocol: 'zab', paused: false });

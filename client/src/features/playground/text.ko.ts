@@ -11,22 +11,11 @@ export const branches: typeof branchesText.value = {
   undo: '마지막 동작 되돌리기',
   undoHint: '새 분기에서 그 동작 직전으로 돌아갑니다.',
   undoShortcut: '되돌리기(자유 실험에서만)',
-  withoutHint: '또는 동작 하나만 빼고 지금까지 다시 실행해 비교합니다.',
+  withoutHint: '또는 동작 하나만 빼고 지금까지 다시 실행합니다.',
   nothingDone: '아직 아무 동작도 하지 않았습니다.',
   first: '첫 분기',
   another: '새 분기',
   leftOut: (what) => `제외: ${what}`,
-  comparison: {
-    same: (branch) =>
-      `지금까지 타임라인의 이벤트는 ${appendKoreanParticle(`“${branch}”`, '과/와')} 같습니다.`,
-    beyond: (branch) =>
-      `${appendKoreanParticle(`“${branch}”`, '이/가')} 진행된 시점까지는 타임라인이 같습니다.`,
-    other: (branch, here, there) => `첫 차이: 이 분기에서는 ${here}, “${branch}”에서는 ${there}.`,
-    onlyHere: (branch, here) => `첫 차이: ${here}. 이 분기에만 있고 “${branch}”에는 없습니다.`,
-    onlyThere: (branch, there) => `첫 차이: ${there}. “${branch}”에만 있고 이 분기에는 없습니다.`,
-    broadcast: (word) => `“${word}” 브로드캐스트됨`,
-    anotherCommand: '다른 명령',
-  },
   damaged:
     '링크가 잘렸거나 손상되어 처음부터 시작합니다. 링크 전체를 다시 복사하거나 다시 보내 달라고 하세요.',
   otherVersion: (version) =>
@@ -35,7 +24,6 @@ export const branches: typeof branchesText.value = {
     '다른 버전의 Quorate에서 만든 링크라 열 수 없어 처음부터 시작합니다. 그 버전에서 열거나 새 링크를 받으세요.',
   savedFromClass:
     '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 레슨을 살펴보세요.',
-  goToDifference: '그 시점으로',
   share: {
     title: '이 실행 공유',
     about:

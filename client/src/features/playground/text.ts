@@ -12,23 +12,11 @@ export const branchesText = defineText('branches', {
   undo: 'Undo last action',
   undoHint: 'Returns to the moment before it, in a new branch.',
   undoShortcut: 'undo (playground only)',
-  withoutHint: 'Or replay up to now without one action, and compare:',
+  withoutHint: 'Or replay up to now without one action:',
   nothingDone: 'You have not done anything yet.',
   first: 'First branch',
   another: 'New branch',
   leftOut: (what: string) => `Without: ${what}`,
-  comparison: {
-    same: (branch: string) => `So far, the timeline has the same events as in “${branch}”.`,
-    beyond: (branch: string) => `The timeline matches “${branch}” as far as that branch has run.`,
-    other: (branch: string, here: string, there: string) =>
-      `First difference: ${here} in this branch, but ${there} in “${branch}”.`,
-    onlyHere: (branch: string, here: string) =>
-      `First difference: ${here} in this branch, but not in “${branch}”.`,
-    onlyThere: (branch: string, there: string) =>
-      `First difference: ${there} in “${branch}”, but not in this branch.`,
-    broadcast: (word: string) => `“${word}” is broadcast`,
-    anotherCommand: 'another command',
-  },
   damaged:
     'This link is incomplete or damaged, so the playground starts from the beginning. Copy the whole link, or ask for it again.',
   otherVersion: (version: string) =>
@@ -37,7 +25,6 @@ export const branchesText = defineText('branches', {
     'This link was made with another version of Quorate and can’t be opened here, so the page starts from the beginning. Open it in that version, or ask for a new link.',
   savedFromClass:
     'This link contains a run or homework saved from a class, which Quorate no longer opens. Ask your teacher for a recording, or try the lessons below.',
-  goToDifference: 'Rewind to it',
   share: {
     title: 'Share this run',
     about:

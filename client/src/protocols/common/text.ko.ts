@@ -69,7 +69,6 @@ export const wording: typeof wordingText.value = {
   dashedEntry: '점선: 커밋 미확인',
   committedEntry: '커밋됨',
   uncommittedEntry: '커밋 미확인',
-  branchCommitted: (word) => `“${word}” 커밋됨`,
 
   pauseAtCandidacy: '선거가 시작될 때',
   pauseAtLead: '리더가 선출될 때',

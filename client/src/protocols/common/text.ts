@@ -72,7 +72,6 @@ export const wordingText = defineText('wording', {
   dashedEntry: 'dashed: not known to be committed',
   committedEntry: 'committed',
   uncommittedEntry: 'not known to be committed',
-  branchCommitted: (word: string) => `“${word}” is committed`,
 
   pauseAtCandidacy: 'an election starts',
   pauseAtLead: 'a leader is elected',

@@ -82,7 +82,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committedEntry: '선택됨',
     uncommittedEntry: '수락됨',
     pauseAtCommit: '명령이 선택될 때',
-    branchCommitted: (command) => `“${command}” 선택됨`,
   },
   electedWhy: (_, epoch) =>
     `1단계 완료: 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,

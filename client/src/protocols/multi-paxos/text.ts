@@ -84,7 +84,6 @@ export const multiPaxosText = defineText('multiPaxos', {
     committedEntry: 'chosen',
     uncommittedEntry: 'accepted',
     pauseAtCommit: 'a command is chosen',
-    branchCommitted: (command) => `“${command}” is chosen`,
   },
   electedWhy: (_: string, epoch: number) =>
     `Phase 1 is complete: a quorum promised to reject ballots below ${formatNumber(epoch)}.`,

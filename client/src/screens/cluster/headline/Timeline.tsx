@@ -11,7 +11,6 @@ import type { Stores } from '../../../stores/index.js';
 import { useStores } from '../../../stores/index.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { Slot } from '../../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
@@ -72,7 +71,6 @@ export function Timeline() {
         aria-valuetext={past === null ? now : getTimelineEventLabel(stores, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
-      <Slot name="timelineMarks" props={{ first, end }} />
       <ol>
         {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>
