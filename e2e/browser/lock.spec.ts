@@ -1,7 +1,5 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
-import { selectPanel } from '../support/screens/cluster-view.js';
-import { expandRow } from '../support/screens/my-node.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import { generousRaftTimeouts, getItemOrThrow, startRun } from '../support/tabs.js';
 
@@ -20,26 +18,22 @@ test.beforeEach(() => room.reset());
 for (const [protocol, options] of Object.entries(timeouts))
   test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async () => {
     await startRun(tabs, protocol, options);
-    const [{ page: sharedScreen }, holder, next] = [
-      getItemOrThrow(tabs, 0),
-      getItemOrThrow(tabs, 2),
-      getItemOrThrow(tabs, 3),
-    ];
-    // The shared screen only observes and does not join the queue.
-    await sharedScreen.getByRole('button', { name: 'Cluster', exact: true }).click();
-    await selectPanel(sharedScreen, 'Presence and locks');
-    for (const { page } of [holder, next]) {
-      await page.getByRole('button', { name: 'My node', exact: true }).click();
-      await expandRow(page, 'Presence and locks');
-      await page.getByRole('button', { name: 'Check in' }).click();
-      await page.getByRole('button', { name: 'Request lock' }).click();
-      await expect(page.getByRole('button', { name: /Leave queue|Release lock/ })).toBeVisible();
-    }
-    const fencingToken = async (of: typeof next): Promise<number> =>
-      Number(/ticket (\d+)/.exec(await of.page.getByText(/You hold the lock/).innerText())?.[1]);
-    const before = await fencingToken(holder);
-    await expect(sharedScreen.getByText('2 present')).toBeVisible();
+    const [holder, next] = [getItemOrThrow(tabs, 2), getItemOrThrow(tabs, 3)];
+    const entry = { op: 'create', path: '/lock/n-', value: null, ephemeral: true, sequential: true } as const;
+    const requestLock = async ({ page }: typeof next) => {
+      const result = await page.evaluate((command) => window.quorate.submit(command), entry);
+      if (!result.ok || !('index' in result)) throw new Error('The entry was not created.');
+      return result;
+    };
+    const [held, waiting] = [await requestLock(holder), await requestLock(next)];
+    const changes = await next.page.evaluateHandle(async (path) => {
+      const indexes: (number | null)[] = [];
+      await window.quorate.watch(path, ({ index }) => indexes.push(index));
+      return indexes;
+    }, held.path);
     await holder.close();
-    await expect(sharedScreen.getByText('1 present')).toBeVisible();
-    expect(await fencingToken(next)).toBeGreaterThan(before);
+    await expect.poll(() => changes.jsonValue()).toEqual([expect.any(Number)]);
+    const queue = await next.page.evaluate(() => window.quorate.submit({ op: 'list', path: '/lock' }));
+    expect(queue).toMatchObject({ paths: [waiting.path] });
+    expect(waiting.index).toBeGreaterThan(held.index);
   });

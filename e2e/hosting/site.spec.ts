@@ -142,7 +142,7 @@ test('the server serves accessible documentation that can be searched in both la
     ['', 'Search', 'settimer', 'setTimer'],
     ['', 'Search', 'match index', 'match index'],
     ['ko/', '검색', 'settimer', 'setTimer'],
-    ['ko/', '검색', '펜싱', '락과 펜싱 토큰'],
+    ['ko/', '검색', '슬라이드', '슬라이드와 강의 페이지에 넣을 그림'],
   ] as const) {
     await page.goto(`${server.url}/docs/${language}`);
     // The button works once Vue has hydrated the page.

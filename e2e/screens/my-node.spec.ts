@@ -132,21 +132,6 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
 
-test('a tab that loses the distributed lock shows which fencing token has expired @full', async ({
-  page,
-}) => {
-  await open(page, 'tabs=3#my-node');
-  await expandRow(page, 'Presence and locks');
-  await page.getByRole('button', { name: 'Request lock' }).click();
-  const held = page.getByText(/You hold the lock/);
-  const number = /\d+/.exec(await held.innerText())?.[0];
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Crash my node' }).click();
-  await page.getByRole('button', { name: 'Restart my node' }).click();
-  await expandRow(page, 'Presence and locks');
-  await expect(page.getByText(`this tab was away, so you lost ticket ${number}.`)).toBeVisible();
-});
-
 test('a voter’s phone shows the cluster without scrolling, and one button besides the commands @full', async ({
   page,
 }) => {

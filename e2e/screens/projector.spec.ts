@@ -13,10 +13,7 @@ test('the projector shows each panel that the host selects, in large type and wi
   await open(page, 'tabs=9&fixture=leader-elected');
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => window.quorate.resume());
-  await selectPanel(page, 'Presence and locks');
-  await page.getByRole('button', { name: 'Request lock' }).click();
   for (const [label, text] of [
-    ['Presence and locks', /Ada\s*holds the lock/],
     ['Membership', 'Voters (5)'],
     ['Events', 'Events'],
     ['Safety', /invariants hold/],
@@ -37,13 +34,14 @@ test('a projector on another machine follows the host’s panel, and ignores an 
   await open(page, 'tabs=9&fixture=leader-elected&watch=1');
   await page.locator('body[data-fixture=ready]').waitFor();
   const pane = page.locator('.projector .results-pane');
-  for (const [name, data, text] of [
-    ['events', null, 'became the leader'],
-    ['no-such-panel', null, 'Replicated log'],
+  for (const [name, text] of [
+    ['membership', 'Voters (5)'],
+    ['events', 'became the leader'],
+    ['no-such-panel', 'Replicated log'],
   ] as const) {
     await page.evaluate((panel) => window.dev.sim.host.room.projector.setProjectorPanel(panel), {
       name,
-      data,
+      data: null,
     });
     await expect(pane).toContainText(text);
   }

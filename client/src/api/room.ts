@@ -44,7 +44,7 @@ export type ProjectorOverlay = 'code' | 'evidence';
 /** The panel that the host or a co-host has selected, which the projector views show beside the cluster. */
 export type ProjectorPanel = {
   readonly name: string;
-  /** The panel's data as JSON, if only the tab that selected it has that data. */
+  /** The number of the group or question that a page about the groups shows. Null for other panels. */
   readonly data: string | null;
 };
 

@@ -1,5 +1,4 @@
 import { byzantine } from '../features/byzantine/feature.js';
-import { coordination } from '../features/coordination/feature.js';
 import { leases } from '../features/leases/feature.js';
 import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
@@ -30,7 +29,6 @@ export const allFeatures: readonly Feature[] = [
   groups,
   membership,
   leases,
-  coordination,
   classroom,
   groupLabs,
   plans,

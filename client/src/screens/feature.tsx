@@ -56,8 +56,6 @@ export type SlotProps = {
 
   /** Replaces the button that crashes the user's own node, on that node's screen. */
   ownFault: { readonly member: ClusterMember };
-  /** Extra collapsible rows at the end of the My node screen. Each row is a `Disclosure`. */
-  ownDetails: NoProps;
 };
 
 type NoProps = Record<never, never>;
@@ -79,10 +77,8 @@ export type Panel = {
   readonly Content: FunctionComponent;
   /** The projector's version of a panel that only the teacher's tab can show, such as one made of controls. */
   readonly projection?: {
-    /** Returns the data that the teacher's tab sends to the projector as JSON. */
-    readonly getData?: (stores: Stores) => unknown;
-    /** Renders the panel on the projector. It must validate `data`, which comes from another tab. */
-    readonly Content: FunctionComponent<{ readonly data: unknown }>;
+    readonly isAvailable: (stores: Stores) => boolean;
+    readonly Content: FunctionComponent;
   };
 };
 

@@ -12,7 +12,7 @@ import {
   type ReadCommand,
   sequentialPathDigits,
 } from './command.js';
-import { checkWritePermission, findReservedQueue } from './reserved-paths.js';
+import { checkWritePermission } from './reserved-paths.js';
 import { type CommandOrigin, createWatchKey, SessionResources } from './session-resources.js';
 import { createFailedCommandResult, getPathPrefix, KeyValueTree } from './tree.js';
 
@@ -46,7 +46,7 @@ export class StoreContents {
 
   /** Executes a change and returns its result. Throws a `CommandError` if it is not permitted. */
   write(command: Change, origin: CommandOrigin): CommandResult {
-    const refused = checkWritePermission(command, origin.client, this.ownerOf(command.path));
+    const refused = checkWritePermission(command, origin.client);
     if (refused !== null) throw new CommandError(refused);
     const result = this.change(command, origin);
     if (!result.ok && result.reason === 'quota-exceeded') this.clientOverQuota = origin.client;
@@ -68,22 +68,6 @@ export class StoreContents {
   release(session: number, index: Index): void {
     for (const path of this.resources.release(session))
       this.changeAndNotify(path, index, () => this.tree.delete(path));
-  }
-
-  private ownerOf(path: string): NodeId | null {
-    const { owner } = this.tree.get(path);
-    return owner === undefined ? null : this.resources.owner(owner).client;
-  }
-
-  /**
-   * Removes the client's earlier entry from the attendance list or the lock queue. A client that joins again,
-   * for example after a reload, thus loses its earlier place.
-   */
-  private leaveQueue(path: string, { client, index }: CommandOrigin): void {
-    const queue = findReservedQueue(path);
-    if (queue === undefined) return;
-    for (const name of this.tree.childNames(queue))
-      if (this.ownerOf(`${queue}/${name}`) === client) this.delete(`${queue}/${name}`, index);
   }
 
   private lookUp(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
@@ -129,7 +113,6 @@ export class StoreContents {
     if (current.version > 0) return createFailedCommandResult(op, path, 'exists', current);
     if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs))
       return createFailedCommandResult(op, path, 'quota-exceeded', current);
-    this.leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
     const version = this.changeAndNotify(path, index, () => this.tree.put(path, value, origin.client, owner));
     if (typeof version === 'number') return { ok: true, op, path, version, index };

@@ -49,7 +49,6 @@ export {
   tryDecodeAnswer,
 } from './envelope.js';
 export { encodeOperation, isValidUserPath, parseCommand } from './parse-command.js';
-export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
 export {
   encodeSessionExpiryClaim,
   isSessionExpiryClaim,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, decodeResult, storeLimits } from './command.js';
+import { type Command, storeLimits } from './command.js';
 import { decodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
 import { encodeOperation } from './parse-command.js';
 import { createStore } from './store.js';
@@ -16,11 +16,7 @@ function setUp() {
     const envelope = { client, session: store.appliedIndex, sequence: 1, firstUnanswered: 1 };
     return decodeAnswer(apply(encodeEnvelope({ ...envelope, operation: encodeOperation(command) }))).kind;
   };
-  const list = (path: string): readonly string[] => {
-    const result = decodeResult(store.query(encodeOperation({ op: 'list', path })));
-    return 'paths' in result ? result.paths : [];
-  };
-  return { store, submit, list };
+  return { store, submit };
 }
 
 const say = (client: string, value: string): Command => ({ op: 'put', path: `/chat/${client}`, value });
@@ -54,32 +50,5 @@ describe('the reserved paths below /chat', () => {
     const senders = storeLimits.maxListPaths + 1;
     for (let i = 0; i < senders; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));
     expect(store.tally()).toEqual([['pizza', senders]]);
-  });
-});
-
-describe.each(['/here', '/mutex'])('in the queue %s', (queue) => {
-  const join = { op: 'create', path: `${queue}/n-`, value: 'x', ephemeral: true, sequential: true } as const;
-  const first = `${queue}/n-0000000002`;
-
-  test.each<[string, Command]>([
-    ['delete the entry of another', { op: 'delete', path: first }],
-    ['overwrite the entry of another', { op: 'put', path: first, value: 'y' }],
-    ['jump ahead', { ...join, path: `${queue}/a-` }],
-    ['choose its number', { ...join, path: `${queue}/n-0000000001`, sequential: false }],
-    ['create an entry that outlives it', { ...join, ephemeral: false }],
-  ])('a client cannot %s', (_, command) => {
-    const { submit, list } = setUp();
-    submit('ada', join);
-    expect(submit('eve', command)).toBe('bad-command');
-    expect(list(queue)).toEqual([first]);
-  });
-
-  test('a client that joins a second time loses its earlier place', () => {
-    const { submit, list } = setUp();
-    for (const client of ['ada', 'jun', 'ada']) submit(client, join);
-    const [jun, ada] = [`${queue}/n-0000000004`, `${queue}/n-0000000006`];
-    expect(list(queue)).toEqual([jun, ada]);
-    submit('ada', { op: 'delete', path: ada });
-    expect(list(queue)).toEqual([jun]);
   });
 });

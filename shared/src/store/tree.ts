@@ -122,7 +122,7 @@ export class KeyValueTree {
     const bytes = bytesOf(path, entry);
     const growth = { entries: version === 1 ? 1 : 0, bytes: bytes - (at?.bytes ?? 0) };
     const charge = at?.entry?.writer === writer ? growth : { entries: 1, bytes };
-    // A client has at most three reserved entries, and can chat and take the lock even with a used-up quota.
+    // A client has at most one reserved entry, and can chat even with a used-up quota.
     const refusal = this.usage.check(writer, charge, growth, isReservedPath(path));
     if (refusal !== null) return refusal;
     this.set(at ?? this.findOrCreate(path), entry, bytes);

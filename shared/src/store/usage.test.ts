@@ -55,15 +55,12 @@ test('an overwritten entry is charged to its new writer', () => {
   expect([put(store, 'ada', '/x0'), put(store, 'eve', '/a')]).toEqual(['ok', 'ok']);
 });
 
-test('a client at its quota can still chat, join the queues, and update or delete its entries', () => {
+test('a client at its quota can still chat, and update or delete its entries', () => {
   const store = fillAsEve();
-  const join = { op: 'create', value, ephemeral: true, sequential: true } as const;
   const commands: readonly Command[] = [
     { op: 'delete', path: '/x0' },
     { op: 'put', path: '/x0', value },
     { op: 'put', path: '/chat/eve', value },
-    { ...join, path: '/here/n-' },
-    { ...join, path: '/mutex/n-' },
     { op: 'put', path: '/x1', value },
   ];
   for (const command of commands) expect(submit(store, 'eve', command), command.path).toBe('ok');

@@ -13,8 +13,9 @@ import { WireError } from './wire-error.js';
  * - 6: a leader announces its speed.
  * - 7: message fields, the path of the lock queue and the store's error texts, which its digest covers, were renamed.
  * - 8: a log entry may hold a batch of commands.
+ * - 9: `/here` and `/mutex` are ordinary paths.
  */
-export const frameVersion = 8;
+export const frameVersion = 9;
 /**
  * Maximum size of a frame. It fits the largest protocol message (1 MiB of entries) and is within what a link
  * between tabs accepts.

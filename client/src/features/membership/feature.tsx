@@ -16,7 +16,10 @@ export const membership: Feature = {
       isAvailable: ({ cluster }) =>
         supportsReconfiguration(cluster) && canControl(cluster) && isRunActive(cluster),
       Content: MembershipPanel,
-      projection: { Content: ProjectedMembership },
+      projection: {
+        isAvailable: ({ cluster }) => supportsReconfiguration(cluster) && isRunActive(cluster),
+        Content: ProjectedMembership,
+      },
     },
   ],
 };

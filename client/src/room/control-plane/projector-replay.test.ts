@@ -73,9 +73,9 @@ test('the projector shows the panel that the host or a co-host selected last, an
 test('oversized panel data is dropped before sending, so that other tabs still accept the panel selection', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const sim = createSimulatedRoom(2, 9);
-  sim.host.room.projector.setProjectorPanel({ name: 'coordination', data: 'x'.repeat(10_000) });
+  sim.host.room.projector.setProjectorPanel({ name: 'group', data: 'x'.repeat(10_000) });
   sim.advance(2_000);
-  expect(sim.tab(1).room.info().projectorPanel).toEqual({ name: 'coordination', data: null });
+  expect(sim.tab(1).room.info().projectorPanel).toEqual({ name: 'group', data: null });
   expect(warn).toHaveBeenCalledOnce();
   warn.mockRestore();
 });

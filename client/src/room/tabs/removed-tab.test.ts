@@ -1,4 +1,4 @@
-import { getQueueEntryPrefix, reservedQueuePaths, storeLimits } from '@quorate/shared/store';
+import { storeLimits } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { getLatestMessageCounts } from '../../model/membership/summaries.js';
@@ -47,16 +47,13 @@ test.each([
     const sim = await start(protocol, count);
     const { quorate } = sim.host;
     const eve = sim.tab(count);
-    const queues = [...Object.values(reservedQueuePaths), '/lock'];
     const entry = { value: 'Eve', ephemeral: true, sequential: true, sessionMs: storeLimits.sessionMs.max };
-    for (const queue of queues)
-      expect(
-        await sim.waitFor(eve.quorate.submit({ op: 'create', path: getQueueEntryPrefix(queue), ...entry })),
-      ).toMatchObject({ ok: true });
+    expect(await sim.waitFor(eve.quorate.submit({ op: 'create', path: '/lock/n-', ...entry }))).toMatchObject(
+      { ok: true },
+    );
     await sim.waitFor(quorate.members.remove(eve.id));
     sim.advance(2_000);
-    for (const path of queues)
-      expect(await sim.waitFor(quorate.submit({ op: 'list', path }))).toMatchObject({ paths: [] });
+    expect(await sim.waitFor(quorate.submit({ op: 'list', path: '/lock' }))).toMatchObject({ paths: [] });
   },
 );
 

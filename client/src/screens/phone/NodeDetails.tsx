@@ -11,7 +11,6 @@ import { PendingEventsList } from '../cluster/inspector/PendingEvents.js';
 import { CommittedMessageCounts } from '../commands/MessageControls.js';
 import { ProtocolInput } from '../commands/ProtocolInput.js';
 import { commandText, submitText } from '../commands/text.js';
-import { Slot } from '../feature.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { Disclosure } from './Disclosure.js';
 import { myNodeText } from './text.js';
@@ -52,7 +51,6 @@ export function NodeDetails({ member }: { readonly member: ClusterMember | undef
             <CommittedMessageCounts />
           </Disclosure>
         )}
-        <Slot name="ownDetails" />
         {isLog && canTypeFreely(room) && (
           // The input is rendered even while it is folded, so that its shortcut can find it.
           <details class="disclosure">

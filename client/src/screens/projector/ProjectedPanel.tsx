@@ -35,10 +35,7 @@ export function describeSelectedPanel(stores: Stores): ProjectorPanel | null {
   const page = navigation.groupPage.value;
   if (page !== null) return { name: page.name, data: String(page.number) };
   const name = getRoomLesson(room) === null ? navigation.panel.value : null;
-  if (name === null) return null;
-  const { projection, isAvailable } = getAllPanels().find((panel) => panel.name === name) ?? {};
-  if (projection === undefined || isAvailable?.(stores) === false) return { name, data: null };
-  return { name, data: JSON.stringify(projection.getData?.(stores) ?? null) };
+  return name === null ? null : { name, data: null };
 }
 
 /** Returns the available panels that every tab can draw from the trace alone. The first is the default. */
@@ -55,8 +52,8 @@ export function ProjectedPanel({ panel }: { readonly panel?: ProjectorPanel | un
   const projection = getAllPanels().find(({ name }) => name === selected?.name)?.projection;
   return (
     <div class="panel results-pane">
-      {projection !== undefined && typeof selected?.data === 'string' ? (
-        <projection.Content data={parseJson(selected.data)} />
+      {projection?.isAvailable(stores) === true ? (
+        <projection.Content />
       ) : (
         <TracePanel name={selected?.name} />
       )}
@@ -78,14 +75,4 @@ function TracePanel(props: { readonly name: string | undefined }) {
       <panel.Content />
     </>
   );
-}
-
-/** Returns null if the text is not JSON. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    console.warn('The data of the projected panel is malformed:', error);
-    return null;
-  }
 }

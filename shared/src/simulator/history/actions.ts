@@ -15,7 +15,6 @@ import {
   pauseTriggers,
   type RequestResult,
 } from '../../runtime/index.js';
-import { reservedQueuePaths, tryDecodeOperation } from '../../store/index.js';
 import type { InteractiveCluster } from './interactive-cluster.js';
 
 const name = v.pipe(v.string(), v.maxLength(128));
@@ -67,22 +66,13 @@ export type SimulationAction = Readonly<v.InferOutput<typeof simulationActionSch
 
 /**
  * Returns whether an action is one that users would not think of undoing: it pauses or resumes the cluster,
- * changes its speed or breakpoints, reveals a Byzantine node, opens a client session (an empty proposal), or
- * refreshes a built-in queue.
+ * changes its speed or breakpoints, reveals a Byzantine node, or opens a client session (an empty proposal).
  */
 export function isPassiveAction(action: SimulationAction): boolean {
-  if (action.type === 'propose' || action.type === 'read')
-    return action.operation.length === 0 || isQueueRead(action.operation);
+  if (action.type === 'propose' || action.type === 'read') return action.operation.length === 0;
   return ['pause', 'resume', 'runUntil', 'setSpeed', 'addBreakpoint', 'removeBreakpoints', 'reveal'].includes(
     action.type,
   );
-}
-
-/** Returns whether an operation reads a built-in queue, which a page does by itself to display the queue. */
-function isQueueRead(operation: Uint8Array): boolean {
-  const command = tryDecodeOperation(operation);
-  if (command?.op !== 'watch' && command?.op !== 'get') return false;
-  return Object.values(reservedQueuePaths).some((queue) => `${command.path}/`.startsWith(`${queue}/`));
 }
 
 /**

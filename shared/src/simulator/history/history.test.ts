@@ -212,23 +212,6 @@ describe('ClusterHistory', () => {
       history.perform({ type: 'addBreakpoint', id: `${i}`, breakpoint });
     expect(() => history.perform({ type: 'addBreakpoint', id: 'extra', breakpoint })).toThrow(RangeError);
   });
-
-  it('skips the reads that refresh a built-in queue when it undoes an action', () => {
-    const history = start();
-    history.perform({ type: 'crash', node: jun });
-    history.advance(100);
-    history.perform({
-      type: 'propose',
-      node: ada,
-      operation: encodeOperation({ op: 'watch', path: '/mutex', of: 'children' }),
-    });
-    history.perform({
-      type: 'read',
-      node: ada,
-      operation: encodeOperation({ op: 'get', path: '/here/n-1' }),
-    });
-    expect(undoLastAction(history.branch)?.actions).toEqual([]);
-  });
 });
 
 describe('the stored trace', () => {

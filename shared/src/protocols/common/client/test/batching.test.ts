@@ -7,6 +7,7 @@ import {
   encodeOperation,
   listEntryOperations,
 } from '../../../../store/index.js';
+import { encodeValue } from '../../../../wire/index.js';
 import type { ClientMessage, ClientRequest } from '../messages.js';
 import type { LeaderClientOptions } from '../options.js';
 import { encodeTextResult, sessionExpiredResult, startClient } from './client.js';
@@ -23,7 +24,7 @@ const sizesOf = (effects: Effects): number[] =>
 const errorsOf = (effects: Effects): string[] =>
   effects.flatMap((each) => (each.type === 'refuse' ? each.error : []));
 
-function start(options: Partial<LeaderClientOptions> = {}) {
+function start(options: Partial<LeaderClientOptions> = {}, encode = encodeOperation) {
   const client = startClient({ implicitSessions: true, ...options }, ['s1']);
   const store = createStore();
   let request = 0;
@@ -32,7 +33,7 @@ function start(options: Partial<LeaderClientOptions> = {}) {
       client.step({
         type: 'propose',
         request: ++request,
-        operation: encodeOperation(command),
+        operation: encode(command),
         mayBatch,
         hasMore: at + 1 < commands.length,
       }),
@@ -78,10 +79,10 @@ test('a batch is no larger than the largest command', () => {
 });
 
 test('a retried batch is executed once, and each command receives its own result', () => {
-  const { client, submit, apply, respond } = start();
+  const { client, submit, apply, respond } = start({}, encodeValue);
   const failing: Command[] = [
     { op: 'cas', path: '/a', from: 0, to: 1 },
-    { op: 'put', path: '/mutex/x', value: 1 },
+    { op: 'put', path: 'invalid path', value: 1 },
   ];
   for (const { body } of sentBy(submit([...puts(3), ...failing, ...puts(3)]))) apply(body);
   const outcomes = respond(client.fire('retry', 250)).flatMap((each): unknown[] => {

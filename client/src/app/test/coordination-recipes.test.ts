@@ -6,7 +6,6 @@ import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import type { CommandResult, QuorateApi } from '../../api/types.js';
-import { DistributedQueue } from './queue.js';
 
 type HeldLock = { readonly path: string; readonly token: number; unlock(): Promise<CommandResult> };
 /** The example functions in docs/api.md that implement coordination, such as locks and barriers. */
@@ -110,70 +109,19 @@ describe.each(protocols)('coordination recipes under %s', (protocol) => {
     expect(lost).toEqual([`${away.id} /members: the session ended`]);
   });
 
-  test('the lock passes to the next tab in the queue when its holder closes or releases it', async () => {
-    const sim = await startRoom(protocol, 5);
-    const tabs = [sim.tab(1), sim.tab(2), sim.tab(3)] as const;
-    const [first, second, third] = tabs.map(({ quorate }) => new DistributedQueue(quorate, '/mutex'));
-    const labels = { [tabs[0].id]: 'first', [tabs[1].id]: 'second', [tabs[2].id]: 'third' };
-    const names = (queue: DistributedQueue | undefined) =>
-      queue?.entries.value?.map(({ owner }) => labels[owner]).join(' ');
-    for (const [i, queue] of [first, second, third].entries()) {
-      const joined = queue?.join(sim.tab(i + 1));
-      await until(sim, () => queue?.entries.value != null);
-      await joined;
-    }
-    await until(sim, () => names(second) === 'first second third');
-    tabs[0].close();
-    await until(sim, () => names(third) === 'second third');
-    expect(second?.own.value?.number).toBeGreaterThan(first?.own.value?.number ?? 0);
-    const left = second?.leave();
-    await until(sim, () => names(third) === 'third' && second?.own.value === null);
-    await left;
-  });
-
-  test('a lock’s new holder has a higher fencing token than a frozen holder whose session expired', async () => {
-    const sim = await startRoom(protocol, 6);
+  test('a frozen lock holder loses the lock to a higher fencing token, and is notified on resuming', async () => {
+    const sim = await startRoom(protocol, 7);
     const [frozen, next] = [sim.tab(2), sim.tab(3)];
-    const [old, successor] = [
-      new DistributedQueue(frozen.quorate, '/mutex'),
-      new DistributedQueue(next.quorate, '/mutex'),
-    ];
-    for (const [queue, tab] of [
-      [old, frozen],
-      [successor, next],
-    ] as const) {
-      const joined = queue.join(tab);
-      await until(sim, () => queue.entries.value !== null);
-      await joined;
-    }
-    const holdsLock = ({ own, entries }: DistributedQueue): boolean =>
-      own.value !== null && entries.value?.[0]?.path === own.value.path;
-    expect([old, successor].map(holdsLock)).toEqual([true, false]);
+    const old = await sim.waitFor(loadRecipes(frozen).lock('/lock', 'old'));
+    const notifications: (number | null)[] = [];
+    await sim.waitFor(frozen.quorate.watch(old.path, ({ index }) => notifications.push(index)));
     frozen.freeze();
-    await until(sim, () => holdsLock(successor));
-    sim.advance(20_000);
+    const held = await sim.waitFor(loadRecipes(next).lock('/lock', 'next'));
+    expect(held.token).toBeGreaterThan(old.token);
     frozen.thaw();
-    expect([old, successor].map(holdsLock)).toEqual([true, true]);
-    const number = old.own.value?.number ?? Number.NaN;
-    expect(successor.own.value?.number).toBeGreaterThan(number);
-    await until(sim, () => old.own.value === null, 1_000);
-    expect(old.lost.value).toEqual({ number, run: frozen.quorate.status().run });
-    expect(holdsLock(successor)).toBe(true);
+    await until(sim, () => notifications.length > 0, 1_000);
+    expect(notifications).toEqual([null]);
   });
-});
-
-test('a frozen lock holder is notified on resuming that it has lost the lock', async () => {
-  const sim = await startRoom('raft', 7);
-  const [frozen, next] = [sim.tab(2), sim.tab(3)];
-  const old = await sim.waitFor(loadRecipes(frozen).lock('/lock', 'old'));
-  const notifications: (number | null)[] = [];
-  await sim.waitFor(frozen.quorate.watch(old.path, ({ index }) => notifications.push(index)));
-  frozen.freeze();
-  const held = await sim.waitFor(loadRecipes(next).lock('/lock', 'next'));
-  expect(held.token).toBeGreaterThan(old.token);
-  frozen.thaw();
-  await until(sim, () => notifications.length > 0, 1_000);
-  expect(notifications).toEqual([null]);
 });
 
 test('a waiter does not acquire a held lock when the waiter ahead of it gives up', async () => {
@@ -207,12 +155,18 @@ test('client sessions do not expire when the cluster is slowed to 1/20 speed', a
   const voters = sim.tabs.slice(0, 3).map(({ id }) => id);
   await sim.waitFor(sim.host.quorate.start({ protocol: 'multi-paxos', voters }));
   await sim.waitFor(sim.host.quorate.speed.set(1 / 20));
-  const queues = sim.tabs.map(({ quorate }) => new DistributedQueue(quorate, '/here'));
-  const joined = Promise.all(queues.map((queue, i) => queue.join(sim.tab(i))));
-  const counts = (): string => queues.map(({ entries }) => entries.value?.length).join();
+  const sizes = sim.tabs.map(() => 0);
+  for (const [i, tab] of sim.tabs.entries())
+    loadRecipes(tab)
+      .join('/members', tab.id, (paths) => {
+        sizes[i] = paths.length;
+      })
+      .catch(() => {
+        sizes[i] = 0;
+      });
+  const counts = (): string => sizes.join();
   const all = '4,4,4,4';
   await until(sim, () => counts() === all);
-  await joined;
   // Wait for several session timeouts.
   const endsAt = sim.clock.now() + 20_000;
   await until(sim, () => counts() !== all || sim.clock.now() > endsAt);
