@@ -97,10 +97,6 @@ export class TimeTravel {
     return (this.finished.peek() ?? this.#recording)?.recording.items ?? [];
   }
 
-  get isNearlyFull(): boolean {
-    return this.#recording?.recording.isNearlyFull ?? false;
-  }
-
   /** Records the faults that are active from `localMs` onwards. */
   recordFaults(on: readonly ActiveFault[], localMs: number): void {
     this.#faults = [...this.#faults, { localMs, on }].slice(-maxFaultChanges);

@@ -5,8 +5,8 @@ import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { saveLines } from '../../ui/platform/save.js';
+import { buildRecording, saveRecording } from './save-recording.js';
 import { recordingsText } from './text.js';
-import { buildRecording, saveRecording } from './unsaved-recordings.js';
 import './recorded.css';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */

@@ -62,14 +62,6 @@ export class TraceRecording {
     return this.#items;
   }
 
-  /** True if the oldest items will soon be discarded, or have been. */
-  get isNearlyFull(): boolean {
-    return (
-      this.#weight > (maxRecordedItems * 3) / 4 ||
-      findFloodSurplus(this.#nodeWeights, (maxRecordedItems * 2) / 3).size > 0
-    );
-  }
-
   /** Creates a recording of `run` that initially contains `items`, which must be in chronological order. */
   constructor(rules: TraceRules, run: string, items: readonly RecordedItem[] = []) {
     this.#rules = rules;
