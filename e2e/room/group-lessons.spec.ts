@@ -8,17 +8,21 @@ async function advance(page: Page, step: number): Promise<void> {
   await expect(page.getByRole('img', { name: `Step ${step} of 5` })).toBeVisible(stepTimeout);
 }
 
-test('a study group finishes a lesson although the tab that runs the script closes @full', async ({
+test('a study group finishes a lesson although one member reloads and its host leaves @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['Ada', 'Jun', 'Minji']);
   const { page: host } = getHostTab(tabs);
-  for (const { page } of tabs) await page.setViewportSize({ width: 390, height: 844 });
+  for (const { page } of tabs) await page.setViewportSize({ width: 390, height: 664 });
   await host.evaluate(async () => {
     await window.quorate.groups.split(3, { includesHost: true });
     await window.quorate.groups.start({ kind: 'lesson', id: 'election-restriction' });
   });
+  for (const { page } of tabs) {
+    await expect(page.getByRole('button', { name: /^Crash (Ada|Jun|Minji)/ })).toBeVisible(stepTimeout);
+    await expect(page.getByText(/close your tab/)).toHaveCount(0);
+  }
   await advance(getItemOrThrow(tabs, 1).page, 2);
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
   await host.keyboard.press('a');
@@ -26,12 +30,15 @@ test('a study group finishes a lesson although the tab that runs the script clos
   for (const { page } of tabs) await page.getByRole('button', { name: /Only / }).last().click();
   await expect(host.getByText('3 of 3 answered')).toBeVisible();
 
-  const lesson = await host.evaluate(() => window.quorate.room().lesson);
-  expect(lesson?.isSimulated).toBe(false);
-  const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const closing = getItemOrThrow(tabs, ids.indexOf(lesson?.by ?? ''));
-  const others = tabs.filter((tab) => tab !== closing);
-  await closing.close();
+  const others = tabs.slice(1);
+  const { page: reloading } = getItemOrThrow(others, 0);
+  const question = await host.locator('.lesson-poll').innerText();
+  await getHostTab(tabs).close();
+  await reloading.reload();
+  await expect(reloading.locator('.lesson-poll')).toHaveText(question, {
+    ...stepTimeout,
+    useInnerText: true,
+  });
   await advance(getItemOrThrow(others, 1).page, 3);
   for (const { page } of others) {
     await expect(page.getByText('Correct.')).toBeVisible(stepTimeout);
@@ -49,4 +56,34 @@ test('a study group finishes a lesson although the tab that runs the script clos
     await expect(page.getByText('The group has finished this lesson.')).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
+  await first.locator('.lesson-buttons summary').click();
+  await first.getByRole('button', { name: 'Restart the lesson' }).click();
+  await expect(second.getByLabel('Step 1 of')).toBeVisible(stepTimeout);
+  await second.keyboard.press('ArrowRight');
+  await expect(first.getByLabel('Step 2 of')).toBeVisible(stepTimeout);
+});
+
+test('a teacher opens a group’s lesson, and compares the answers to its reworded question @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['Prof', 'Kim', 'Lea']);
+  const [{ page: teacher }, { page: student }] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
+  await teacher.evaluate(async () => {
+    const wording = { 'predict.question': 'Can {behind} win?' };
+    await window.quorate.groups.split(2);
+    await window.quorate.groups.start({ kind: 'lesson', id: 'election-restriction', wording });
+    await window.quorate.groups.moveTo(2);
+  });
+  await student.getByRole('button', { name: /Only / }).last().click(stepTimeout);
+  const question = await student
+    .locator('.lesson-poll')
+    .getByText(/^Can .+ win\?$/)
+    .innerText();
+  await expect(teacher.getByText('1 of 2 answered')).toBeVisible();
+  await teacher.getByRole('button', { name: /Group 1/ }).click();
+  await expect(teacher.locator('.lesson-poll')).toContainText(question, stepTimeout);
+  await teacher.locator('.group-bar').getByRole('button').click();
+  await teacher.getByRole('button', { name: /^Compare/ }).click();
+  await expect(teacher.getByRole('heading', { name: question })).toBeVisible();
 });

@@ -1,11 +1,17 @@
 import type { LabProgress } from './labs.js';
-import type { LessonProgress, LessonRequest, LessonWording } from './lessons.js';
+import type { GroupLessonProgress, LessonWording } from './lessons.js';
 
 /* Group work: the seating, the activity that the teacher assigns, and what each group reports. */
 
 /** What every group works on: a lab, a guided lesson, or free experiments with a protocol. */
 export type GroupActivity =
-  | { readonly kind: 'lab' | 'lesson'; readonly id: string; readonly wording?: LessonWording }
+  | {
+      readonly kind: 'lab' | 'lesson';
+      readonly id: string;
+      readonly wording?: LessonWording;
+      /** The language code of a lesson's example commands. By default, each page uses its own language. */
+      readonly language?: string;
+    }
   | { readonly kind: 'protocol'; readonly protocol: string; readonly options?: unknown };
 
 /** An activity that the groups have started. */
@@ -63,13 +69,15 @@ export type CurrentGroup = Group & {
    */
   readonly coordinator: string | null;
   readonly lab: LabProgress | null;
+  /** Null unless the activity is a lesson. */
+  readonly lesson: GroupLessonProgress | null;
   readonly answers: readonly GroupAnswer[];
 };
 
 /** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
 export type NodeAvailability = 'up' | 'crashed' | 'closed' | 'silent';
 
-/** A group's run. A lab or a lesson reveals its own outcome, so there the last four fields are false or empty. */
+/** A group's run. A lab reveals its own outcome, so there the last four fields are false or empty. */
 export type GroupRunReport = {
   readonly id: string;
   readonly protocol: string;
@@ -96,7 +104,7 @@ export type GroupReport = {
   readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
-  readonly lesson: Pick<LessonProgress, 'status' | 'scenes' | 'isSimulated' | 'group' | 'awaited'> | null;
+  readonly lesson: GroupLessonProgress | null;
   /** The `question` of the poll that the members are answering, or null. */
   readonly openQuestion: string | null;
   readonly answers: readonly AnswerTally[];
@@ -164,10 +172,10 @@ export interface GroupsApi {
    */
   setLab(progress: LabProgress): Promise<void>;
   /**
-   * Sends a request to the page that runs the current group's lesson. Next has no effect unless `revision` is the
-   * lesson's current one, so two members who press it at once advance one step.
+   * Records the current group's place in its lesson. Has no effect unless `revision` is one more than the recorded
+   * one, so two members who press Next at once advance one step. Rejects with `not-allowed` during the teacher's pause.
    */
-  requestLesson(request: LessonRequest, revision: number): Promise<void>;
+  setLesson(progress: GroupLessonProgress): Promise<void>;
   /** Records this member's answer to one of its group's questions, replacing any earlier answer. */
   answer(question: string, choice: string): Promise<void>;
 }

@@ -44,9 +44,8 @@ export type LessonProgress = {
   readonly status: 'running' | 'waiting' | 'interrupted';
   /** The steps reached so far, in order. */
   readonly scenes: readonly Scene[];
-  /** Ignored in a group, which uses the wording of the assigned activity. */
   readonly wording?: LessonWording;
-  /** The language code of the example commands. Every page's simulations use them, as does a page that takes over. */
+  /** The language code of the example commands. Every page's simulations use them. */
   readonly language?: string;
   /** True if every page runs the lesson in a simulated cluster, instead of showing the room's tabs. */
   readonly isSimulated?: boolean;
@@ -58,19 +57,7 @@ export type LessonProgress = {
   readonly excluded?: readonly string[];
   /** The voters of the run that a replay or a simulation replaces. Simulated voters take their names. */
   readonly formerVoters?: readonly string[];
-  /** What another member needs to take over a group's lesson. Absent if a teacher leads the lesson. */
-  readonly group?: {
-    /** Must increase with each update, so that a page which has been replaced cannot undo later progress. */
-    readonly revision: number;
-    /** The number of the step that the script has reached or is running to, from 1. */
-    readonly step: number;
-    /** The serial number of the last of the teacher's moves that the group has followed, or 0. */
-    readonly move: number;
-  };
 };
-
-/** A request to the page that runs a group's lesson: to press Next, or to run to a step in a new run. */
-export type LessonRequest = 'next' | LessonReplay;
 
 export type LessonReplay = {
   /** The number of the step, from 1. The earlier steps are fast-forwarded. */
@@ -88,9 +75,18 @@ export type LessonView = {
   readonly trial?: { readonly index: number; readonly serial: number; readonly isSkipped: boolean };
 };
 
-/** The current lesson of a room or a group. `by` is the tab that runs its script, and has yet to handle `request`. */
-export type LessonInfo = LessonProgress & {
-  readonly by: string;
-  readonly request?: LessonRequest;
-  readonly view?: LessonView;
+/** The lesson that a room is being taught. `by` is the tab that runs its script. */
+export type LessonInfo = LessonProgress & { readonly by: string; readonly view?: LessonView };
+
+/** A group's place in its assigned lesson. Each page derives everything else from its own simulation. */
+export type GroupLessonProgress = {
+  /** The number of updates so far. */
+  readonly revision: number;
+  /** The serial number of the last of the teacher's moves that the group has followed, or 0. */
+  readonly move: number;
+  /** The number of the step that the group has reached, from 1. */
+  readonly step: number;
+  /** The members whose names the simulated nodes take. */
+  readonly namesakes: readonly string[];
+  readonly view: LessonView | null;
 };

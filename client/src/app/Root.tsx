@@ -12,7 +12,7 @@ import { topBarText } from '../screens/frame/text.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
 import { useConnection, useStores } from '../stores/index.js';
-import { getGroupLabId, getRoomLesson, isSpectator } from '../stores/room.js';
+import { isSpectator, showsLessonOrLab } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
@@ -35,8 +35,7 @@ export function Root({ getActions, customPage, home }: RootProps) {
   const { room, navigation } = useStores();
   const page = usePage();
   const isRoom = page === 'room';
-  const view =
-    getRoomLesson(room) === null && getGroupLabId(room) === null ? navigation.view.value : 'lesson';
+  const view = showsLessonOrLab(room) ? 'lesson' : navigation.view.value;
   const shown = customPage?.name ?? (isRoom ? view : page);
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;

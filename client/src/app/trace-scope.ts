@@ -2,7 +2,7 @@ import { computed, effect } from '@preact/signals';
 import type { TraceScope } from '../api/types.js';
 import { getProtocolKind } from '../cluster/cluster.js';
 import type { Stores } from '../stores/index.js';
-import { getGroupLabId, getRoomLesson } from '../stores/room.js';
+import { showsLessonOrLab } from '../stores/room.js';
 
 type ScopeStores = Stores<'cluster' | 'room' | 'navigation' | 'timeline'>;
 
@@ -13,7 +13,7 @@ export function followTraceScope(stores: ScopeStores): () => void {
 }
 
 function getNeededScope({ cluster, room, navigation, timeline }: ScopeStores): TraceScope {
-  if (getRoomLesson(room) !== null || getGroupLabId(room) !== null) return 'run';
+  if (showsLessonOrLab(room)) return 'run';
   switch (navigation.view.value) {
     case 'lobby':
       return 'nothing';

@@ -1,7 +1,6 @@
 import { assert } from '@quorate/shared/core';
 import { expect, it } from 'vitest';
 import { startRoomLab } from '../../testing/labs/room-lab.js';
-import { LessonGroup } from '../../testing/lessons/group-lesson.js';
 import { followRoom, teachLesson } from '../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { findLesson } from './curriculum.js';
@@ -31,14 +30,6 @@ it('shows a step without playback promptly on a student’s page', async () => {
   await expectStep(2, 100, next);
   session.end();
   await expectStep(2, 700, () => teachLesson(sim, entry, sim.host, { step: 2 }));
-});
-
-it('advances a group’s lesson promptly', async () => {
-  const group = await LessonGroup.start('election-restriction', 3);
-  await group.sleep(readingMs);
-  const startMs = group.sim.clock.now();
-  await group.next();
-  expect(group.sim.clock.now() - startMs).toBeLessThan(150);
 });
 
 it.each([

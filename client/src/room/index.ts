@@ -7,7 +7,6 @@ export { createRoomDocument, type RoomDocument } from './document/document.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './document/group-report.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export { WordingSchema } from './document/lesson.js';
-export { getPollQuestion } from './document/poll.js';
 export {
   compareDocumentVersions,
   decodeDocumentVersion,

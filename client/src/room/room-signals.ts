@@ -110,9 +110,9 @@ export class RoomSignals {
   follow(room: Room): void {
     const { scheduler } = room.page;
     // A hidden page skips even the updates that were already scheduled. Rendering reads the safety report, which
-    // subscribes to the traces, whose events would cause the next update.
+    // subscribes to the traces, whose events would cause the next update. Only a lesson's script needs them regardless.
     const ifVisible = (run: () => void) => () =>
-      room.page.isHidden() && !mayRunLesson(room) ? undefined : run();
+      room.page.isHidden() && room.document?.lesson?.by !== room.self ? undefined : run();
     const refresh = ifVisible(() => this.#refresh(room));
     const refreshing = new Throttle(refresh, refreshEveryMs, scheduler);
     const advancing = new Throttle(refresh, refreshEveryMs, scheduler, progressBurst);
@@ -184,13 +184,8 @@ export class RoomSignals {
 function identifyProgress({ document }: Room): string {
   const { lesson, group, poll, speed } = document ?? {};
   return JSON.stringify([
-    lesson && [lesson.status, lesson.scenes.length, lesson.view, lesson.request, poll?.phase, speed],
+    lesson && [lesson.status, lesson.scenes.length, lesson.view, poll?.phase, speed],
     group?.lab?.revision,
+    group?.lesson,
   ]);
-}
-
-/** Returns whether this page runs a lesson or may have to. The script needs the signals even while hidden. */
-function mayRunLesson({ document, self, groupSync }: Room): boolean {
-  if (document?.lesson?.by === self) return true;
-  return document?.groupWork?.assignment?.activity.kind === 'lesson' && groupSync.coordinator === self;
 }

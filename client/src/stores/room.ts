@@ -57,6 +57,11 @@ export function getRoomLesson(room: OptionalRoom): LessonInfo | null {
   return getRoomInfo(room)?.lesson ?? null;
 }
 
+/** Returns whether this tab displays a lesson or a lab, either the room's or a group's. */
+export function showsLessonOrLab(room: OptionalRoom): boolean {
+  return (getRoomLesson(room) ?? getCurrentGroup(room)?.lesson ?? getGroupLabId(room)) !== null;
+}
+
 /** Returns the id of the lab that the displayed group is working on, or null if there is none. */
 export function getGroupLabId(room: OptionalRoom): string | null {
   const info = getRoomInfo(room);

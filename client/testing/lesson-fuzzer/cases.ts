@@ -7,14 +7,12 @@ import { fuzzLesson } from './fuzz-lesson.js';
 
 type FuzzCase = { readonly name: string; run(seed: number): Promise<void> };
 
-/** Every lesson in a class and in a group, and every round of every lab. */
+/** Every lesson in a class, and every round of every lab. */
 export const fuzzCases: readonly FuzzCase[] = [
-  ...course.flatMap((entry) =>
-    (['class', 'group'] as const).map((mode) => ({
-      name: `${entry.id} in a ${mode}`,
-      run: (seed: number) => fuzzLesson(entry, mode, seed),
-    })),
-  ),
+  ...course.map((entry) => ({
+    name: `${entry.id} in a class`,
+    run: (seed: number) => fuzzLesson(entry, seed),
+  })),
   ...Object.entries(labs).flatMap(([id, lab]) =>
     lab.rounds.map((_, i) => ({
       name: `${id} in round ${i + 1}`,

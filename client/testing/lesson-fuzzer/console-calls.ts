@@ -54,7 +54,7 @@ export function sampleArguments(api: QuorateApi, method: string, choose: Choose)
     transferLeadership: [node],
     step: [{ node, fire: 'election' }],
     setLessonView: [{ step: 1 }],
-    setLesson: [choose([null, { ...lesson, group: undefined }])],
+    setLesson: [choose([null, lesson])],
     'speed.set': [choose([1, 0.001])],
     'byzantine.add': [node, choose(byzantineStrategies)],
     'faults.add': [fault],
@@ -64,7 +64,6 @@ export function sampleArguments(api: QuorateApi, method: string, choose: Choose)
     'polls.answer': [choose([0, 1])],
     'polls.open': [{ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }],
     'groups.setLab': [{ ...group?.lab, revision: (group?.lab?.revision ?? 0) + 1, phase: 'finished' }],
-    'groups.requestLesson': [{ step: 1 }, 0],
   };
   const args = plausible[method] ?? choose(Object.values(plausible));
   return choose([args, args, [...args, undefined].map((each) => choose([each, choose(garbage)]))]);

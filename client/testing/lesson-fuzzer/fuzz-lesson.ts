@@ -1,4 +1,4 @@
-import type { LessonRequest } from '../../src/api/lessons.js';
+import type { LessonReplay } from '../../src/api/lessons.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import {
@@ -14,10 +14,12 @@ import {
 import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
 import type { CourseEntry } from '../../src/lessons/curriculum.js';
 import { without } from '../../src/lessons/stage/nodes.js';
-import { driveGroupLesson } from '../lessons/group-lesson.js';
 import { followRoom, resumeLesson } from '../lessons/teach-lesson.js';
-import { startGroups } from '../simulated-room/groups.js';
 import { deadlineMs, turnMs, UnrulyRoom } from './unruly-room.js';
+
+// Loading this lazily would take real time, during which virtual time would run on.
+// The bundler would remove a static import that binds nothing.
+await import('../../src/lessons/classroom/simulation.js');
 
 /** The longest playback of a simulated step. On the room's tabs, playback counts towards the deadline. */
 const playbackMs = 15_000;
@@ -26,26 +28,25 @@ const stepLimitMs = 240_000;
 /** A simulated script takes no virtual time, but continues in new tasks. */
 const tasksPerTurn = 30;
 
-/** The screen and the buttons of the teacher or of a group's member. */
+/** The screen and the buttons of the teacher. */
 type Controls = {
   read(): ClassLesson | null;
   listVoters(): readonly string[];
-  press(request: LessonRequest): void;
+  press(request: 'next' | LessonReplay): void;
 };
 
 /** Plays a lesson to its end in an unruly room. Throws if a step neither completes nor offers a working way forward. */
-export async function fuzzLesson(entry: CourseEntry, mode: 'class' | 'group', seed: number): Promise<void> {
+export async function fuzzLesson(entry: CourseEntry, seed: number): Promise<void> {
   const count = entry.lesson.nodeCount;
-  const sizes =
-    mode === 'class' ? [count - 1, count, count + 1, count + 2, 13] : [count, Math.min(7, count + 1), 7];
-  const room = new UnrulyRoom(`${entry.id} ${mode}`, seed, sizes);
-  const controls = await (mode === 'class' ? teachClass : assignToGroup)(room, entry);
+  const sizes = [count - 1, count, count + 1, count + 2, 13];
+  const room = new UnrulyRoom(`${entry.id} class`, seed, sizes);
+  const controls = await teachClass(room, entry);
   let lesson = await untilWaiting(room, controls, null);
   while (!isLastStep(lesson)) {
     await doStudentsPart(room, lesson);
     const before = controls.read() ?? lesson;
     lesson = await untilWaiting(room, controls, before);
-    if (mode === 'group' || before.poll === null || lesson.scenes.length === before.scenes.length) continue;
+    if (before.poll === null || lesson.scenes.length === before.scenes.length) continue;
     const total = lesson.result?.poll.counts?.last.reduce((sum, each) => sum + each) ?? -1;
     room.check(total >= before.poll.answered, 'answers were lost');
     room.check(JSON.stringify(lesson.result?.asked) === JSON.stringify(before.scene), 'the question changed');
@@ -62,7 +63,7 @@ async function teachClass(room: UnrulyRoom, entry: CourseEntry): Promise<Control
   let page = followRoom(sim.host);
   const read = () => resolveClassLesson(sim.host.quorate.room());
   let session: TeachingSession | undefined;
-  const press = (request: LessonRequest): void => {
+  const press = (request: 'next' | LessonReplay): void => {
     const cluster = new LiveCluster(page.room);
     if (request === 'next') {
       const lesson = read();
@@ -85,24 +86,6 @@ async function teachClass(room: UnrulyRoom, entry: CourseEntry): Promise<Control
   };
   press({ step: 1 });
   return { read, press, listVoters: () => sim.host.quorate.status().voters };
-}
-
-async function assignToGroup(room: UnrulyRoom, { id }: CourseEntry): Promise<Controls> {
-  await startGroups(room.sim, [room.students], { kind: 'lesson', id });
-  room.onPage = driveGroupLesson;
-  // A page that has just woken up or reloaded is behind for a moment.
-  const findLatest = () =>
-    room.awake.toSorted(
-      (a, b) =>
-        (b.room.document?.lesson?.group?.revision ?? 0) - (a.room.document?.lesson?.group?.revision ?? 0),
-    )[0];
-  const read = () => resolveClassLesson(findLatest()?.quorate.room() ?? null);
-  return {
-    read,
-    listVoters: () => findLatest()?.quorate.status().voters ?? [],
-    press: (request) =>
-      room.act(() => findLatest()?.quorate.groups.requestLesson(request, read()?.group?.revision ?? 0)),
-  };
 }
 
 /** Answers the poll, and does the step's task in one way or another. */
@@ -135,7 +118,7 @@ async function untilWaiting(
     const lesson = controls.read();
     const offer = lesson && findWayForward(lesson);
     if (lesson !== null) {
-      const { status, scenes, replayTo, awaited, excluded, isSimulated, by, request } = lesson;
+      const { status, scenes, replayTo, awaited, excluded, isSimulated, by } = lesson;
       room.note(
         JSON.stringify({
           step: scenes.length,
@@ -145,7 +128,6 @@ async function untilWaiting(
           excluded,
           isSimulated,
           by,
-          request,
         }),
       );
       room.check(scenes.length >= (before?.scenes.length ?? 0), 'a step has left the screen');
@@ -153,7 +135,7 @@ async function untilWaiting(
         const excused = [...(excluded ?? []), ...scenes.flatMap(({ task }) => task?.nodes ?? [])];
         room.checkNames(awaited, without(controls.listVoters(), ...excused));
       }
-      if (status === 'waiting' && request === undefined) {
+      if (status === 'waiting') {
         if (replayTo === undefined && identify(lesson) !== identify(before)) return lesson;
         controls.press('next');
       }

@@ -3,7 +3,6 @@ import { fuzzCases } from './cases.js';
 
 test.each([
   ['log-replication in a class', 1],
-  ['three-phases in a group', 1],
   ['crash-raft in round 2', 1],
   ['break-pbft in round 3', 353344693],
 ])('%s survives seed %i', (name, seed) =>

@@ -1,114 +1,84 @@
 import { assert } from '@quorate/shared/core';
-import { yieldToEventLoop } from '../../src/browser/event-loop.js';
-import { type ClassLesson, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
-import { GroupLessonDriver } from '../../src/lessons/classroom/group-lesson-driver.js';
+import { LiveCluster } from '../../src/cluster/live-cluster.js';
+import { answerQuestion, createPrimaryAction } from '../../src/lessons/classroom/actions.js';
+import type { ClassLesson } from '../../src/lessons/classroom/class-lesson.js';
+import { resolveGroupLesson } from '../../src/lessons/classroom/group-lesson.js';
+import { type SimulatedLesson, simulateLesson } from '../../src/lessons/classroom/simulation.js';
+import { findLesson } from '../../src/lessons/curriculum.js';
+import type { Action } from '../../src/screens/actions/action.js';
+import { createStores, type Stores } from '../../src/stores/index.js';
 import { startGroups } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { followRoom } from './teach-lesson.js';
 
-// Loading this lazily would take real time, during which virtual time would run on.
-// The bundler would remove a static import that binds nothing.
-await import('../../src/lessons/classroom/simulation.js');
+/** Virtual time within which a change must reach every member. */
+const deliveryMs = 150;
 
-/** Virtual time after which a group would consider a step stalled. It includes a new run. */
-const stepTimeoutMs = 90_000;
-const turnMs = 20;
-
-/** A group that takes a lesson in a simulated room, with a driver in each member's page. */
+/** A group that takes a lesson in a simulated room. */
 export class LessonGroup {
   readonly sim: SimulatedRoom;
-  readonly members: readonly VirtualTab[];
+  readonly #members: readonly VirtualTab[];
+  readonly #simulated: SimulatedLesson;
 
-  constructor(sim: SimulatedRoom, members: readonly VirtualTab[]) {
+  private constructor(sim: SimulatedRoom, members: readonly VirtualTab[], simulated: SimulatedLesson) {
     this.sim = sim;
-    this.members = members;
-    for (const tab of members) driveGroupLesson(tab);
+    this.#members = members;
+    this.#simulated = simulated;
   }
 
-  /** Creates a room with a teacher and one group, and waits for the lesson's first step. */
-  static async start(id: string, size: number): Promise<LessonGroup> {
-    const sim = createSimulatedRoom(size + 1, 1, { isFast: true });
-    await startGroups(sim, [sim.tabs.slice(1)], { kind: 'lesson', id });
-    const group = new LessonGroup(sim, sim.tabs.slice(1));
-    await group.untilStep(1);
-    return group;
+  /** Creates a room with a teacher and groups of `size` members, and returns the first group. */
+  static async start(id: string, size: number, groupCount = 1): Promise<LessonGroup> {
+    const entry = findLesson(id);
+    assert(entry !== undefined, `there is no lesson ${id}`);
+    const sim = createSimulatedRoom(size * groupCount + 1, 1, { isFast: true });
+    const [members = []] = await startGroups(sim, size, { kind: 'lesson', id });
+    return new LessonGroup(sim, members, await simulateLesson(entry));
   }
 
   get present(): readonly VirtualTab[] {
-    return this.members.filter((tab) => tab.isOpen && !tab.isFrozen);
+    return this.#members.filter((tab) => tab.isOpen && !tab.isFrozen);
   }
 
   get lesson(): ClassLesson {
-    const lesson = resolveClassLesson(this.present[0]?.quorate.room() ?? null);
-    assert(lesson !== null, 'the group has no lesson');
-    return lesson;
+    return this.read(this.present[0]);
   }
 
-  member(id: string | undefined): VirtualTab {
-    const tab = this.members.find((each) => each.id === id);
-    assert(tab !== undefined, `${id} is not a member`);
-    return tab;
+  /** Returns what a page displays once its simulation has reached step `played`, by default the group's step. */
+  read(tab: VirtualTab | undefined, played?: number): ClassLesson {
+    const info = tab?.quorate.room();
+    const progress = info?.group?.lesson ?? null;
+    assert(info !== undefined && progress !== null, 'the group has no lesson');
+    const { entry, scenes } = this.#simulated;
+    return resolveGroupLesson(info, entry, progress, scenes.slice(0, played ?? progress.step));
   }
 
-  reopen(tab: VirtualTab): void {
-    tab.open();
-    this.sim.advanceUntil(() => tab.room.groupSync.coordinator !== null);
-    driveGroupLesson(tab);
+  /** Makes members choose the first answer at the same instant. */
+  answer(tabs = this.present): Promise<void> {
+    return this.settle(...tabs.map((tab) => answerQuestion(tab.quorate, this.read(tab), 0)));
   }
 
-  /** Makes every present member choose the first answer at the same instant. */
-  async answer(): Promise<void> {
-    await this.sim.waitFor(Promise.all(this.present.map(({ quorate }) => quorate.polls.answer(0))));
-    await this.until(() => this.lesson.poll?.answered === this.present.length);
+  /** Makes every present member press a button at the same instant. It needs `stubBrowser`. */
+  press(createAction: (lesson: ClassLesson, stores: Stores) => Action): Promise<void> {
+    const presses = this.present.map((tab) => {
+      const stores = getStores(tab);
+      return createAction(this.read(tab), stores).perform(stores, null);
+    });
+    return this.settle(...presses);
   }
 
-  /** Makes two members press Next at the same instant. */
-  async press(): Promise<void> {
-    const revision = this.lesson.group?.revision ?? 0;
-    await this.sim.waitFor(
-      Promise.all(
-        this.present.slice(-2).map(({ quorate }) => quorate.groups.requestLesson('next', revision)),
-      ),
-    );
+  next(): Promise<void> {
+    return this.press((lesson, stores) => createPrimaryAction(stores, lesson));
   }
 
-  /** Presses Next, and waits until the lesson is waiting again. */
-  async next(): Promise<void> {
-    const before = this.lesson.group?.revision;
-    await this.press();
-    await this.until(() => this.#isWaiting && this.lesson.group?.revision !== before);
-  }
-
-  untilStep(step: number): Promise<void> {
-    return this.until(() => this.#isWaiting && this.lesson.scenes.length === step);
-  }
-
-  async until(condition: () => boolean): Promise<void> {
-    for (let waitedMs = 0; !condition(); waitedMs += turnMs) {
-      if (waitedMs > stepTimeoutMs)
-        throw new Error(
-          `timed out while the lesson was ${this.lesson.status} after ${this.lesson.scene?.step}`,
-        );
-      await this.sleep(turnMs);
-      // A simulated cluster's script continues in a new task.
-      await yieldToEventLoop();
-    }
-  }
-
-  sleep(ms: number): Promise<void> {
-    return this.sim.waitFor(new Promise((resolve) => void this.sim.clock.after(ms, resolve)), 2 * ms);
-  }
-
-  get #isWaiting(): boolean {
-    return this.present.every(
-      ({ room: { document } }) =>
-        document?.lesson?.status === 'waiting' && document.lesson.request === undefined,
-    );
+  /** Waits for calls, and for their changes to reach the members. */
+  async settle(...calls: readonly unknown[]): Promise<void> {
+    await this.sim.waitFor(Promise.all(calls));
+    this.sim.advance(deliveryMs);
   }
 }
 
-export function driveGroupLesson(tab: VirtualTab): void {
-  const { room, clock } = followRoom(tab);
-  void new GroupLessonDriver(room, clock).run();
+export function getStores(tab: VirtualTab): Stores {
+  const { room } = followRoom(tab);
+  return createStores({ cluster: new LiveCluster(room), room, connection: null });
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { PollInfo } from '../../api/types.js';
+import type { PollInfo, QuorateApi } from '../../api/types.js';
 import { useStores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
@@ -8,13 +8,16 @@ import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 const delayNoticeMs = 1_000;
 
 /** Returns the index of this student's choice in a poll, whether it is still being sent, and a function to change it. */
-export function usePollAnswer(poll: PollInfo | null) {
+export function usePollAnswer(
+  poll: PollInfo | null,
+  send = (api: QuorateApi, choice: number) => api.polls.answer(choice),
+) {
   const { room, commands } = useStores();
   // The room's signals are throttled, so a tap is shown from local state until their next update.
   const [tap, setTap] = useState<{ readonly poll: PollInfo | null; readonly choice: number }>();
   // Answering renders the whole page again. An effect does that only after the tap has been painted.
   useEffect(() => {
-    if (tap !== undefined) commands.act(() => requireRoom(room).api.polls.answer(tap.choice));
+    if (tap !== undefined) commands.act(() => send(requireRoom(room).api, tap.choice));
   }, [tap]);
   const pending = tap?.poll === poll ? tap.choice : (poll?.pending ?? null);
   return {

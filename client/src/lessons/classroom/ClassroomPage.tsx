@@ -13,7 +13,7 @@ import { StepArea } from '../player/StepArea.js';
 import { LessonHeading, StepBody, StepQuestion, useStepText } from '../player/StepView.js';
 import { playerText } from '../player/text.js';
 import { lessonLanguage } from '../text.js';
-import { createExperimentControls, createRequestAction, leaveLessonAction } from './actions.js';
+import { createExperimentControls, leaveLessonAction } from './actions.js';
 import { ClassScene } from './ClassScene.js';
 import {
   type ClassLesson,
@@ -25,12 +25,12 @@ import {
   isTextOutdated,
   resolveClassLesson,
 } from './class-lesson.js';
+import { GroupLesson } from './GroupLesson.js';
 import { LessonButtons } from './LessonButtons.js';
 import { LessonCluster } from './LessonCluster.js';
 import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult } from './LessonPoll.js';
 import { OwnNodeHint } from './OwnNodeHint.js';
-import { SettingUp } from './SettingUp.js';
 import { classroomText } from './text.js';
 import { useClassExperiment } from './use-simulations.js';
 import '../player/lesson-page.css';
@@ -45,13 +45,16 @@ export function ClassroomPage() {
   const lesson = resolveClassLesson(info);
   const assigned = findAssignedLesson(info);
   const Page = navigation.isProjector ? ProjectorLesson : TabLesson;
+  const activity = info?.groupWork?.assignment?.activity;
+  const language = activity?.kind === 'lesson' ? activity.language : lesson?.language;
   useLayoutEffect(() => {
-    lessonLanguage.value = languageCodes.find((code) => code === lesson?.language);
+    lessonLanguage.value = languageCodes.find((code) => code === language);
     return () => {
       lessonLanguage.value = undefined;
     };
-  }, [lesson?.language]);
-  if (assigned !== undefined && info?.lesson === null) return <SettingUp entry={assigned} isRunning />;
+  }, [language]);
+  if (assigned !== undefined && info?.group?.lesson)
+    return <GroupLesson info={info} entry={assigned} progress={info.group.lesson} Page={Page} />;
   if (lesson === null) return <UnknownLesson />;
   return (
     <MalformedStepBoundary>
@@ -75,18 +78,13 @@ function MalformedStepBoundary({ children }: { readonly children: ComponentChild
 }
 
 function UnknownLesson() {
-  const isGroup = getRoomLesson(useStores().room)?.group !== undefined;
   return (
     <main class="home">
       <p class="intro" role="alert">
         {classroomText.value.unknown}
       </p>
       <div>
-        <ActionButton
-          action={
-            isGroup ? createRequestAction({ step: 1 }, () => classroomText.value.restart) : leaveLessonAction
-          }
-        />
+        <ActionButton action={leaveLessonAction} />
       </div>
     </main>
   );
@@ -114,7 +112,7 @@ function TabLesson({ lesson }: Props) {
         <StepArea step={scenes.length + Number(isOutdated)}>
           <LessonNotices lesson={lesson} />
           <TaskPrompt lesson={lesson} />
-          {(isTeacher(room) || lesson.group !== undefined) && <InviteBack lesson={lesson} />}
+          {isTeacher(room) && <InviteBack lesson={lesson} />}
           <LessonPollResult lesson={shown} />
           {text !== undefined && <StepBody text={text} />}
           {scene !== undefined && isReviewing(lesson) && (

@@ -44,7 +44,7 @@ export function LessonButtons({ lesson, isTrialPlaying }: Props) {
   return (
     <>
       <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
-        <ActionButton action={createRepeatAction(lesson)} />
+        {isLed && <ActionButton action={createRepeatAction(lesson)} />}
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
         {isLed && <ActionButton action={createExportAction(lesson)} />}

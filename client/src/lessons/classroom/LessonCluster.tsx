@@ -1,5 +1,6 @@
 import type { FunctionComponent } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { LessonInfo } from '../../api/types.js';
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { getRoomInfo, getTabs } from '../../stores/room.js';
 import type { Scene } from '../lesson.js';
@@ -7,7 +8,7 @@ import { type ClassLesson, resolveClassLesson } from './class-lesson.js';
 import type { LessonSimulation } from './simulation.js';
 
 type Props = {
-  readonly lesson: ClassLesson;
+  readonly lesson: ClassLesson & LessonInfo;
   readonly Page: FunctionComponent<{ readonly lesson: ClassLesson }>;
 };
 

@@ -44,7 +44,7 @@ export function TaskPrompt({ lesson }: Props) {
   if (task === undefined || lesson.isSimulated === true || isReviewing(lesson)) return null;
   // The teacher's Next button does the task for a teacher's own node.
   const nodes = findPendingNodes(cluster, stores.viewStore.now.value, lesson.scene).filter(
-    (id) => lesson.group !== undefined || (id !== lesson.by && !roster.tab(id)?.host),
+    (id) => id !== lesson.by && !roster.tab(id)?.host,
   );
   if (nodes.length === 0) return null;
   const own = navigation.isProjector ? undefined : nodes.find((id) => id === roster.self?.id);
@@ -86,12 +86,11 @@ export function LessonNotices({ lesson }: Props) {
   const isTeacher = canManageRoom(room) && !navigation.isProjector;
   const needsRun = !isRunActive(cluster) || lesson.replayTo !== undefined;
   const missingTabs = isSimulated !== true && needsRun ? countMissingTabs(cluster, entry.lesson) : 0;
+  if (lesson.group !== undefined) return null;
   if (status === 'interrupted') return <Notice text={text.interrupted} />;
-  if (lesson.group === undefined && status === 'running' && isTeachingTabLost(stores, lesson))
-    return <Notice text={text.scriptLost} />;
+  if (status === 'running' && isTeachingTabLost(stores, lesson)) return <Notice text={text.scriptLost} />;
   const wayForward = findWayForward(lesson);
   if (wayForward !== null) return <Delay lesson={lesson} replay={wayForward} />;
-  if (lesson.group !== undefined) return null;
   if (missingTabs > 0 && !isLastStep(lesson))
     return (
       <Notice text={text.missingTabs(entry.lesson.nodeCount, missingTabs)}>

@@ -12,7 +12,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import type { StepText } from '../lesson.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../player/StepView.js';
 import { waitText } from '../stage/text.js';
-import { isTeaching } from './actions.js';
+import { answerQuestion, isTeaching } from './actions.js';
 import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from './class-lesson.js';
 import './classroom.css';
 
@@ -30,7 +30,9 @@ export function LessonPoll({ lesson }: Props) {
   const getText = useStepText(entry.lesson);
   const isAsked = getRoomInfo(stores.room)?.group?.own ?? !isTeaching(stores, lesson);
   const canAnswer = isPollOpen(lesson) && !navigation.isProjector && isAsked;
-  const { chosen, isDelayed, answer } = usePollAnswer(poll);
+  const { chosen, isDelayed, answer } = usePollAnswer(poll, (api, choice) =>
+    answerQuestion(api, lesson, choice),
+  );
   if (scene === undefined || poll === null) return null;
   const awaited = isPollOpen(lesson) && chosen !== null ? listUnanswered(getRoomInfo(stores.room), poll) : [];
   const status = [

@@ -1,9 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
-import { followRoom } from '../../../testing/lessons/teach-lesson.js';
+import { getStores, LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { LiveCluster } from '../../cluster/live-cluster.js';
-import { createStores } from '../../stores/index.js';
 import { createPrimaryAction, isGroupTrialPlaying, isPollRecent } from './actions.js';
 
 beforeEach(() => stubBrowser());
@@ -14,8 +11,7 @@ afterEach(() => {
 
 /** Returns why the first member's Next button is disabled. */
 function getDisabledReason(group: LessonGroup, lesson = group.lesson): string | null | undefined {
-  const { room } = followRoom(group.sim.tab(1));
-  const stores = createStores({ cluster: new LiveCluster(room), room, connection: null });
+  const stores = getStores(group.sim.tab(1));
   return createPrimaryAction(stores, lesson).disabledReason?.(stores);
 }
 
@@ -23,13 +19,12 @@ it('makes a group wait for an answer only while the poll is recent and the membe
   const group = await LessonGroup.start('election-restriction', 3);
   const { sim } = group;
   await group.next();
-  for (const i of [1, 2]) await sim.waitFor(sim.tab(i).quorate.polls.answer(0));
-  await group.until(() => group.lesson.poll?.answered === 2);
+  await group.answer(group.present.slice(0, 2));
   expect(getDisabledReason(group)).toBeNull();
   isPollRecent.value = true;
   expect(getDisabledReason(group)).toMatch(/^Waiting for [^,]+$/);
   sim.tab(3).freeze();
-  await group.sleep(10_000);
+  sim.advance(10_000);
   expect(getDisabledReason(group)).toBeNull();
 });
 

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { maxCounter, type NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { isTabResponding } from '../../api/availability.js';
-import type { LessonReplay, LessonRequest, LessonView } from '../../api/lessons.js';
+import type { GroupLessonProgress, LessonReplay, LessonView, QuorateApi } from '../../api/types.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import { openExportDialog } from '../../screens/figure-export/ExportDialog.js';
@@ -33,6 +33,7 @@ import {
   listUnanswered,
   resolveClassLesson,
 } from './class-lesson.js';
+import { getQuestionKey } from './group-lesson.js';
 import { leaveLesson, type TeachingOptions, TeachingSession } from './teaching-session.js';
 import { classroomText } from './text.js';
 
@@ -49,8 +50,8 @@ export const isPollRecent = signal(false);
 export const isGroupTrialPlaying = signal(false);
 
 /** Returns whether this tab is the teacher's that published the lesson. */
-export function isTeaching({ room }: Stores<'room'>, { by, group }: ClassLesson): boolean {
-  return group === undefined && getTabs(room).some(({ id, self }) => self && id === by);
+export function isTeaching({ room }: Stores<'room'>, { by }: ClassLesson): boolean {
+  return getTabs(room).some(({ id, self }) => self && id === by);
 }
 
 /** Returns whether the tab that published the lesson has no session, is closed or has fallen asleep. */
@@ -73,13 +74,36 @@ export function getBusyReason(): string | null {
   return latestTeachingSession.value?.state.value === 'busy' ? playerText.value.isRunning : null;
 }
 
-/** Returns the action with which a member, or a teacher who has opened the group, sends a request to its lesson. */
-export function createRequestAction(request: LessonRequest, label: Action['label'], revision = 0): Action {
+/** Records this tab's answer to the current step's question. `choice` is an index. */
+export function answerQuestion(
+  api: QuorateApi,
+  { group, scene, poll }: ClassLesson,
+  choice: number,
+): Promise<void> {
+  if (group === undefined) return api.polls.answer(choice);
+  return api.groups.answer(getQuestionKey(scene?.step ?? ''), poll?.choices[choice] ?? '');
+}
+
+/** Changes a group's progress, unless another member has changed it since `seen`. */
+function updateProgress(
+  api: QuorateApi,
+  seen: GroupLessonProgress,
+  fields: Partial<GroupLessonProgress>,
+): Promise<void> {
+  return api.groups.setLesson({ ...seen, ...fields, revision: seen.revision + 1 });
+}
+
+function setView(api: QuorateApi, { group }: ClassLesson, view: LessonView): Promise<void> {
+  return group === undefined ? api.setLessonView(view) : updateProgress(api, group, { view });
+}
+
+/** Returns the action with which a member, or a teacher who has opened the group, takes the group to a step. */
+function createGroupStepAction(group: GroupLessonProgress, step: number, label: Action['label']): Action {
   return {
     label,
     isAvailable: ({ room }) => getRoomInfo(room)?.canControl === true,
     disabledReason: getGroupPauseReason,
-    perform: controlRoom(({ groups }) => groups.requestLesson(request, revision)),
+    perform: controlRoom((api) => updateProgress(api, group, { step, view: null })),
   };
 }
 
@@ -135,7 +159,7 @@ export function createRerunAction(
 ): Action {
   const { entry, group, wording } = lesson;
   const replay = { step: getTargetStep(lesson), ...options };
-  if (group !== undefined) return createRequestAction(replay, label);
+  if (group !== undefined) return createGroupStepAction(group, replay.step, label);
   return {
     ...createStartAction(entry, label),
     perform: (stores, key) => {
@@ -206,10 +230,9 @@ function createShowAction(lesson: ClassLesson, offset: -1 | 1): Action {
     isAvailable: (stores) => lesson.scene !== undefined && canSetView(stores, lesson),
     disabledReason: (stores) => {
       if (step < 1) return playerText.value.isFirstStep;
-      const isWaiting = lesson.status === 'waiting' && lesson.request === undefined;
-      return isWaiting ? getGroupStayReason(stores) : playerText.value.isRunning;
+      return lesson.status === 'waiting' ? getGroupStayReason(stores) : playerText.value.isRunning;
     },
-    perform: controlRoom((api) => api.setLessonView({ step })),
+    perform: controlRoom((api) => setView(api, lesson, { step })),
   };
 }
 
@@ -224,7 +247,7 @@ export function createExperimentControls(stores: Stores, lesson: ClassLesson): E
   const { index = 0, serial = 0 } = view?.trial ?? {};
   const values: readonly unknown[] = entry.lesson.experiment.values;
   const publish = (trial: NonNullable<LessonView['trial']>): void =>
-    stores.commands.act(() => requireRoom(stores.room).api.setLessonView({ step: scenes.length, trial }));
+    stores.commands.act(() => setView(requireRoom(stores.room).api, lesson, { step: scenes.length, trial }));
   // A group member can publish the highest valid serial number.
   const nextSerial = (serial + 1) % maxCounter;
   return {
@@ -237,7 +260,7 @@ export function createExperimentControls(stores: Stores, lesson: ClassLesson): E
 /** Returns the primary action: the next step, the next lesson, or a new run after an interruption. */
 export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action {
   if (isReviewing(lesson)) return createShowAction(lesson, 1);
-  if (lesson.group !== undefined && lesson.status !== 'interrupted') return createGroupNextAction(lesson);
+  if (lesson.group !== undefined) return createGroupNextAction(lesson, lesson.group);
   if (lesson.status === 'interrupted' || (isTeachingTabLost(stores, lesson) && !isLastStep(lesson)))
     return { ...createRepeatAction(lesson), kind: () => 'main' };
   if (!isLastStep(lesson)) return createNextAction(lesson);
@@ -274,8 +297,8 @@ function createNextAction(lesson: ClassLesson): Action {
 }
 
 /** Returns a group's Next button. A member must answer first, and give the others time to answer. */
-function createGroupNextAction(lesson: ClassLesson): Action {
-  const { scene, poll, request, group } = lesson;
+function createGroupNextAction(lesson: ClassLesson, group: GroupLessonProgress): Action {
+  const { poll, status } = lesson;
   const text = classroomText.value;
   const unanswered = poll !== null && isPollOpen(lesson) ? poll.participants - poll.answered : 0;
   const getPollReason = ({ room }: Stores): string | null => {
@@ -290,14 +313,13 @@ function createGroupNextAction(lesson: ClassLesson): Action {
       ? text.continueUnanswered(unanswered)
       : createNextAction(lesson).label(stores);
   return {
-    ...createRequestAction('next', label, group?.revision),
+    ...createGroupStepAction(group, group.step + 1, label),
     kind: () => (unanswered > 0 || awaitsTrial(lesson) ? 'plain' : 'main'),
     shortcut: nextStepShortcut,
-    isAvailable: ({ room }) =>
-      getRoomInfo(room)?.canControl === true && scene !== undefined && !isLastStep(lesson),
+    isAvailable: ({ room }) => getRoomInfo(room)?.canControl === true && !isLastStep(lesson),
     disabledReason: (stores) => {
-      if (request !== undefined || hasJustAdvanced.value) return playerText.value.isRunning;
-      return getGroupStayReason(stores) ?? getPollReason(stores) ?? getBlockedReason(stores, lesson);
+      if (status === 'running' || hasJustAdvanced.value) return playerText.value.isRunning;
+      return getGroupStayReason(stores) ?? getPollReason(stores);
     },
   };
 }

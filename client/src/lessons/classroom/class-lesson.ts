@@ -1,11 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import type { LessonReplay } from '../../api/lessons.js';
-import type { LessonInfo, PollInfo, RoomInfo } from '../../api/types.js';
+import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { getAnonymousName, recordPollResult } from '../../features/polls/poll-results.js';
 import type { ViewState } from '../../model/view-state/state.js';
-import { getPollQuestion } from '../../room/index.js';
 import { hasRestarted } from '../common/restarted.js';
 import { listAvailableTabs } from '../common/start.js';
 import { type CourseEntry, findLesson } from '../curriculum.js';
@@ -14,19 +13,24 @@ import { isOpenlyByzantine } from '../player/lesson-runner.js';
 import { getStepText } from '../player/step-text.js';
 import { without } from '../stage/nodes.js';
 
-/** A room's current lesson, combined with its definition from the course, its current step and its polls. */
-export type ClassLesson = LessonInfo & {
-  readonly entry: CourseEntry;
-  /** The current step, or undefined before the first. */
-  readonly scene: Scene | undefined;
-  /** The poll on the current step's question, or null if none has been opened. */
-  readonly poll: PollInfo | null;
-  /** The previous step and its revealed poll, or null if that step had no question. */
-  readonly result: { readonly asked: Scene; readonly poll: PollInfo } | null;
-};
+/** A room's or a group's lesson, combined with its definition from the course, its current step and its polls. */
+export type ClassLesson = LessonProgress &
+  Partial<Pick<LessonInfo, 'by' | 'view'>> & {
+    /** Present instead of `by` if a group takes the lesson. */
+    readonly group?: GroupLessonProgress;
+    readonly entry: CourseEntry;
+    /** The current step, or undefined before the first. */
+    readonly scene: Scene | undefined;
+    /** The poll on the current step's question, or null if none has been opened. */
+    readonly poll: PollInfo | null;
+    /** The previous step and its revealed poll, or null if that step had no question. */
+    readonly result: { readonly asked: Scene; readonly poll: PollInfo } | null;
+  };
 
 /** Returns the room's lesson. Returns null if there is none, or if this page does not know it or its steps. */
-export function resolveClassLesson(room: Pick<RoomInfo, 'lesson' | 'poll'> | null): ClassLesson | null {
+export function resolveClassLesson(
+  room: Pick<RoomInfo, 'lesson' | 'poll'> | null,
+): (ClassLesson & LessonInfo) | null {
   if (room === null || room.lesson === null) return null;
   const { lesson, poll } = room;
   const entry = findLesson(lesson.id);
@@ -102,9 +106,7 @@ export function isPollOpen({ poll }: ClassLesson): boolean {
 
 /** Returns the names of a group's other members whose tabs respond and who have not answered. A class waits for nobody. */
 export function listUnanswered(room: RoomInfo | null, poll: PollInfo): readonly string[] {
-  const { members = [], answers = [] } = room?.group ?? {};
-  const answered = answers.flatMap(({ node, question }) => (question === getPollQuestion(poll) ? node : []));
-  const awaited = without(members, ...answered);
+  const awaited = without(room?.group?.members ?? [], ...poll.respondents);
   return (
     room?.tabs.flatMap((tab) =>
       awaited.includes(tab.id) && !tab.self && isTabResponding(tab) ? tab.name : [],
@@ -122,7 +124,7 @@ export function isLastStep({ entry, scenes, replayTo }: ClassLesson): boolean {
  */
 export function getNextButtonEffect(lesson: ClassLesson): 'openPoll' | 'closePoll' | 'run' {
   const { entry, scene, poll } = lesson;
-  if (lesson.replayTo !== undefined) return 'run';
+  if (lesson.replayTo !== undefined || lesson.group !== undefined) return 'run';
   if (hasQuestion(entry.lesson, scene) && poll === null) return 'openPoll';
   return scene?.task !== undefined && isPollOpen(lesson) ? 'closePoll' : 'run';
 }

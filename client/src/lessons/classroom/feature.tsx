@@ -3,7 +3,7 @@ import { isActionAvailable } from '../../screens/actions/action.js';
 import { toggleProjector, toggleRoomCode } from '../../screens/actions/page-actions.js';
 import type { Feature } from '../../screens/feature.js';
 import { useStores } from '../../stores/index.js';
-import { getRoomInfo, getRoomLesson, requireRoom } from '../../stores/room.js';
+import { getRoomInfo, getRoomLesson } from '../../stores/room.js';
 import { chooseByKey } from '../player/actions.js';
 import {
   chooseLesson,
@@ -14,11 +14,11 @@ import {
 } from './actions.js';
 import { ClassroomPage } from './ClassroomPage.js';
 import { findAssignedLesson, resolveClassLesson } from './class-lesson.js';
-import { GroupLessonDriver } from './group-lesson-driver.js';
+import { shownGroupLesson } from './GroupLesson.js';
 import { LessonList } from './LessonList.js';
 import { TeachCard } from './TeachCard.js';
 
-/** Teaches the guided lessons on a room's tabs, to the whole class or to each group. */
+/** Teaches the guided lessons to the whole class on the room's tabs, or to each group in a simulation. */
 export const classroom: Feature = {
   slots: {
     aboveStart: (stores) => isActionAvailable(chooseLesson, stores) && <TeachCard />,
@@ -26,15 +26,13 @@ export const classroom: Feature = {
     page: ({ room }) =>
       (getRoomLesson(room) ?? findAssignedLesson(getRoomInfo(room))) !== undefined && <ClassroomPage />,
     background: ({ room }) => {
-      const info = getRoomInfo(room);
-      const lesson = resolveClassLesson(info);
-      if (lesson !== null && isTeaching({ room }, lesson)) return <ResumeTeaching />;
-      return info?.group?.own === true && findAssignedLesson(info) !== undefined && <DriveGroupLesson />;
+      const lesson = resolveClassLesson(getRoomInfo(room));
+      return lesson !== null && isTeaching({ room }, lesson) && <ResumeTeaching />;
     },
   },
   // The usual shortcuts, such as the one that resumes the run, would interfere with the script.
   replacementActions: (stores) => {
-    const lesson = resolveClassLesson(getRoomInfo(stores.room));
+    const lesson = resolveClassLesson(getRoomInfo(stores.room)) ?? shownGroupLesson.value;
     return (
       lesson && [
         createPrimaryAction(stores, lesson),
@@ -51,16 +49,5 @@ export const classroom: Feature = {
 function ResumeTeaching() {
   const { room, commands } = useStores();
   useEffect(() => commands.actInBackground(() => resumeTeaching({ room })), [room, commands]);
-  return null;
-}
-
-/** Runs this member's `GroupLessonDriver`. Renders nothing. */
-function DriveGroupLesson() {
-  const { room, commands } = useStores();
-  useEffect(() => {
-    const driver = new GroupLessonDriver(requireRoom(room));
-    commands.actInBackground(() => driver.run());
-    return () => driver.stop();
-  }, [room, commands]);
   return null;
 }

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { listMethods } from '../../../testing/lesson-fuzzer/console-calls.js';
 import { loseMessages, pranks } from '../../../testing/lesson-fuzzer/pranks.js';
-import { driveGroupLesson, LessonGroup } from '../../../testing/lessons/group-lesson.js';
+import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { resumeLesson, teachLesson } from '../../../testing/lessons/teach-lesson.js';
-import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { createConsoleApi } from '../../room/index.js';
 import { findLesson } from '../curriculum.js';
@@ -44,15 +43,15 @@ describe('during a lesson', () => {
     expect(readLog()).toBe(0);
   });
 
-  it('the console of a group’s member changes nothing, even in the page that runs the script', async () => {
+  it('the console of a group’s member changes nothing', async () => {
     const group = await LessonGroup.start('three-phases', 4);
-    const tab = group.member(group.lesson.by);
+    const tab = group.sim.tab(1);
     const before = tab.room.document;
     const api = createConsoleApi(tab.quorate);
     await group.sim.waitFor(Promise.allSettled(listMethods(api).map(async ({ call }) => call())));
     await expect(api.speed.set(1)).rejects.toMatchObject(refused);
     expect(tab.room.document).toEqual(before);
-    expect(api.status().running).toBe(true);
+    expect(api.room().group?.lesson?.step).toBe(1);
   });
 });
 
@@ -159,19 +158,9 @@ describe('a step', () => {
   });
 
   it('is simulated if too few tabs remain without the awaited one', async () => {
-    const group = await LessonGroup.start('three-phases', 4);
-    await group.sim.waitFor(
-      group.sim.tab(2).quorate.groups.requestLesson({ step: 2, without: [group.sim.tab(3).id] }, 0),
-    );
-    await group.untilStep(2);
-    expect(group.lesson.isSimulated).toBe(true);
-  });
-
-  it('is taken over from a member’s page that responds but does not run the script', async () => {
-    const sim = createSimulatedRoom(5, 1, { isFast: true });
-    await startGroups(sim, [sim.tabs.slice(1)], { kind: 'lesson', id: 'three-phases' });
-    for (const tab of sim.tabs.slice(2)) driveGroupLesson(tab);
-    await sim.advanceWithPromises(20_000);
-    expect(sim.tab(3).quorate.room().lesson).toMatchObject({ status: 'waiting', by: sim.tab(2).id });
+    const { sim, session, read } = await teach('three-phases', { tabs: 4 });
+    session.end();
+    await teachLesson(sim, read().entry, sim.host, { step: 2, without: [sim.tab(3).id] });
+    expect(read()).toMatchObject({ status: 'waiting', isSimulated: true });
   });
 });

@@ -3,8 +3,9 @@ import type { CourseEntry } from '../curriculum.js';
 import type { Facts, Scene } from '../lesson.js';
 import { createLessonCluster, LessonSession } from '../player/lesson-session.js';
 import { PlaybackClock } from '../player/playback-clock.js';
-import { createSimulationStores } from '../player/simulation-stores.js';
+import { createRenamer, createSimulationStores } from '../player/simulation-stores.js';
 import { getStepSource } from '../player/step-source.js';
+import type { FindNodeName } from '../player/step-text.js';
 import type { FigureSource } from '../player/use-snapshot.js';
 import { without } from '../stage/nodes.js';
 import type { ClassLesson } from './class-lesson.js';
@@ -19,7 +20,7 @@ export type LessonSimulation = { readonly session: LessonSession; readonly store
 
 /** Creates a page's copy of a simulated lesson. Its stores combine the simulated cluster with the page's room. */
 export function createLessonSimulation(
-  { entry, formerVoters = [] }: ClassLesson,
+  { entry, formerVoters = [] }: Pick<ClassLesson, 'entry' | 'formerVoters'>,
   page: Stores,
 ): LessonSimulation {
   const session = new LessonSession(entry);
@@ -41,6 +42,27 @@ export async function simulateStep(
     { voters: page.cluster.status.peek().voters, facts: scenes.at(-1)?.facts ?? {} },
   );
   return getStepSource(createSimulationStores(session.cluster, page, namesakes), entry.lesson, scene, false);
+}
+
+/** All steps of a lesson, as every group's simulation produces them. */
+export type SimulatedLesson = {
+  readonly entry: CourseEntry;
+  readonly scenes: readonly Scene[];
+  /** Returns the simulated nodes, with the names that they have in a group. */
+  listNodes(namesakes: readonly string[], findName: FindNodeName): readonly { id: string; name: string }[];
+};
+
+export async function simulateLesson(entry: CourseEntry): Promise<SimulatedLesson> {
+  const session = new LessonSession(entry);
+  await session.follow(Number.POSITIVE_INFINITY, false);
+  // A group's page assigns the names before the script has chosen its voters.
+  const unstarted = createLessonCluster(entry.lesson);
+  return {
+    entry,
+    scenes: session.scenes.peek(),
+    listNodes: (namesakes, findName) =>
+      createRenamer(unstarted, namesakes, findName, entry.lesson)(unstarted.nodes.peek()),
+  };
 }
 
 type Roles = { readonly voters: readonly string[]; readonly facts: Facts };

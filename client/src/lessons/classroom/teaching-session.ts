@@ -48,13 +48,11 @@ const maxReplays = 2;
 
 export type TeachingOptions = Partial<LessonReplay> & {
   readonly wording?: LessonWording | undefined;
-  /** For a group's lesson: its current revision, and the teacher's latest move. */
-  readonly group?: { readonly revision: number; readonly move: number };
 };
 
 /**
- * One pass through a lesson in a room or a group. It runs the script in this tab, publishes each step in the
- * shared document, and turns questions into polls. If a step fails, it replays the script in a new run.
+ * One pass through a lesson in a room. It runs the script in this tab, publishes each step in the
+ * room document, and turns questions into polls. If a step fails, it replays the script in a new run.
  * It ends with the page, and a new session can `resume` the lesson.
  */
 export class TeachingSession {
@@ -79,7 +77,6 @@ export class TeachingSession {
   #step = 1;
   #isSimulated = false;
   #playback: PlaybackClock | null = null;
-  #group: TeachingOptions['group'];
   #wording: TeachingOptions['wording'];
   #stopWatching: (() => void) | null = null;
 
@@ -98,36 +95,27 @@ export class TeachingSession {
     return this.#step;
   }
 
-  /** True from the call to `start` until the session has published the lesson. */
-  get isStarting(): boolean {
-    return this.state.peek() === 'busy' && this.#stopWatching === null;
-  }
-
   /** The voters whose crash or silence may have changed the lesson's outcome. */
   get disturbedNodes(): readonly NodeId[] {
     return this.#stage.disturbedNodes.value;
   }
 
   /** Replaces whatever the room is doing with the lesson. Runs to the step if there are enough tabs. */
-  start({ step = 1, isSimulated = false, without, group, wording }: TeachingOptions = {}): Promise<void> {
+  start({ step = 1, isSimulated = false, without, wording }: TeachingOptions = {}): Promise<void> {
     const shown = resolveClassLesson(this.#api.room());
-    const isContinued =
-      shown?.entry === this.#entry &&
-      (shown.group === undefined) === (group === undefined) &&
-      (step > 1 || without !== undefined);
+    const isContinued = shown?.entry === this.#entry && (step > 1 || without !== undefined);
     this.#step = step;
-    this.#group = group;
     this.#wording = wording;
     this.#isReplaying = isContinued || step > 1;
     this.#scenes = isContinued ? shown.scenes.slice(0, step) : [];
     if (isContinued) this.#formerVoters = shown.formerVoters ?? this.#api.status().voters;
     this.#exclude([...((isContinued && shown.excluded) || []), ...(without ?? [])]);
     // Only a teacher who leaves nobody out is asked whether to wait for more tabs, and may need the excluded ones.
-    const mayWait = group === undefined && without === undefined && !isSimulated;
+    const mayWait = without === undefined && !isSimulated;
     if (mayWait && this.#lacksTabs()) this.#excluded = [];
     this.#isSimulated = isSimulated || (!mayWait && this.#lacksTabs());
     return this.#perform(async () => {
-      if (group === undefined && this.#api.room().groupWork?.assignment) await this.#api.groups.stop();
+      if (this.#api.room().groupWork?.assignment) await this.#api.groups.stop();
       if (!this.#canKeepPoll()) await withdrawPoll(this.#api);
       await this.#publish('running');
       this.#stopWatching = this.#watchRoom();
@@ -209,9 +197,7 @@ export class TeachingSession {
   #canKeepPoll(): boolean {
     const { poll } = this.#api.room();
     // A class that repeats a step keeps its answers, unless another tab has collected them.
-    if (this.#group === undefined) return this.#step > 1 && poll?.by === this.#api.nodeId();
-    const polledStep = Object.keys(this.#entry.lesson.steps).indexOf(poll?.about[0] ?? '') + 1;
-    return polledStep === this.#step - 1 || (polledStep === this.#step && poll?.phase !== 'revealed');
+    return this.#step > 1 && poll?.by === this.#api.nodeId();
   }
 
   /** Supervises the students' nodes, and ends the session if another tab replaces or leaves the lesson. */
@@ -238,8 +224,6 @@ export class TeachingSession {
     if (move === 'openPoll') await this.#openPoll();
     if (isPollOpen(lesson)) await this.#api.polls.close();
     if (move === 'run') await this.#reachStep(Math.max(this.#step, lesson.scenes.length + 1));
-    // Publishing removes the member's request.
-    else if (lesson.request !== undefined) await this.#publish('waiting');
   }
 
   /** Brings the lesson to `step`, if necessary in a new run. Steps up to `fastUntil` are fast-forwarded. */
@@ -385,8 +369,6 @@ export class TeachingSession {
 
   async #publish(status: LessonProgress['status']): Promise<void> {
     this.#throwIfEnded();
-    this.#group &&= { ...this.#group, revision: this.#group.revision + 1 };
-    const group = this.#group && { group: { ...this.#group, step: this.#step } };
     await this.#api.setLesson({
       id: this.#entry.id,
       status,
@@ -398,7 +380,6 @@ export class TeachingSession {
       ...(this.#isReplaying && { replayTo: this.#step }),
       ...(this.#awaited && { awaited: this.#awaited.slice(0, maxVoters) }),
       ...(this.#wording && { wording: this.#wording }),
-      ...group,
     });
   }
 

@@ -2,7 +2,7 @@ import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
-import { canManageRoom, getGroups, getHostName, getRoomLesson, isStudyGroup } from '../../stores/room.js';
+import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { confirmEnd, restartCluster, showOverview, toggleAllPaused } from './actions.js';
@@ -21,10 +21,7 @@ export function GroupBar({ group, assignment }: Props) {
   const text = groupsText.value;
   const hasControls = !navigation.isProjector;
   const isFree = activity.kind === 'protocol';
-  const offersNext =
-    group.own &&
-    canManageRoom(room) &&
-    hasFinished(activity, { lab: group.lab, lesson: getRoomLesson(room) });
+  const offersNext = group.own && canManageRoom(room) && hasFinished(activity, group);
   return (
     <>
       {(isFree || (!group.own && hasControls)) && (

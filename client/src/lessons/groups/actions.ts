@@ -6,7 +6,7 @@ import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getAssignment, getOwnGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
-import { describeActivity } from './activity.js';
+import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
 import { listStudents } from './lobby/tables.js';
 import { groupLobbyText } from './lobby/text.js';
@@ -50,7 +50,7 @@ export function startActivity(work: GroupWork, activity: GroupActivity): Action 
       listStudents(work, room).length === 0 ? groupLobbyText.value.needsStudents : null,
     perform: controlRoom(async ({ groups, speed }) => {
       await speed.set(chosenSpeed.peek());
-      await groups.start(activity);
+      await groups.start(withExampleLanguage(activity));
     }),
   };
 }

@@ -2,6 +2,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { GroupActivity, GroupReport } from '../../api/types.js';
 import { getMinFaultTolerantVoterCount } from '../../model/membership/voters.js';
 import { getProtocolName } from '../../protocols/registry.js';
+import { language } from '../../ui/text/language.js';
 import { findLesson } from '../curriculum.js';
 import { findLab, labs } from '../labs/all.js';
 import type { Lab } from '../labs/lab.js';
@@ -11,6 +12,11 @@ export const labActivities = Object.keys(labs).map((id): GroupActivity => ({ kin
 
 export function findAssignedLab(activity: GroupActivity): Lab | undefined {
   return activity.kind === 'lab' ? findLab(activity.id) : undefined;
+}
+
+/** Gives a lesson this page's language, so that all members see the same example commands. */
+export function withExampleLanguage(activity: GroupActivity): GroupActivity {
+  return activity.kind === 'lesson' ? { ...activity, language: language.peek() } : activity;
 }
 
 type ActivityDescription = {
@@ -38,7 +44,7 @@ export function describeActivity(activity: GroupActivity): ActivityDescription {
       const lesson = findLesson(id)?.lesson;
       if (lesson === undefined) return bare;
       const rounds = Object.keys(lesson.steps).map((_, i) => text.step(i + 1));
-      return { ...lesson.text.value, minMembers: lesson.nodeCount, rounds };
+      return { ...lesson.text.value, minMembers: 1, rounds };
     }
     case 'protocol':
       if (findManifest(id) === null) return bare;
@@ -50,10 +56,12 @@ type Progress = Pick<GroupReport, 'lab' | 'lesson'>;
 
 /** Returns the round of a lab or the step of a lesson that a group is at, from 1. */
 export function getCurrentRound({ lab, lesson }: Progress): number {
-  return lab?.round ?? lesson?.group?.step ?? 1;
+  return lab?.round ?? lesson?.step ?? 1;
 }
 
 export function hasFinished(activity: GroupActivity, { lab, lesson }: Progress): boolean {
   if (activity.kind === 'lab') return lab?.phase === 'finished';
-  return activity.kind === 'lesson' && lesson?.scenes.length === describeActivity(activity).rounds.length;
+  return (
+    activity.kind === 'lesson' && lesson !== null && lesson.step >= describeActivity(activity).rounds.length
+  );
 }

@@ -21,6 +21,7 @@ import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
 import { Overview } from './overview/Overview.js';
 import { ResultsPage } from './results/ResultsPage.js';
+import { loadQuestions } from './results/results.js';
 import { listUnsavedResults } from './results/results-csv.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
@@ -32,7 +33,7 @@ export const groups: Feature = {
       const [group, assignment] = [getCurrentGroup(room), getAssignment(room)];
       return group !== null && assignment !== null && <GroupBar group={group} assignment={assignment} />;
     },
-    background: (stores) => isSupervising(stores) && <GroupPageFollower />,
+    background: (stores) => isSupervising(stores) && <Supervision />,
     menuItems: ({ room }) =>
       getCurrentGroup(room)?.own === true && (
         <ActionButton action={canManageRoom(room) ? confirmEnd : leaveRoom} />
@@ -75,8 +76,11 @@ function renderPage(stores: Stores): JSX.Element | false {
   return <Overview assignment={assignment} />;
 }
 
-function GroupPageFollower() {
+/** Follows the teacher's choice of page, and prepares the results. Renders nothing. */
+function Supervision() {
   const stores = useStores();
   useEffect(() => followGroupPage(stores), [stores.room]);
+  const { serial, activity } = getAssignment(stores.room) ?? {};
+  useEffect(() => stores.commands.actInBackground(() => loadQuestions(activity)), [serial]);
   return null;
 }

@@ -15,6 +15,7 @@ import {
 import { leaveLesson } from '../classroom/teaching-session.js';
 import { findLesson } from '../curriculum.js';
 import { defaultGroupSize } from '../groups/actions.js';
+import { withExampleLanguage } from '../groups/activity.js';
 import { groupLobbyText } from '../groups/lobby/text.js';
 import { playerText } from '../player/text.js';
 import {
@@ -128,7 +129,7 @@ async function startGroups(activity: GroupActivity, stores: Stores): Promise<voi
   await endLesson(stores);
   if (api.room().groupWork === null) await api.groups.split(defaultGroupSize);
   await api.speed.set(chosenSpeed.peek());
-  await api.groups.start(activity);
+  await api.groups.start(withExampleLanguage(activity));
 }
 
 async function openPoll(item: PlannedPoll, stores: Stores): Promise<void> {

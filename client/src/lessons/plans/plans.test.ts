@@ -119,7 +119,8 @@ test('a member cannot reword a group’s lesson, and a teacher cannot send unbou
   const huge = { 'candidate.body': 'a'.repeat(9_000) };
   await expect(sim.host.quorate.setLesson({ ...progress, wording: huge })).rejects.toThrow('too large');
   await startGroups(sim, [sim.tabs.slice(1)], { kind: 'lesson', id });
-  await sim.waitFor(sim.tab(1).quorate.setLesson({ ...progress, wording }));
-  sim.advanceUntil(() => sim.tab(2).quorate.room().lesson !== null);
+  await expect(sim.waitFor(sim.tab(1).quorate.setLesson({ ...progress, wording }))).rejects.toMatchObject({
+    code: 'not-host',
+  });
   expect(getRoomWording(sim.tab(2).quorate.room())).toBeUndefined();
 });

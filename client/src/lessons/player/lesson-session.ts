@@ -71,7 +71,7 @@ export class LessonSession {
     if (this.#runner.isFinished) markCompleted(`lesson:${this.entry.id}`);
   }
 
-  /** Follows a teacher: skips to a step without animation, and then plays the next one if `playsNext` is true. */
+  /** Follows a teacher or a group: skips to a step without animation, and then plays the next one if `playsNext` is true. */
   async follow(step: number, playsNext: boolean): Promise<void> {
     const runner = this.#runner;
     this.#followed = { step, playsNext };

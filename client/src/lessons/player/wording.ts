@@ -15,7 +15,7 @@ const maxFilledLength = 2_000;
 /** The wording of a lesson that a teacher rehearses alone. */
 export const RehearsedWording = createContext<LessonWording | undefined>(undefined);
 
-/** Returns the teacher's wording of the room's lesson. Students sign a group's lesson, so its own is ignored. */
+/** Returns the teacher's wording of the room's or the group's lesson. */
 export function getRoomWording(room: RoomInfo | null): LessonWording | undefined {
   if (!room?.group) return room?.lesson?.wording;
   const activity = room.groupWork?.assignment?.activity;

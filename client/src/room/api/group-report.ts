@@ -31,19 +31,13 @@ export class GroupReportBuilder {
     const room = this.#room;
     const { run: entry, document } = room;
     if (document?.group === undefined) return null;
-    const { group, lesson, poll, groupWork } = document;
+    const { group, poll, groupWork } = document;
     const isFree = groupWork?.assignment?.activity.kind === 'protocol';
     const run = entry && this.#describeRun(entry, isFree);
     const members = group.members.map((id) => ({ id, availability: room.getAvailability(id) }));
     const progress = {
       lab: group.lab,
-      lesson: lesson && {
-        status: lesson.status,
-        scenes: lesson.scenes,
-        isSimulated: lesson.isSimulated === true,
-        ...(lesson.group && { group: lesson.group }),
-        ...(lesson.awaited && { awaited: lesson.awaited }),
-      },
+      lesson: group.lesson,
       openQuestion: poll?.phase === 'open' || poll?.phase === 'discuss' ? getPollQuestion(poll) : null,
       answers: tallyAnswers(group.answers),
     };

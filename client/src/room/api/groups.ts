@@ -1,11 +1,11 @@
 import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { LessonRequest } from '../../api/lessons.js';
 import { completeSeating, dealToGroups, findGroupOf } from '../../api/seating.js';
 import type {
   GroupActivity,
   GroupInfo,
+  GroupLessonProgress,
   GroupsApi,
   GroupWork,
   LabProgress,
@@ -108,8 +108,8 @@ export class RoomGroupsApi implements GroupsApi {
     return this.#change('setLab', { lab });
   }
 
-  requestLesson(request: LessonRequest, revision: number): Promise<void> {
-    return this.#change('requestLesson', { request, revision });
+  setLesson(lesson: GroupLessonProgress): Promise<void> {
+    return this.#change('setGroupLesson', { lesson });
   }
 
   answer(question: string, choice: string): Promise<void> {

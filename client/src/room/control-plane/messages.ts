@@ -14,7 +14,7 @@ import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 22;
+export const controlPlaneVersion = 23;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;

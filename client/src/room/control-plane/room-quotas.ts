@@ -16,7 +16,7 @@ const limits = {
   commands: { quota: 'controls', isCertain: true, burst: 500, perSecond: 50 },
   /** Requested changes of the room document, each of which every tab must verify. */
   roomChanges: { quota: 'controls', isCertain: true, burst: 100, perSecond: 4 },
-  /** This tab's changes of its group's document. The burst covers a lesson that replays all its steps. */
+  /** This tab's changes of its group's document. */
   groupChanges: { quota: 'controls', isCertain: false, burst: 600, perSecond: 20 },
   /** Received versions of a group's document. A correct member sends one per change and per command. */
   groupVersions: { quota: 'controls', isCertain: false, burst: 1_200, perSecond: 70 },

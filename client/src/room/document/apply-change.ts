@@ -22,7 +22,6 @@ import {
   upsertRun,
 } from './document.js';
 import { applyGroupChange, assertNoGroupWork } from './group-changes.js';
-import { addLessonRequest, replaceLesson } from './lesson.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
@@ -119,14 +118,12 @@ function computeChangedFields(
       return withdrawPoll(document, change.serial);
     case 'setLesson':
       if (change.lesson !== null) assertNoGroupWork(document);
-      return { lesson: change.lesson && replaceLesson(document.lesson, { ...change.lesson, by: signer }) };
+      return { lesson: change.lesson && { ...change.lesson, by: signer } };
     case 'setLessonView':
-      // A delayed choice must not take the group back after another member has moved on.
+      // A delayed choice must not take the class back after another teacher has moved on.
       return document.lesson?.status === 'waiting' && document.lesson.scenes.length === change.reached
         ? { lesson: { ...document.lesson, view: change.view } }
         : {};
-    case 'requestLesson':
-      return { lesson: addLessonRequest(document.lesson, change.request, change.revision) };
     case 'setSeating':
     case 'seat':
     case 'join':
@@ -134,6 +131,7 @@ function computeChangedFields(
     case 'pauseGroups':
     case 'moveGroups':
     case 'setLab':
+    case 'setGroupLesson':
     case 'answer':
       return applyGroupChange(document, change);
     default:

@@ -23,7 +23,7 @@ import {
   SeatingSchema,
 } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
-import { LessonProgressSchema, LessonRequestSchema, LessonViewSchema } from './lesson.js';
+import { GroupLessonSchema, LessonProgressSchema, LessonViewSchema } from './lesson.js';
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
 import { HiddenWordSchema, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
@@ -113,7 +113,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
   v.object({ kind: v.literal('setLesson'), lesson: v.nullable(LessonProgressSchema) }),
   v.object({ kind: v.literal('setLessonView'), view: LessonViewSchema, reached: CounterSchema }),
-  v.object({ kind: v.literal('requestLesson'), request: LessonRequestSchema, revision: CounterSchema }),
+  v.object({ kind: v.literal('setGroupLesson'), lesson: GroupLessonSchema }),
   /** Forms groups, or dissolves them if `seating` is null. Either ends the current assignment. */
   v.object({ kind: v.literal('setSeating'), seating: v.nullable(SeatingSchema) }),
   /** Moves tabs to groups, as a teacher. */

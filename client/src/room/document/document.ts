@@ -169,7 +169,7 @@ export const RoomDocumentSchema = v.object({
 
 export type GroupState = Omit<CurrentGroup, 'own' | 'coordinator'>;
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema> & {
-  /** Present if the runs, poll and lesson are those of a group. See `combineDocuments`. */
+  /** Present if the runs and the poll are those of a group. See `combineDocuments`. */
   readonly group?: GroupState;
 };
 export type BreakpointEntry = v.InferOutput<typeof BreakpointEntrySchema>;

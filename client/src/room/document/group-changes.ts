@@ -1,7 +1,13 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf, maxGroupMembers, moveToGroup } from '../../api/seating.js';
-import type { GroupAnswer, GroupAssignment, GroupWork, LabProgress } from '../../api/types.js';
+import type {
+  GroupAnswer,
+  GroupAssignment,
+  GroupLessonProgress,
+  GroupWork,
+  LabProgress,
+} from '../../api/types.js';
 import type { DocumentChange } from './changes.js';
 import { type GroupState, type RoomDocument, stopRuns } from './document.js';
 import { maxFormerSeats, maxGroupAnswers } from './group-work.js';
@@ -9,7 +15,18 @@ import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 
 type GroupChange = Extract<
   DocumentChange,
-  { kind: 'setSeating' | 'seat' | 'join' | 'assign' | 'pauseGroups' | 'moveGroups' | 'setLab' | 'answer' }
+  {
+    kind:
+      | 'setSeating'
+      | 'seat'
+      | 'join'
+      | 'assign'
+      | 'pauseGroups'
+      | 'moveGroups'
+      | 'setLab'
+      | 'setGroupLesson'
+      | 'answer';
+  }
 >;
 
 /** Returns the fields that a change to the room's groups, or to one group's progress, replaces. */
@@ -31,6 +48,8 @@ export function applyGroupChange(document: RoomDocument, change: GroupChange): P
     }
     case 'setLab':
       return { group: setLab(requireGroup(document), change.lab) };
+    case 'setGroupLesson':
+      return { group: setLesson(document, change.lesson) };
     case 'answer':
       return { group: recordAnswer(document, change) };
   }
@@ -100,6 +119,14 @@ function updateAssignment(document: RoomDocument, fields: Partial<GroupAssignmen
 function setLab(group: GroupState, lab: LabProgress): GroupState {
   if (lab.revision === (group.lab?.revision ?? 0) + 1) return { ...group, lab };
   throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
+}
+
+function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupState {
+  const group = requireGroup(document);
+  if (group.lesson === null) throw new QuorateError('not-running', 'The group is not taking a lesson.');
+  if (document.groupWork?.assignment?.paused)
+    throw new QuorateError('not-allowed', 'The host has paused the groups.');
+  return lesson.revision === group.lesson.revision + 1 ? { ...group, lesson } : group;
 }
 
 function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {

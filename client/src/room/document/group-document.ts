@@ -4,11 +4,12 @@ import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
 import { encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxGroupMembers } from '../../api/seating.js';
-import type { GroupAssignment, LabProgress } from '../../api/types.js';
+import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
 import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
+import { GroupLessonSchema, maxScenes } from './lesson.js';
 import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
 
 /** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
@@ -28,7 +29,7 @@ export const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLengt
  * group's members. Any member can sign it, so the group needs neither the host nor a particular member.
  */
 const GroupDocumentSchema = v.object({
-  ...v.pick(RoomDocumentSchema, ['host', 'version', 'changes', 'speed', 'runs', 'poll', 'lesson']).entries,
+  ...v.pick(RoomDocumentSchema, ['host', 'version', 'changes', 'speed', 'runs', 'poll']).entries,
   ...GroupKeySchema.entries,
   /** The number of changes to `lab` or `lesson`. */
   progress: CounterSchema,
@@ -37,6 +38,7 @@ const GroupDocumentSchema = v.object({
   /** The tabs that were seen to record a verdict, or an answer for another member. */
   resultAuthors: AuthorsSchema,
   lab: v.nullable(LabProgressSchema),
+  lesson: v.nullable(GroupLessonSchema),
   answers: GroupAnswersSchema,
 });
 export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
@@ -99,7 +101,7 @@ export function verifyGroupSignature(
 export function signGroupDocument(
   signer: Signer,
   header: GroupKey & Pick<GroupDocument, 'progress' | 'authors' | 'resultAuthors'>,
-  { host, version, changes, speed, runs, poll, lesson, group }: RoomDocument,
+  { host, version, changes, speed, runs, poll, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {
   const body = encodeValue({
@@ -109,11 +111,11 @@ export function signGroupDocument(
     changes,
     speed,
     poll,
-    lesson,
     runs: runs
       .slice(-maxRunsInGroup)
       .map((run) => (run.protocol === 'custom' ? { ...run, options: {} } : run)),
     lab: group?.lab ?? null,
+    lesson: group?.lesson ?? null,
     answers: group?.answers ?? [],
   } satisfies GroupDocument);
   signer.sign(concatBytes(tag, body), (signature) =>
@@ -134,10 +136,25 @@ export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVe
 
 /** Returns the room document with a group's activity in place of the room's. */
 export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
-  const { number, version, changes, speed, poll, lesson, lab, answers } = group;
+  const { number, version, changes, speed, poll, lab, answers } = group;
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
-  return { ...room, version, changes, speed, runs, poll, lesson, group: { number, members, lab, answers } };
+  const lesson = resolveLessonProgress(group.lesson, members, room.groupWork?.assignment);
+  return { ...room, version, changes, speed, runs, poll, group: { number, members, lab, lesson, answers } };
+}
+
+/** Returns a group's place in its lesson, if it has one. The start and the teacher's moves need no member's change. */
+function resolveLessonProgress(
+  stored: GroupLessonProgress | null,
+  members: readonly NodeId[],
+  assignment: GroupAssignment | null | undefined,
+): GroupLessonProgress | null {
+  if (assignment?.activity.kind !== 'lesson') return null;
+  const progress = stored ?? { revision: 0, move: 0, step: 1, namesakes: members, view: null };
+  const { move } = assignment;
+  // Another member may learn of the teacher's move first, so only a newer serial number counts.
+  if (move === null || move.serial <= progress.move) return progress;
+  return { ...progress, move: move.serial, step: Math.min(move.round, maxScenes), view: null };
 }
 
 /** Takes a run's user-written code from the host's assignment, because students may not run code on other tabs. */

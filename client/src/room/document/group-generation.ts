@@ -75,16 +75,9 @@ export function inheritProgress(
   const involved = [...authors, ...(lab?.players ?? []), ...(runs.at(-1)?.servers ?? [])];
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
   if (keepsResults && involved.every(isTrusted))
-    return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.group?.step ?? 0 };
-  if (activity?.kind === 'lesson' && lesson?.group !== undefined) {
-    const { step } = lesson.group;
-    const group = { ...inheritCounters(lesson.group), step };
-    return {
-      ...common,
-      progress: step,
-      lesson: { id: activity.id, status: 'running', scenes: [], by: host, group, request: { step } },
-    };
-  }
+    return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.step ?? 0 };
+  if (activity?.kind === 'lesson' && lesson !== null)
+    return { ...common, progress: lesson.step, lesson: { ...lesson, ...inheritCounters(lesson) } };
   if (activity?.kind !== 'lab' || lab === null) return common;
   const { round } = lab;
   const verdicts = keepsResults ? lab.verdicts : [];

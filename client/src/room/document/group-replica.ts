@@ -101,9 +101,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');
-    const { version: number, progress, lab } = version.document;
+    const { version: number, progress, lab, lesson } = version.document;
     // A member could otherwise use up the numbers. The clock is a limit that correct tabs never reach, and that rises.
-    if (Math.max(number, progress, lab?.revision ?? 0) > this.#dateMs())
+    if (Math.max(number, progress, lab?.revision ?? 0, lesson?.revision ?? 0) > this.#dateMs())
       throw new InvalidDocumentVersionError('its version number is too high');
     // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
     return isController(this.combine(version), version.signer) ? version : null;
@@ -115,7 +115,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     { document }: AppliedChange,
     done: (version: GroupDocumentVersion | null) => void,
   ): void {
-    const hasProgressed = document.lesson !== before.lesson || document.group?.lab !== before.lab;
+    const { lab, lesson } = document.group ?? {};
+    const hasProgressed = lab !== before.lab || (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0);
     const authors = [...new Set([...before.authors, previous, ...this.#requesters])].slice(-maxAuthors);
     const progress = before.progress + Number(hasProgressed);
     const header = { ...this.key, authors, progress, resultAuthors: this.#resultAuthors };

@@ -8,7 +8,7 @@ import { RunEntrySchema } from './document.js';
 import { AuthorsSchema, GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
 import { AnswerTalliesSchema, GroupAnswerSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
-import { LessonProgressSchema, NodesSchema } from './lesson.js';
+import { GroupLessonSchema, NodesSchema } from './lesson.js';
 
 export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
   members: v.pipe(
@@ -32,7 +32,7 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
     }),
   ),
   lab: v.nullable(LabProgressSchema),
-  lesson: v.nullable(v.pick(LessonProgressSchema, ['status', 'scenes', 'isSimulated', 'group', 'awaited'])),
+  lesson: v.nullable(GroupLessonSchema),
   openQuestion: v.nullable(GroupAnswerSchema.entries.question),
   answers: AnswerTalliesSchema,
   durationsMs: v.object({

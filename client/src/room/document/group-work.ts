@@ -38,7 +38,12 @@ export const SeatingSchema = v.object({
 });
 
 export const GroupActivitySchema = v.variant('kind', [
-  v.object({ kind: v.picklist(['lab', 'lesson']), id: NameSchema, wording: v.exactOptional(WordingSchema) }),
+  v.object({
+    kind: v.picklist(['lab', 'lesson']),
+    id: NameSchema,
+    wording: v.exactOptional(WordingSchema),
+    language: v.exactOptional(NameSchema),
+  }),
   v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
 ]);
 

@@ -2,11 +2,10 @@ import { CounterSchema } from '@quorate/shared/core';
 import { byzantineStrategies } from '@quorate/shared/faults';
 import { computeEncodedLength, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { QuorateError } from '../../api/error.js';
-import type { LessonRequest } from '../../api/lessons.js';
 import { maxVoters } from '../../api/limits.js';
+import { maxGroupMembers } from '../../api/seating.js';
 
-const maxScenes = 7;
+export const maxScenes = 7;
 /**
  * Maximum JSON length of the values (`facts`) that a lesson step displays. A list of all nodes in a full room
  * fits.
@@ -58,17 +57,7 @@ export const LessonProgressSchema = v.object({
   awaited: OptionalNodesSchema,
   formerVoters: OptionalNodesSchema,
   excluded: OptionalNodesSchema,
-  group: v.exactOptional(v.object({ revision: CounterSchema, step: StepNumberSchema, move: CounterSchema })),
 });
-
-export const LessonRequestSchema = v.union([
-  v.literal('next'),
-  v.object({
-    step: StepNumberSchema,
-    without: OptionalNodesSchema,
-    isSimulated: v.exactOptional(v.boolean()),
-  }),
-]);
 
 export const LessonViewSchema = v.object({
   step: StepNumberSchema,
@@ -78,25 +67,14 @@ export const LessonViewSchema = v.object({
 export const LessonSchema = v.object({
   ...LessonProgressSchema.entries,
   by: NodeIdSchema,
-  request: v.exactOptional(LessonRequestSchema),
   view: v.exactOptional(LessonViewSchema),
 });
-type StoredLesson = v.InferOutput<typeof LessonSchema>;
 
-/** Returns the lesson that replaces `current`. Throws `conflict` if a group's lesson already has that revision. */
-export function replaceLesson(current: StoredLesson | null, next: StoredLesson): StoredLesson {
-  if (next.group === undefined || next.group.revision > (current?.group?.revision ?? 0)) return next;
-  throw new QuorateError('conflict', 'Another member has taken over the lesson.');
-}
-
-/** Returns the lesson with a member's request. See `GroupsApi.requestLesson`. */
-export function addLessonRequest(
-  lesson: StoredLesson | null,
-  request: LessonRequest,
-  revision: number,
-): StoredLesson {
-  if (lesson?.group === undefined) throw new QuorateError('not-running', 'The group is not taking a lesson.');
-  const awaitsNext =
-    lesson.status === 'waiting' && lesson.group.revision === revision && lesson.request === undefined;
-  return request !== 'next' || awaitsNext ? { ...lesson, request } : lesson;
-}
+/** Validates a `GroupLessonProgress`. The step may lie beyond the lesson's last one. */
+export const GroupLessonSchema = v.object({
+  revision: CounterSchema,
+  move: CounterSchema,
+  step: StepNumberSchema,
+  namesakes: v.pipe(v.array(NodeIdSchema), v.maxLength(maxGroupMembers), v.readonly()),
+  view: v.nullable(LessonViewSchema),
+});

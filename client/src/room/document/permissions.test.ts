@@ -28,7 +28,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'withdraw',
   'setLesson',
   'setLessonView',
-  'requestLesson',
+  'setGroupLesson',
   'setSeating',
   'seat',
   'join',

@@ -32,15 +32,15 @@ const activityRoles = {
   advancePoll: 'co-host',
   recount: 'co-host',
   withdraw: 'co-host',
-  setLesson: 'co-host',
-  setLessonView: 'co-host',
-  requestLesson: 'co-host',
+  setGroupLesson: 'co-host',
   setLab: 'co-host',
   answer: 'co-host',
 } as const;
 
 const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   ...activityRoles,
+  setLesson: 'co-host',
+  setLessonView: 'co-host',
   setSeating: 'co-host',
   seat: 'co-host',
   join: 'owner',

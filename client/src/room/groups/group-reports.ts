@@ -284,7 +284,7 @@ export class GroupReports {
  * others have left reports the progress from before their absence.
  */
 function keepLatestProgress(previous: GroupReport, next: GroupReport): GroupReport {
-  const revisionOf = ({ lab, lesson }: GroupReport): number => (lab ?? lesson?.group)?.revision ?? 0;
+  const revisionOf = ({ lab, lesson }: GroupReport): number => (lab ?? lesson)?.revision ?? 0;
   const { lab, lesson, openQuestion, answers } = previous;
   return revisionOf(next) < revisionOf(previous) ? { ...next, lab, lesson, openQuestion, answers } : next;
 }

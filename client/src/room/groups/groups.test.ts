@@ -107,7 +107,8 @@ describe('a group', () => {
     const { sim, one } = await startTwoGroups({ kind: 'lesson', id: 'leader-election' });
     const [outdated, others] = [at(one, 0), one.slice(1)];
     outdated.close();
-    await sim.waitFor(at(one, 1).quorate.setLesson({ id: 'leader-election', status: 'waiting', scenes: [] }));
+    const lesson = { revision: 1, move: 0, step: 2, namesakes: [], view: null };
+    await sim.waitFor(at(one, 1).quorate.groups.setLesson(lesson));
     sim.advance(500);
     for (const tab of others) tab.close();
     outdated.open();
@@ -117,8 +118,7 @@ describe('a group', () => {
     sim.advance(3_000);
     for (const { quorate } of one)
       expect(quorate.room()).toMatchObject({
-        lesson: { status: 'waiting' },
-        group: { answers: [{ choice: 'c' }] },
+        group: { lesson, answers: [{ choice: 'c' }] },
       });
   });
 

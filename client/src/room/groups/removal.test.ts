@@ -2,13 +2,12 @@ import { assert, maxCounter } from '@quorate/shared/core';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { startRoomLab } from '../../../testing/labs/room-lab.js';
-import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { createSigner } from '../../../testing/room/fixtures.js';
 import { lunch, repeat } from '../../../testing/simulated-room/floods.js';
 import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import type { LabProgress } from '../../api/types.js';
+import type { GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { initialProgress } from '../../lessons/labs/progress.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
@@ -17,6 +16,8 @@ import { requireGroup } from '../document/group-changes.js';
 import { signGroupDocument } from '../document/group-document.js';
 import { LabProgressSchema } from '../document/lab.js';
 
+const lesson = { kind: 'lesson', id: 'leader-election' } as const;
+const firstStep = { revision: 1, move: 0, step: 1, namesakes: [], view: null };
 const lab = { kind: 'lab', id: 'crash-raft' } as const;
 
 /** Eve has the first seat, so her tab coordinates the group and is its only link to the teacher. */
@@ -49,11 +50,16 @@ function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<Room
   const [{ document, page }, key] = [eve.room, getKey(eve)];
   assert(document !== null, 'the tab has no document');
   const header = { ...key, authors: [], resultAuthors: [], progress: Math.floor(page.scheduler.dateMs()) };
-  signGroupDocument(eve.signer, header, { ...document, ...change(document) }, (signed) => {
+  const forged = { ...document, version: document.version + 1, ...change(document) };
+  signGroupDocument(eve.signer, header, forged, (signed) => {
     const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
     for (const member of requireGroup(document).members.slice(1))
       eve.mesh.send(member, 'control', encodeControlMessage({ ...message, document: signed }));
   });
+}
+
+function forgeLesson(eve: VirtualTab, fields: Partial<GroupLessonProgress>): void {
+  forge(eve, (document) => ({ group: { ...requireGroup(document), lesson: { ...firstStep, ...fields } } }));
 }
 
 function forgeLab(eve: VirtualTab, fields: Partial<LabProgress>): void {
@@ -85,28 +91,27 @@ describe('after the removal of a member', () => {
   });
 
   test('who has used up its revisions and moves, the lesson continues and follows the teacher', async () => {
-    const group = await LessonGroup.start('leader-election', 4);
-    const { sim } = group;
-    const exhausted = { revision: maxCounter, move: maxCounter, step: 1 };
-    forge(sim.tab(1), ({ lesson }) => ({ lesson: lesson && { ...lesson, group: exhausted } }));
-    await group.sleep(500);
-    expect(sim.tab(2).quorate.room().lesson?.group).toEqual(exhausted);
-    await expel(sim, sim.tab(1));
-    sim.tab(1).close();
-    await group.untilStep(1);
-    await sim.waitFor(sim.host.quorate.groups.moveTo(2));
-    await group.untilStep(2);
+    const { sim, teacher, eve, ada } = await startGroup(lesson);
+    for (const exhausted of [{ move: maxCounter }, { revision: maxCounter }]) {
+      forgeLesson(eve, exhausted);
+      sim.advance(500);
+      expect(ada.quorate.room().group?.lesson?.revision).toBeLessThan(maxCounter);
+    }
+    expect(ada.quorate.room().group?.lesson?.move).toBe(maxCounter);
+    await expel(sim, eve);
+    await sim.waitFor(teacher.groups.moveTo(3));
+    sim.advanceUntil(() => ada.quorate.room().group?.lesson?.step === 3);
   });
 
   test.each([false, true])(
     'who has invented a lesson, free experiments work (moved first: %s)',
     async (isMoved) => {
       const { sim, teacher, eve, ada } = await startGroup();
-      forge(eve, () => ({ lesson: { id: 'leader-election', status: 'running', scenes: [], by: eve.id } }));
+      forgeLesson(eve, {});
       sim.advance(500);
       if (isMoved) await sim.waitFor(teacher.groups.join(2, eve.id));
       await expel(sim, eve);
-      expect(ada.quorate.room().lesson).toBeNull();
+      expect(ada.quorate.room().group?.lesson).toBeNull();
       expect(ada.room.run?.voters).toEqual(sim.tabs.slice(2).map(({ id }) => id));
       expect(await sim.waitFor(ada.quorate.submit(lunch))).toMatchObject({ ok: true });
     },
@@ -134,16 +139,15 @@ describe('after the removal of a member', () => {
   });
 
   test('who arrived during a step, the lesson continues', async () => {
-    const group = await LessonGroup.start('leader-election', 4);
-    const { sim } = group;
-    await group.untilStep(1);
+    const { sim, teacher, ada } = await startGroup(lesson);
+    await sim.waitFor(ada.quorate.groups.setLesson({ ...firstStep, step: 2 }));
     const { node } = createSigner();
     await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'seat', seats: [{ node, group: 1 }] }));
     await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'remove', nodes: [node], holders: [] }));
-    await group.sleep(8_000);
-    await group.untilStep(1);
-    await sim.waitFor(sim.host.quorate.groups.moveTo(2));
-    await group.untilStep(2);
+    sim.advance(8_000);
+    expect(ada.quorate.room().group?.lesson?.step).toBe(2);
+    await sim.waitFor(teacher.groups.moveTo(3));
+    sim.advanceUntil(() => ada.quorate.room().group?.lesson?.step === 3);
   });
 
   test.each(['signed', 'requested'])(

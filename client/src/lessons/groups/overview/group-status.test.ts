@@ -255,22 +255,16 @@ describe('a group in a lab', () => {
   );
 });
 
-test('a group in a lesson is highlighted within ten seconds if members leave unasked', async () => {
-  const { sim, members, readAfter, ada, kim, lea } = await startGroup({
-    kind: 'lesson',
-    id: 'leader-election',
-  });
-  await sim.waitFor(ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }));
-  expect(readAfter(2_000)).toMatch(/^working/);
+test('a group in a lesson needs no quorum, and is highlighted if it waits long for an answer', async () => {
+  const { sim, readAfter, ada, kim, lea } = await startGroup({ kind: 'lesson', id: 'leader-election' });
   for (const tab of [kim, lea]) tab.close();
-  expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
-});
-
-test('a group is highlighted as soon as its lesson names an awaited node', async () => {
-  const id = 'leader-election';
-  const { sim, readAfter, ada, lea } = await startGroup({ kind: 'lesson', id });
-  await sim.waitFor(ada.quorate.setLesson({ id, status: 'running', scenes: [], awaited: [lea.id] }));
-  expect(readAfter(2_000)).toBe('stuck: Step delayed | Still waiting for Lea.');
+  expect(readAfter(10_000)).toBe('working: Step 1 | Kim and Lea closed their tabs');
+  await sim.waitFor(sim.host.quorate.groups.moveTo(4));
+  await sim.waitFor(ada.quorate.groups.answer('lesson/predict', 'early'));
+  expect(readAfter(5_000)).toMatch(/^working: Step 4 .* 1 of 2 answered$/);
+  expect(readAfter(30_000)).toMatch(/^stuck: Waiting .* Jun has not answered$/);
+  await sim.waitFor(sim.host.quorate.groups.moveTo(16));
+  expect(readAfter(5_000)).toBe('working: Finished | ');
 });
 
 describe('a Byzantine fault', () => {

@@ -9,10 +9,11 @@ import type {
 } from '../../../api/types.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
+import { findOpenQuestion } from '../../classroom/group-lesson.js';
+import { findLesson } from '../../curriculum.js';
 import { parseTerms } from '../../glossary/terms.js';
 import { findOutcome, findStep, getOpenPrediction, getRound, initialProgress } from '../../labs/progress.js';
 import { markUpFacts } from '../../player/step-text.js';
-import { waitText } from '../../stage/text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { groupStatusText } from './text.js';
 
@@ -34,7 +35,7 @@ const limitsMs = {
   stall: 7_000,
   /** Long enough for the view change that a lab brings about. */
   labStall: 15_000,
-  /** For a condition that a lab or a lesson brings about on purpose. */
+  /** For a condition that a lab brings about on purpose. */
   intended: 90_000,
   /** For a prediction that the others wait for, or for retrying a lost round. */
   answer: 30_000,
@@ -130,7 +131,7 @@ function findStall(context: Context): GroupStatus | null {
   if (run === null) return null;
   const text = groupStatusText.value;
   const isFree = activity.kind === 'protocol';
-  const needsQuorum = !isOutageIntended(context);
+  const needsQuorum = !mayCloseTabs(activity, report);
   const guidedMs =
     activity.kind === 'lab' && needsQuorum && !run.hasFaults ? limitsMs.labStall : limitsMs.intended;
   const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : guidedMs;
@@ -151,28 +152,17 @@ function findStall(context: Context): GroupStatus | null {
   );
 }
 
-/** Returns whether the activity itself accounts for the nodes that are down. */
-function isOutageIntended({ activity, report }: Context): boolean {
-  if (activity.kind !== 'lesson') return mayCloseTabs(activity, report);
-  const asked =
-    report.lesson?.scenes.flatMap(({ task }) => (task?.action === 'closeTab' ? task.nodes : [])) ?? [];
-  const present = listPresent(report);
-  return (report.run?.voters ?? report.members.map(({ id }) => id)).every(
-    (id) => present.includes(id) || asked.includes(id),
-  );
-}
-
-/** Reports that too many members have left a lab or a lesson, also while the group has no cluster. */
+/** Reports that too many members have left a lab, also while the group has no cluster. */
 function findShortage(context: Context): GroupStatus | null {
   const { activity, report, ageMs, isInRoom } = context;
-  const { lab, lesson, run, members } = report;
-  if (activity.kind === 'protocol' || (lab ?? lesson)?.isSimulated || isOutageIntended(context)) return null;
+  const { lab, run, members } = report;
+  if (activity.kind !== 'lab' || lab?.isSimulated || mayCloseTabs(activity, report)) return null;
   // While a cluster has a quorum to lose, `findStall` reports the loss.
   if (report.durationsMs.noQuorum !== null) return null;
   const needsNewCluster = run === null || isRoundLost(context);
   const needed = Math.min(members.length, needsNewCluster ? describeActivity(activity).minMembers : 2);
   // Members take a moment to link to each other when the activity starts.
-  const isStarting = (lab ?? lesson) === null && report.durationsMs.noProgress + ageMs < limitsMs.absence;
+  const isStarting = lab === null && report.durationsMs.noProgress + ageMs < limitsMs.absence;
   const count = (isStarting ? members.filter(({ id }) => isInRoom(id)) : listPresent(report)).length;
   return count < needed ? stuck(groupStatusText.value.tooFew(count, members.length), '') : null;
 }
@@ -190,7 +180,7 @@ function describeTask(context: Context): string {
   const { tasks } = groupStatusText.value;
   if (listAwaited(context).length > 0) return tasks.answer;
   const lab = findAssignedLab(activity);
-  if (lab === undefined) return report.lesson?.status === 'waiting' ? tasks.result : '';
+  if (lab === undefined) return activity.kind === 'lesson' ? tasks.result : '';
   const progress = report.lab ?? initialProgress;
   const { phase, step, facts, players } = progress;
   if (phase !== 'play') return phase === 'finished' ? '' : tasks[phase];
@@ -217,14 +207,8 @@ function findInactivity(context: Context): GroupStatus | null {
   const text = groupStatusText.value;
   const idleMs = report.durationsMs.noProgress + ageMs;
   const progress = describeProgress(context);
-  const overdue = report.lesson?.status === 'running' ? report.lesson.awaited : undefined;
-  if (overdue !== undefined)
-    return stuck(text.delayed, waitText.value.overdue(overdue.map(nameOf).join(', ')));
-  if (idleMs >= limitsMs.absence) {
-    if (report.lesson?.status === 'interrupted') return stuck(text.interrupted(idleMs), progress.headline);
-    if (activity.kind === 'protocol' && report.run === null)
-      return stuck(text.stopped(idleMs), text.stoppedWhy);
-  }
+  if (activity.kind === 'protocol' && report.run === null && idleMs >= limitsMs.absence)
+    return stuck(text.stopped(idleMs), text.stoppedWhy);
   const awaited = listAwaited(context);
   if (awaited.length > 0 && awaited.length < listPresent(report).length && idleMs >= limitsMs.answer)
     return stuck(text.waiting(idleMs), isProjector ? progress.detail : text.notAnswered(awaited.map(nameOf)));
@@ -241,12 +225,18 @@ function listPresent({ members }: GroupReport): readonly string[] {
   );
 }
 
+function getOpenQuestion(activity: GroupActivity, report: GroupReport): string | null {
+  if (activity.kind === 'protocol') return report.openQuestion;
+  if (activity.kind === 'lab') return getOpenPrediction(report.lab ?? initialProgress);
+  const entry = findLesson(activity.id);
+  return entry === undefined ? null : findOpenQuestion(entry.lesson, getCurrentRound(report));
+}
+
 /** Returns the members who are present and have not answered the open question. */
 function listAwaited({ activity, report }: Context): readonly string[] {
-  const { lab, answers, openQuestion } = report;
-  const open = activity.kind === 'lab' ? getOpenPrediction(lab ?? initialProgress) : openQuestion;
+  const open = getOpenQuestion(activity, report);
   if (open === null) return [];
-  const tally = answers.find(({ question }) => question === open);
+  const tally = report.answers.find(({ question }) => question === open);
   return listPresent(report).filter((id) => !tally?.respondents.includes(id));
 }
 
@@ -277,8 +267,7 @@ function describeProgress(context: Context): GroupStatus {
   if (lab !== undefined && report.lab?.phase === 'result')
     return working(headline, findOutcome(lab, report.lab)?.summary);
   if (report.lab?.pause) return working(headline, text.paused);
-  const isSimulated = (report.lab ?? report.lesson)?.isSimulated === true;
-  return working(headline, isSimulated ? text.simulated : '');
+  return working(headline, report.lab?.isSimulated ? text.simulated : '');
 }
 
 function describeRun(

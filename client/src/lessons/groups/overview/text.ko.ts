@@ -50,8 +50,6 @@ export const groupStatus: typeof groupStatusText.value = {
   waiting: (ms) => `${formatDuration(ms)} 답을 기다리는 중`,
   notAnswered: (names) => `답하지 않은 학생: ${names.join(', ')}`,
   noProgress: (ms) => `${formatDuration(ms)} 진전 없음`,
-  delayed: '진행 지연',
-  interrupted: (ms) => `${formatDuration(ms)} 중단됨`,
   stopped: (ms) => `${formatDuration(ms)} 중지됨`,
   stoppedWhy: '그룹원 누구나 클러스터를 재시작할 수 있습니다',
   faults: '그룹이 주입한 장애가 남아 있습니다',

@@ -55,8 +55,6 @@ export const groupStatusText = defineText('groupStatus', {
   waiting: (ms: number) => `Waiting for ${formatDuration(ms)}`,
   notAnswered: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'has', 'have')} not answered`,
   noProgress: (ms: number) => `No progress for ${formatDuration(ms)}`,
-  delayed: 'Step delayed',
-  interrupted: (ms: number) => `Interrupted for ${formatDuration(ms)}`,
   stopped: (ms: number) => `Stopped for ${formatDuration(ms)}`,
   stoppedWhy: 'Any member can restart the cluster',
   faults: 'The group has injected faults',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createExampleGroups } from '../../../../testing/dev/example-groups.js';
+import { loadQuestions } from './results.js';
 import { formatGroupResults } from './results-csv.js';
 
 const date = new Date(2026, 2, 5);
@@ -20,23 +21,20 @@ test('lists each group’s predictions and outcome for a round of a lab', () => 
   ]);
 });
 
-test('lists a lesson’s question once a group has reached it', () => {
-  const facts = { leader: 'ada-id', early: 'jun-id', late: 'kim-id' };
-  const scenes = ['followers', 'candidate', 'elected', 'predict', 'replaced'].map((step) => ({
-    step,
-    facts,
-  }));
+test('lists a lesson’s question once a group has reached it', async () => {
+  const activity = { kind: 'lesson', id: 'leader-election' } as const;
+  await loadQuestions(activity);
   const answers = [{ question: 'lesson/predict', respondents: members, choices: members.map(() => 'early') }];
-  const listCorrectRows = (stepCount: number) => {
-    const lesson = { status: 'waiting', scenes: scenes.slice(0, stepCount) } as const;
+  const listCorrectRows = (step: number) => {
+    const lesson = { revision: 1, move: 0, step, namesakes: members, view: null };
     const groups = createExampleGroups(1, members, 0).map(({ report, ...group }) => ({
       ...group,
       report: report && { ...report, lab: null, lesson, answers },
     }));
-    const lines = formatGroupResults({ kind: 'lesson', id: 'leader-election' }, groups, date);
+    const lines = formatGroupResults(activity, groups, date);
     return lines.filter((line) => line.includes(',true,')).map((line) => line.replaceAll('"', ''));
   };
   const row =
-    '2026-03-05,Leader election,Step 4,If Node 1 crashes now, who becomes the leader?,1,Only Node 2,true,4,';
+    '2026-03-05,Leader election,Step 4,If Node 3 crashes now, who becomes the leader?,1,Only Node 2,true,4,';
   expect([3, 4, 5].map(listCorrectRows)).toEqual([[], [row], [`${row}Has seen the answer`]]);
 });

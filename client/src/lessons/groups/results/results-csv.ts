@@ -1,12 +1,11 @@
 import { signal } from '@preact/signals';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
 import { formatLocalDate, quoteCsvText, saveCsv } from '../../../features/polls/poll-results.js';
-import { pollsText } from '../../../features/polls/text.js';
 import type { Action } from '../../../screens/actions/action.js';
 import type { Stores } from '../../../stores/index.js';
 import { getAssignment, getGroups, getRoomInfo } from '../../../stores/room.js';
 import { describeActivity } from '../activity.js';
-import { collectResults } from './results.js';
+import { collectResults, loadQuestions } from './results.js';
 import { groupResultsText } from './text.js';
 
 /** Returns the lines of a CSV file with one row for each group and choice. It contains no student's name. */
@@ -15,12 +14,8 @@ export function formatGroupResults(
   groups: readonly GroupInfo[],
   date: Date,
 ): readonly string[] {
-  const findAnonymousName = (id: string): string | undefined => {
-    const members = groups.find((group) => group.members.includes(id))?.members;
-    return members && pollsText.value.anonymousNode(members.indexOf(id) + 1);
-  };
   const { title } = describeActivity(activity);
-  const rows = collectResults(activity, groups, findAnonymousName).flatMap((results) =>
+  const rows = collectResults(activity, groups).flatMap((results) =>
     results.groups.flatMap(({ number, counts, outcome }) =>
       results.choices.map(({ label, isCorrect }, i) => [
         formatLocalDate(date),
@@ -46,8 +41,10 @@ export function saveResults(activity: GroupActivity): Action {
   return {
     label: () => groupResultsText.value.save,
     isAvailable: () => activity.kind !== 'protocol',
-    perform: ({ room }) => {
-      const lines = formatGroupResults(activity, getGroups(room), new Date());
+    perform: async ({ room }) => {
+      const groups = getGroups(room);
+      await loadQuestions(activity);
+      const lines = formatGroupResults(activity, groups, new Date());
       saveCsv(`quorate-groups-${formatLocalDate(new Date())}-${getRoomInfo(room)?.code}.csv`, lines);
       savedCsv.value = lines.join();
     },

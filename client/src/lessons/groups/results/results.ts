@@ -1,9 +1,13 @@
+import { signal } from '@preact/signals';
 import type { GroupActivity, GroupInfo, LessonWording } from '../../../api/types.js';
+import { pollsText } from '../../../features/polls/text.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
+import { getQuestionKey } from '../../classroom/group-lesson.js';
+import type { SimulatedLesson } from '../../classroom/simulation.js';
 import { findLesson } from '../../curriculum.js';
 import type { Lab } from '../../labs/lab.js';
 import { findOutcome, getPredictionKey, initialProgress } from '../../labs/progress.js';
-import type { Lesson, Scene, StepText } from '../../lesson.js';
+import type { StepText } from '../../lesson.js';
 import { type FindNodeName, getStepText } from '../../player/step-text.js';
 import { findAssignedLab } from '../activity.js';
 import { groupsText } from '../text.js';
@@ -28,17 +32,30 @@ export type QuestionResults = {
   readonly groups: readonly GroupResult[];
 };
 
-/** Returns the results of every round of a lab, or of the questions of a lesson that some group has reached. */
+const simulatedLesson = signal<SimulatedLesson | null>(null);
+
+/** Simulates the assigned lesson, if any, because its questions mention facts from its run. */
+export async function loadQuestions(activity: GroupActivity | undefined): Promise<void> {
+  const entry = activity?.kind === 'lesson' ? findLesson(activity.id) : undefined;
+  if (entry === undefined) return;
+  const { simulateLesson } = await import('../../classroom/simulation.js');
+  simulatedLesson.value = await simulateLesson(entry);
+}
+
+/**
+ * Returns the results of every round of a lab, or of the questions of a lesson that some group has reached. A lesson
+ * has none until `loadQuestions` has resolved. Without `findName`, the nodes are numbered.
+ */
 export function collectResults(
   activity: GroupActivity,
   groups: readonly GroupInfo[],
-  findName: FindNodeName,
+  findName?: FindNodeName,
 ): readonly QuestionResults[] {
   const lab = findAssignedLab(activity);
   if (lab !== undefined) return collectLabResults(lab, groups);
-  if (activity.kind !== 'lesson') return [];
-  const entry = findLesson(activity.id);
-  return entry === undefined ? [] : collectLessonResults(entry.lesson, groups, findName, activity.wording);
+  const simulated = simulatedLesson.value;
+  if (activity.kind !== 'lesson' || simulated?.entry.id !== activity.id) return [];
+  return collectLessonResults(simulated, groups, findName, activity.wording);
 }
 
 function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly QuestionResults[] {
@@ -57,45 +74,35 @@ function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly Que
 }
 
 function collectLessonResults(
-  lesson: Lesson,
+  { entry: { lesson }, scenes, listNodes }: SimulatedLesson,
   groups: readonly GroupInfo[],
-  findName: FindNodeName,
+  findName?: FindNodeName,
   wording?: LessonWording,
 ): readonly QuestionResults[] {
-  return Object.entries(lesson.steps).flatMap(([step, { answer }], i) => {
-    if (answer === undefined) return [];
-    const [asked] = groups.flatMap(({ number, report }) => {
-      const scene = report?.lesson?.scenes[i];
-      const text = scene?.step === step ? findStepText(lesson, scene, findName, wording) : null;
-      return text === null ? [] : { number, text };
-    });
-    if (asked === undefined) return [];
+  const getStep = ({ report }: GroupInfo): number => report?.lesson?.step ?? 0;
+  return scenes.flatMap((scene, i) => {
+    const answer = lesson.steps[scene.step]?.answer;
+    const asked = groups.find((group) => getStep(group) > i);
+    if (answer === undefined || asked === undefined) return [];
+    const nodes = listNodes(asked.report?.lesson?.namesakes ?? [], (id) => findName?.(id));
+    const names = new Map(
+      nodes.map(({ id, name }, n) => [
+        id,
+        findName === undefined ? pollsText.value.anonymousNode(n + 1) : name,
+      ]),
+    );
+    const text = getStepText(lesson, scene, (id) => names.get(id), wording);
     const revealed = { summary: groupResultsText.value.revealed, isSolved: true };
     return {
       label: groupsText.value.step(i + 1),
       wordedFor: asked.number,
-      ...describeQuestion(asked.text, String(answer)),
+      ...describeQuestion(text, String(answer)),
       groups: groups.map((group) => ({
-        ...countAnswers(group, `lesson/${step}`, asked.text),
-        outcome: group.report?.lesson?.scenes[i + 1] === undefined ? null : revealed,
+        ...countAnswers(group, getQuestionKey(scene.step), text),
+        outcome: getStep(group) > i + 1 ? revealed : null,
       })),
     };
   });
-}
-
-/** Returns null if the facts, which come from a student's tab, do not fit the step. */
-function findStepText(
-  lesson: Lesson,
-  scene: Scene,
-  findName: FindNodeName,
-  wording?: LessonWording,
-): StepText | null {
-  try {
-    return getStepText(lesson, scene, findName, wording);
-  } catch (error) {
-    console.warn(`A group reported malformed facts for the step ${scene.step}:`, error);
-    return null;
-  }
 }
 
 type QuestionText = Pick<StepText, 'question' | 'choices'>;

@@ -1,0 +1,129 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { getStores, LessonGroup } from '../../../testing/lessons/group-lesson.js';
+import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { createBackAction, createPrimaryAction, createRerunAction } from './actions.js';
+import { getShownLesson, isLastStep, isTextOutdated } from './class-lesson.js';
+import { createLessonSimulation, simulateLesson } from './simulation.js';
+
+/** A lesson of five steps. Step 2 has a question, and step 4 the experiment. */
+const id = 'election-restriction';
+
+beforeEach(() => stubBrowser());
+
+async function answerQuestion(): Promise<LessonGroup> {
+  const group = await LessonGroup.start(id, 3);
+  await group.next();
+  await group.answer();
+  return group;
+}
+
+describe('a lesson in a group', () => {
+  it('advances once if all members press Next, and leaves the other group alone', async () => {
+    const group = await LessonGroup.start(id, 3, 2);
+    await group.next();
+    expect(
+      group.sim.tabs
+        .slice(1)
+        .map((tab) => group.read(tab).scenes.length)
+        .sort(),
+    ).toEqual([1, 1, 1, 2, 2, 2]);
+  });
+
+  it('ignores a press that was meant for an earlier step', async () => {
+    const group = await answerQuestion();
+    const outdated = group.lesson;
+    await group.next();
+    await group.next();
+    await group.press((_, stores) => createPrimaryAction(stores, outdated));
+    await group.press(() => createBackAction(outdated));
+    expect(group.lesson.group).toMatchObject({ step: 4, view: null });
+  });
+
+  it('keeps its answers and names while one member continues alone, and the others catch up', async () => {
+    const group = await answerQuestion();
+    const namesakes = group.present.map((tab) => tab.id);
+    const leaving = group.present.slice(0, 2);
+    expect(group.lesson.poll).toMatchObject({
+      answered: 3,
+      participants: 3,
+      counts: null,
+      correctChoice: null,
+    });
+    for (const tab of leaving) tab.close();
+    await group.next();
+    for (const tab of leaving) tab.open();
+    group.sim.advance(3_000);
+    for (const tab of group.present)
+      expect(group.read(tab)).toMatchObject({
+        group: { step: 3, namesakes },
+        result: { poll: { ownAnswer: 0, counts: { last: [3, 0, 0, 0] } } },
+      });
+  });
+
+  it('goes back without losing its place or its answers', async () => {
+    const group = await answerQuestion();
+    await group.press(createBackAction);
+    expect(getShownLesson(group.lesson).scenes).toHaveLength(1);
+    await group.next();
+    expect(getShownLesson(group.lesson).poll).toMatchObject({ phase: 'open', answered: 3 });
+  });
+
+  it('keeps a question’s text while the next step plays, but not the experiment’s', async () => {
+    const group = await answerQuestion();
+    const outdated: boolean[] = [];
+    for (const played of [2, 3, 4]) {
+      expect(isTextOutdated(group.lesson)).toBe(false);
+      await group.next();
+      outdated.push(isTextOutdated(group.read(group.sim.tab(1), played)));
+    }
+    expect(outdated).toEqual([false, false, true]);
+    expect(isLastStep(group.lesson)).toBe(true);
+  });
+
+  it.each([id, 'zab-discovery'])(
+    'has the same facts and names in %s as the teacher’s results',
+    async (lessonId) => {
+      const {
+        lesson: { entry },
+        present,
+        sim,
+      } = await LessonGroup.start(lessonId, 2);
+      const [page, namesakes] = [getStores(sim.tab(1)), present.map((tab) => tab.id)];
+      const { session, stores } = createLessonSimulation({ entry, formerVoters: namesakes }, page);
+      const { scenes, listNodes } = await simulateLesson(entry);
+      await session.follow(scenes.length, false);
+      expect(session.scenes.value).toEqual(scenes);
+      const names = listNodes(namesakes, (node) => page.roster.nameOf(node)).map(({ name }) => name);
+      expect(stores.roster.tabs.map(({ name }) => name)).toEqual(names);
+      expect(names).toContain(page.roster.nameOf(sim.tab(2).id));
+    },
+  );
+});
+
+describe('the teacher', () => {
+  it('keeps a group at its step during a pause', async () => {
+    const group = await LessonGroup.start(id, 3);
+    const { groups } = group.sim.host.quorate;
+    await group.settle(groups.setPaused(true));
+    await expect(group.next()).rejects.toMatchObject({ code: 'not-allowed' });
+    await group.settle(groups.setPaused(false));
+    await group.next();
+    expect(group.lesson.scenes).toHaveLength(2);
+  });
+
+  it('moves the group to a step, from which a member can restart the lesson', async () => {
+    const group = await LessonGroup.start(id, 3);
+    await group.settle(group.sim.host.quorate.groups.moveTo(2));
+    expect(group.lesson.poll?.phase).toBe('open');
+    await group.press((lesson) => createRerunAction(lesson, () => '', { step: 1 }));
+    expect(group.lesson).toMatchObject({ group: { step: 1 }, poll: null });
+  });
+
+  it('ends the group work by teaching a lesson to the whole class', async () => {
+    const group = await answerQuestion();
+    await teachLesson(group.sim, group.lesson.entry);
+    for (const { quorate } of group.present)
+      expect(quorate.room()).toMatchObject({ group: null, lesson: { by: group.sim.host.id } });
+  });
+});
