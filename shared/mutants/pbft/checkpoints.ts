@@ -83,8 +83,8 @@ export const checkpointMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'protocols/pbft/extensions/status',
-        find: ': state.options.window; resendCheckpoint(step, from, status);',
-        replace: ': state.options.window; void resendCheckpoint;',
+        find: 'turn }; resendCheckpoint(step, from, status);',
+        replace: 'turn }; void resendCheckpoint;',
       },
     ],
     nodes: 4,

@@ -252,8 +252,11 @@ export type PbftState = CounterJumpGuard & {
   lastProgress: string;
   /**
    * For each replica, the last status message that was answered (as JSON) and the local time of the answer.
+   * `turn` selects the backup that forwards the primary's messages in that answer.
    */
-  readonly lastStatusAnswered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
+  readonly lastStatusAnswered: {
+    [replica: NodeId]: { readonly status: string; readonly at: number; readonly turn: number };
+  };
 };
 
 export const initialCheckpoint: StableCheckpoint = { sequence: 0, digest: '', proof: [] };

@@ -152,16 +152,17 @@ export function onStatus(step: PbftStepContext, from: NodeId, status: StatusMess
   // Rate-limit per replica, because each answer consists of many messages.
   if (!isReplica(state, from) || from === state.self || isTooSoon) return;
   const text = JSON.stringify(status);
-  state.lastStatusAnswered[from] = { status: text, at: step.now };
   // A replica that repeats the same status may be unable to receive (a one-way link failure), so send only
-  // one slot. The rest follow once its status changes.
+  // what it needs next. The rest follows once its status changes.
   const isRepeated = last?.status === text;
-  const maxSlots = isRepeated ? 1 : state.options.window;
+  // Repeats advance the turn by one. By the clock, a periodic status could always select the same backup.
+  const turn = isRepeated ? last.turn + 1 : Math.floor(step.now / state.options.statusMs);
+  state.lastStatusAnswered[from] = { status: text, at: step.now, turn };
   resendCheckpoint(step, from, status);
-  resendBatches(step, from, status.missing.slice(0, maxSlots));
+  resendBatches(step, from, status.missing.slice(0, state.options.window), isRepeated);
   if (status.view < state.view || (status.view === state.view && !status.isActive))
     resendView(step, from, status);
-  else if (status.view === state.view && state.isActive) resendSlots(step, from, status, maxSlots);
+  else if (status.view === state.view && state.isActive) resendSlots(step, from, status, isRepeated);
   // Within one view, retransmitted votes normally suffice. A repeated status shows that they did not.
   const isInSameView = status.view === state.view && status.isActive && state.isActive;
   if (!isInSameView || isRepeated) sendCommitReport(step, from, status.executed);
@@ -175,7 +176,12 @@ function resendCheckpoint(step: PbftStepContext, from: NodeId, { stable }: Statu
   if (own.length > 0) sendToReplica(step, from, { type: 'checkpoint', checkpoints: own });
 }
 
-function resendBatches(step: PbftStepContext, from: NodeId, missing: readonly Digest[]): void {
+function resendBatches(
+  step: PbftStepContext,
+  from: NodeId,
+  missing: readonly Digest[],
+  isRepeated: boolean,
+): void {
   let bytes = 0;
   for (const digest of missing) {
     if (bytes >= maxBatchBytesPerAnswer) return;
@@ -185,6 +191,7 @@ function resendBatches(step: PbftStepContext, from: NodeId, missing: readonly Di
     );
     if (batch === null) continue;
     sendToReplica(step, from, { type: 'batch', batch });
+    if (isRepeated) return;
     bytes += bytesOf(batch);
   }
 }
@@ -198,7 +205,7 @@ function resendView(step: PbftStepContext, from: NodeId, status: StatusMessage):
   const { newViewRecord, durability } = state;
   const after = durability.viewWrite;
   if (state.isActive) {
-    if (newViewRecord === null || !shouldRetransmit(step, state.view)) return;
+    if (newViewRecord === null || !shouldRetransmit(state, from, state.view)) return;
     for (const viewChange of newViewRecord.viewChanges)
       sendToReplica(step, from, { type: 'viewChange', viewChange }, after);
     sendToReplica(step, from, { type: 'newView', newView: newViewRecord.newView }, after);
@@ -213,17 +220,22 @@ function resendView(step: PbftStepContext, from: NodeId, status: StatusMessage):
  * Returns whether this replica should retransmit a message that the primary signed. The primary always does.
  * Backups also do, one at a time in rotation, in case the primary is withholding the message.
  */
-function shouldRetransmit({ state, now }: PbftStepContext, about: number): boolean {
+function shouldRetransmit(state: PbftState, to: NodeId, about: number): boolean {
   const { replicas } = state.group;
-  const turn = Math.floor(now / state.options.statusMs);
+  const turn = state.lastStatusAnswered[to]?.turn ?? 0;
   return isPrimary(state) || replicas[(about + turn) % replicas.length] === state.self;
 }
 
+/**
+ * Retransmits the messages for the slots that replica `from` has not committed in this view. A repeated status
+ * gets only the first of them and the first that it has not executed. These differ if the replica has executed
+ * a batch that may never commit in this view.
+ */
 function resendSlots(
   step: PbftStepContext,
   from: NodeId,
-  { open, phases }: StatusMessage,
-  maxSlots: number,
+  { open, executed, phases }: StatusMessage,
+  isRepeated: boolean,
 ): void {
   const { state } = step;
   const lastReproposed = state.newViewRecord?.newView.body.prePrepares.at(-1)?.body.sequence ?? 0;
@@ -231,14 +243,15 @@ function resendSlots(
   for (const slot of getSortedSlots(state)) {
     if (slot.sequence < open || !hasAcceptedPrePrepare(state, slot)) continue;
     const phase = phases[slot.sequence - open] ?? 0;
-    if (phase === 3) continue;
+    const isExecuted = slot.sequence <= executed;
+    if (phase === 3 || (isRepeated && isExecuted && slotCount > 0)) continue;
     // The receiver has the NEW-VIEW's pre-prepares, and `resendBatches` supplies their batches. Those may
     // contain unverified signatures, so a PRE-PREPARE could be rejected as forged.
     const hasPrePrepare = slot.sequence <= lastReproposed;
     resendSlot(step, from, slot, hasPrePrepare ? Math.max(phase, 1) : phase);
     if (phase < 1) bytes += bytesOf(slot.batch ?? []);
     slotCount += 1;
-    if (slotCount >= maxSlots || bytes >= maxBatchBytesPerAnswer) return;
+    if (isRepeated ? !isExecuted : bytes >= maxBatchBytesPerAnswer) return;
   }
 }
 
@@ -254,7 +267,7 @@ function resendSlot(step: PbftStepContext, from: NodeId, slot: SequenceSlot, pha
     accepted !== null &&
     batch !== null &&
     isAcceptedDurable &&
-    shouldRetransmit(step, sequence)
+    shouldRetransmit(state, from, sequence)
   ) {
     sendToReplica(step, from, { type: 'prePrepare', prePrepare: accepted, batch });
   }

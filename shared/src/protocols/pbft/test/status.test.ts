@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
 import { computeBatchDigest } from '../digests.js';
-import { createStatusMessage } from '../extensions/status.js';
+import { createStatusMessage, idleFactor } from '../extensions/status.js';
 import type { StatusMessage } from '../messages.js';
 import {
   formatEffectsCompactly,
@@ -267,6 +267,38 @@ describe('a replica that receives another replica’s progress report (status me
     const commits = (phases: readonly number[]): number =>
       answer(group, 'r1', { phases }).filter((line) => line.includes('commit')).length;
     expect([[], [], [], [3], [3]].map(commits)).toEqual([3, 1, 1, 2, 1]);
+  });
+
+  it('also retransmits the next batch to execute when a repeated status has an earlier open slot', () => {
+    const group = new PbftCluster();
+    group.orderRequests(3, 'r0', withoutR3);
+    const given = { executed: 1, phases: [2] };
+    answer(group, 'r0', given);
+    group.nowMs += group.options.statusMs;
+    group.inFlight.length = 0;
+    group.sendFrom('r3', { ...status, ...given }, 'r0');
+    expect(group.inFlightOfType('commit').map(({ message }) => message.sequence)).toEqual([1, 2]);
+    expect(group.inFlightOfType('prePrepare')).toHaveLength(1);
+  });
+
+  it('answers a repeated status with the first missing batch that it has', () => {
+    const group = new PbftCluster();
+    group.orderRequests(2, 'r0', withoutR3);
+    const missing = [9, 1, 2].map((number) => computeBatchDigest([makeRequest('client', number)]));
+    const countBatches = (): number =>
+      answer(group, 'r1', { missing }).filter((line) => line.startsWith('r3 <- batch')).length;
+    expect([countBatches(), countBatches()]).toEqual([2, 1]);
+  });
+
+  it.each(['r1', 'r2'])('gives backup %s a turn to forward a PRE-PREPARE to an idle replica', (backup) => {
+    const group = new PbftCluster();
+    group.orderRequests(1, 'r0', withoutR3);
+    group.inFlight.length = 0;
+    for (let turn = 0; turn < group.ids.length; turn++) {
+      group.nowMs += idleFactor * group.options.statusMs;
+      group.sendFrom('r3', status, backup);
+    }
+    expect(group.inFlightOfType('prePrepare')).toHaveLength(1);
   });
 
   it('sends proof of its latest checkpoint if that is stable, and otherwise its own CHECKPOINT', () => {
