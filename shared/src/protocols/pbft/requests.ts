@@ -2,6 +2,7 @@ import { addTraceNote, type NodeId } from '../../core/index.js';
 import { computeBatchDigest } from './digests.js';
 import {
   type Batch,
+  type CheckpointStateMetadata,
   maxReplyBytes,
   maxRequestsPerClient,
   maxTrackedClients,
@@ -42,7 +43,7 @@ export function onRequest(step: PbftStepContext, from: NodeId, request: Request)
 }
 
 /** Returns the number of the client's latest executed request, or 0 if there is none. */
-function newestOf({ newest }: PbftState, client: NodeId): number {
+function newestOf({ newest }: Pick<CheckpointStateMetadata, 'newest'>, client: NodeId): number {
   return newest.find((each) => each.client === client)?.number ?? 0;
 }
 
@@ -154,6 +155,19 @@ function dropStaleRequests(state: PbftState, client: NodeId): void {
     const request = state.waiting[at]?.request;
     if (request?.signer === client && request.body.number < newest) state.waiting.splice(at, 1);
   }
+}
+
+/**
+ * Drops the pending requests that were executed or superseded between this replica's state and a snapshot.
+ * All others keep the view timer running, or a primary could starve a client by sending snapshots. They
+ * include a request that an earlier snapshot covered, and whose client has asked for the reply again.
+ */
+export function dropRequestsInSnapshot(state: PbftState, snapshot: CheckpointStateMetadata): void {
+  const remaining = state.waiting.filter(({ request: { signer: client, body } }) => {
+    const newest = newestOf(snapshot, client);
+    return body.number > newest || newest === newestOf(state, client);
+  });
+  state.waiting.splice(0, state.waiting.length, ...remaining);
 }
 
 function cacheReply(state: PbftState, client: NodeId, number: number, results: readonly Uint8Array[]): void {

@@ -4,6 +4,7 @@ import { countCheckpointVotes, onCheckpointProven, recordOwnCheckpoint } from '.
 import { computeStateDigest } from '../digests.js';
 import { rollBackTentativeExecution } from '../execution.js';
 import type { StateTransferMessage } from '../messages.js';
+import { dropRequestsInSnapshot } from '../requests.js';
 import { broadcast, type PbftStepContext } from '../step.js';
 import { endStateTransfer, startStateTransfer } from './transfer.js';
 
@@ -40,10 +41,7 @@ export function onStateTransfer(
   step.effects.push({ type: 'installSnapshot', index: meta.index, meta, ops: [] });
 }
 
-/**
- * Moves the replica to the checkpoint whose snapshot is now in the store and on disk. Waiting requests are
- * dropped, because the snapshot may already include them. Their clients will retransmit.
- */
+/** Moves the replica to the checkpoint whose snapshot is now in the store and on disk. */
 export function onSnapshotInstalled(step: PbftStepContext): void {
   const { state } = step;
   const { installing } = state;
@@ -55,8 +53,8 @@ export function onSnapshotInstalled(step: PbftStepContext): void {
   state.submittedIndex = meta.index;
   state.appliedIndex = meta.index;
   state.epochs.splice(0);
+  dropRequestsInSnapshot(state, meta);
   state.newest = [...meta.newest];
-  state.waiting.splice(0);
   state.snapshot = { meta, digest: checkpoint.digest };
   const { sequence, digest, proof } = checkpoint;
   const statement = recordOwnCheckpoint(state, { sequence, digest });

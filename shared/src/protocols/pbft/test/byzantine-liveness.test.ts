@@ -139,3 +139,43 @@ describe('a certificate that is older than the batches that a slot stores', () =
     expect(group.state('r1')).toMatchObject({ view: 9, executed: 2 });
   });
 });
+
+describe('a snapshot that the primary sends without being asked', () => {
+  /** Orders requests up to the next checkpoint without r3, and then sends r3 the snapshot. */
+  function pushSnapshot(group: PbftCluster): void {
+    const { checkpointInterval: interval } = group.options;
+    group.orderRequests(interval - (group.state('r0').executed % interval), 'r0', isolating('r3'));
+    const { executed } = group.state('r0');
+    group.sendFrom('r3', { type: 'fetch', sequence: executed }, 'r0');
+    group.settle(({ message }) => message.type === 'state');
+    expect(group.state('r3').executed).toBe(executed);
+  }
+
+  it('does not stop or restart the timer of a request that the primary ignores', () => {
+    const group = new PbftCluster();
+    group.sendRequest('victim', 'r3');
+    group.nowMs += 10;
+    pushSnapshot(group);
+    expect(group.timerRemainingMs('r3', 'view')).toBe(group.options.viewTimeoutMs - 10);
+  });
+
+  it('stops the timer of a request that it includes, but not again if the client still needs a reply', () => {
+    const group = new PbftCluster();
+    const request = group.sendRequest('victim', 'r0', 'r3');
+    group.settle(isolating('r3'));
+    pushSnapshot(group);
+    expect(group.timerRemainingMs('r3', 'view')).toBe(0);
+    group.sendFrom('victim', { type: 'request', request }, 'r3');
+    pushSnapshot(group);
+    expect(group.timerRemainingMs('r3', 'view')).toBe(group.options.viewTimeoutMs);
+  });
+});
+
+describe('a backup that the primary excludes, with the read-only optimisation', () => {
+  it('still replies, so the client has a quorum without the primary (Berger, Reiser and Bessani)', () => {
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
+    group.sendRequest('client', 'r0');
+    group.advanceTime(5_000, ({ from, to }) => from !== 'r0' || to !== 'r3');
+    expect(group.replies.map(({ from }) => from)).toEqual(expect.arrayContaining(backups));
+  });
+});

@@ -238,7 +238,7 @@ describe('a replica that installs a transferred state', () => {
   it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
     const group = new PbftCluster();
     group.orderRequests(5, 'r0', isolating('r3'));
-    group.sendRequest('client', 'r3');
+    const notInSnapshot = group.sendRequest('client', 'r3');
     const lines = recordTranscript(group, 'r3');
     group.deliver(stateOf(group));
     group.flush('r3');
@@ -251,7 +251,6 @@ describe('a replica that installs a transferred state', () => {
       'write 1: stable = {sequence 4, digest A, proof [{r0 checkpoint 4 A} {r1 checkpoint 4 A} {r2 checkpoint 4 A}]}',
       'checkpoint-stable, sequence 4',
       'no fetch',
-      'no view',
     ]);
     expect(group.state('r3')).toMatchObject({
       executed: 4,
@@ -259,7 +258,7 @@ describe('a replica that installs a transferred state', () => {
       submittedIndex: 4,
       appliedIndex: 4,
       newest: [{ client: 'client', number: 4 }],
-      waiting: [],
+      waiting: [{ request: notInSnapshot }],
       installing: null,
       stable: { sequence: 4 },
     });
