@@ -70,10 +70,7 @@ export class SafetyMonitor {
     const found = this.#checks.get(run.id);
     const protocol = findManifest(run.protocol);
     if (found === undefined || protocol === null) return null;
-    // Options can affect liveness under Byzantine faults but never safety, so the default options give the
-    // tolerance for these invariants.
-    const tolerated =
-      protocol.faultModel.maxByzantineNodes?.(run.voters.length, protocol.parseOptions({})) ?? 0;
+    const tolerated = protocol.faultModel.maxByzantineNodes?.(run.voters.length) ?? 0;
     const key = `${byzantineNodes.join()} ${removed.join()}`;
     if (found.cached?.byzantineNodes !== key) {
       const result = found.checker.verdict(new Set([...byzantineNodes, ...removed]));

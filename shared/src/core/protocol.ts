@@ -87,7 +87,7 @@ export interface FaultModel<Options> {
   /** Returns how many voters may crash permanently. Defaults to a minority. */
   maxCrashes?(voters: number, options: Options): number;
   /** Returns how many voters may be Byzantine. Defaults to none. */
-  maxByzantineNodes?(voters: number, options: Options): number;
+  maxByzantineNodes?(voters: number): number;
   /**
    * Returns the clock assumptions that linearizable reads need under these options, or null if there are
    * none.

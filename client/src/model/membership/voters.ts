@@ -23,7 +23,7 @@ export function computeFaultTolerance(protocol: string, voters: number): FaultTo
   const options = found?.parseOptions({});
   return {
     crashes: found?.faultModel.maxCrashes?.(voters, options) ?? maxToleratedCrashes(voters),
-    byzantineNodes: found?.faultModel.maxByzantineNodes?.(voters, options) ?? null,
+    byzantineNodes: found?.faultModel.maxByzantineNodes?.(voters) ?? null,
   };
 }
 

@@ -66,8 +66,7 @@ export function getEffectiveByzantineSpec(
 ): ByzantineSpec | null {
   if (run === null || spec === null || getCollusionPlanNumber(spec) === null) return spec;
   const manifest = findManifest(run.protocol);
-  const tolerated =
-    manifest?.faultModel.maxByzantineNodes?.(run.voters.length, manifest.parseOptions({})) ?? 0;
+  const tolerated = manifest?.faultModel.maxByzantineNodes?.(run.voters.length) ?? 0;
   return spec.colluders.length > tolerated ? spec : removeByzantineStrategy(spec, 'colluding');
 }
 

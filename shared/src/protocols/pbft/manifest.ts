@@ -21,10 +21,7 @@ export const manifest = {
   faultModel: {
     // The remaining replicas must still form a quorum.
     maxCrashes: (voters) => voters - byzantineQuorumSize(voters),
-    // With the read-only optimisation every result needs a quorum of replies, which Byzantine replicas can
-    // prevent by sending wrong results.
-    maxByzantineNodes: (voters, { readOnlyOptimisation }) =>
-      readOnlyOptimisation ? 0 : byzantineFaultsTolerated(voters),
+    maxByzantineNodes: byzantineFaultsTolerated,
   },
   invariants: {},
 } satisfies ProtocolManifest<PbftMessage, PbftOptions>;

@@ -232,9 +232,9 @@ export class SnapshotExchange {
     let receiver = this.receivers.get(name);
     if (receiver === undefined) {
       const { spec, loops } = this.run;
-      const { protocol, voters, options } = spec;
+      const { protocol, voters } = spec;
       // Keep one slot free even if every Byzantine node occupies one.
-      const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
+      const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length) ?? 0;
       const isVoter = (node: NodeId): boolean => (loops.get(name)?.observe().voters ?? voters).includes(node);
       receiver = new SnapshotReceiver(Math.max(minConcurrentIncomingSnapshots, maxByzantine + 1), isVoter);
       this.receivers.set(name, receiver);

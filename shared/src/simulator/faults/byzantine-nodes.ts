@@ -32,13 +32,12 @@ const secondStrategyChance = 0.25;
 export function sampleByzantineNodes(
   seed: number,
   { mutator, faultModel }: AnyProtocol,
-  options: unknown,
   voters: readonly NodeId[],
   { gone }: FaultBudget,
 ): ByzantineNodes {
   if (mutator === undefined || faultModel.maxByzantineNodes === undefined) return noByzantineNodes;
   const random = seedRandom(seed, 'liars');
-  const tolerated = faultModel.maxByzantineNodes(voters.length, options);
+  const tolerated = faultModel.maxByzantineNodes(voters.length);
   const isOverBudget = nextBoolean(random, overBudgetChance) && gone.length === 0;
   const most = tolerated - gone.length;
   if (!isOverBudget && (!nextBoolean(random, byzantineChance) || most < 1)) return noByzantineNodes;
@@ -67,7 +66,7 @@ export function sampleByzantineNodes(
  */
 export function sampleExcessByzantineNodes(
   seed: number,
-  { faultModel, parseOptions }: AnyProtocol,
+  { faultModel }: AnyProtocol,
   voters: readonly NodeId[],
   { gone }: FaultBudget,
 ): ByzantineNodes {
@@ -75,7 +74,7 @@ export function sampleExcessByzantineNodes(
   const isLost = (voter: NodeId): boolean => gone.some(({ node }) => node === voter);
   const order = shuffled(random, voters);
   const able = [...order.filter((voter) => !isLost(voter)), ...order.filter(isLost)];
-  const colluders = able.slice(0, (faultModel.maxByzantineNodes?.(voters.length, parseOptions({})) ?? 0) + 1);
+  const colluders = able.slice(0, (faultModel.maxByzantineNodes?.(voters.length) ?? 0) + 1);
   const plan = nextUint32(random);
   return new Map(colluders.map((node) => [node, { strategies: ['colluding'], plan, colluders }] as const));
 }
@@ -86,11 +85,10 @@ export function sampleExcessByzantineNodes(
  */
 export function exceedsByzantineBound(
   { faultModel }: AnyProtocol,
-  options: unknown,
   voters: readonly NodeId[],
   byzantineNodes: ByzantineNodes,
   goneCount: number,
 ): boolean {
   if (byzantineNodes.size === 0) return false;
-  return byzantineNodes.size + goneCount > (faultModel.maxByzantineNodes?.(voters.length, options) ?? 0);
+  return byzantineNodes.size + goneCount > (faultModel.maxByzantineNodes?.(voters.length) ?? 0);
 }

@@ -197,7 +197,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
   private setBehaviours(behaviours: readonly ByzantineBehaviour[]): void {
     this.behaviours = behaviours;
     const { protocol, voters } = this.options;
-    const tolerated = protocol.faultModel.maxByzantineNodes?.(voters.length, protocol.parseOptions({})) ?? 0;
+    const tolerated = protocol.faultModel.maxByzantineNodes?.(voters.length) ?? 0;
     const active = behaviours.filter(({ ended }) => !ended);
     const colluding = active.filter(({ strategy }) => strategy === 'colluding');
     for (const { id } of this.nodes) {

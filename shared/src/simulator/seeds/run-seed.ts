@@ -209,13 +209,7 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   const hasViolation = options.byzantineNodes === 'beyond' && cluster.violation !== null;
   if (hasViolation) cluster.run(cluster.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
   const checked = (hasViolation ? cluster.violationOutcome : null) ?? workload.check(budget, nemesis.done);
-  const exceedsBound = exceedsByzantineBound(
-    protocol,
-    run.protocolOptions,
-    run.initialVoters,
-    byzantineNodes,
-    goneCount,
-  );
+  const exceedsBound = exceedsByzantineBound(protocol, run.initialVoters, byzantineNodes, goneCount);
   const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
   const report: SeedSimulationReport = {
     seed,
@@ -266,7 +260,7 @@ function sampleRun(options: SeedSimulationOptions) {
     tolerated,
   );
   const sampled = sampleFaultSchedule(seed, nodes, budget, faults);
-  const byzantineNodes = selectByzantineNodes(options, protocolOptions, initialVoters, budget);
+  const byzantineNodes = selectByzantineNodes(options, initialVoters, budget);
   const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
   const { voters } = membership;
   const isHostile =
@@ -370,15 +364,12 @@ function awaitStablePeriod(cluster: SeedCluster, nemesis: Nemesis): void {
 
 function selectByzantineNodes(
   { protocol, seed, faults, byzantineNodes }: SeedSimulationOptions,
-  protocolOptions: unknown,
   voters: readonly NodeId[],
   budget: FaultBudget,
 ): ByzantineNodes {
   if (byzantineNodes === 'beyond') return sampleExcessByzantineNodes(seed, protocol, voters, budget);
   if (byzantineNodes !== undefined) return byzantineNodes;
-  return faults.has('byzantine')
-    ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget)
-    : noByzantineNodes;
+  return faults.has('byzantine') ? sampleByzantineNodes(seed, protocol, voters, budget) : noByzantineNodes;
 }
 
 function selectActions(
