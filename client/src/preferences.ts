@@ -11,6 +11,16 @@ export function loadPreference(key: string): string | null {
   }
 }
 
+/** Calls `reload` whenever another tab may have changed a preference, for as long as this page is open. */
+export function followPreference(key: string, reload: () => void): void {
+  globalThis.addEventListener?.('storage', (event) => {
+    // The key is null if the whole storage was cleared.
+    if (event.key === key || event.key === null) reload();
+  });
+  // A page receives no events while it is in the back/forward cache.
+  globalThis.addEventListener?.('pageshow', reload);
+}
+
 /** Sets a preference for this page only. */
 export function overridePreference(key: string, value: string): void {
   memoryFallback.set(key, value);

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import * as v from 'valibot';
-import { loadPreference, savePreference } from '../preferences.js';
+import { followPreference, loadPreference, savePreference } from '../preferences.js';
 
 /** A part of the course that a learner can complete. */
 export type CourseItem = `${'lesson' | 'quiz' | 'lab'}:${string}`;
@@ -19,6 +19,7 @@ const completedKey = 'quorate.completed';
 const bookmarksKey = 'quorate.bookmarks';
 const completed = signal(loadCompleted());
 const bookmarks = signal(loadBookmarks());
+for (const key of [completedKey, bookmarksKey]) followPreference(key, reloadProgress);
 
 /**
  * Returns whether the item has been completed in this browser. It is reactive: a component that calls it

@@ -2,7 +2,7 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import { quoteCsvField } from '@quorate/shared/core';
 import * as v from 'valibot';
 import type { GroupInfo, RoomInfo } from '../../api/types.js';
-import { loadPreference, savePreference } from '../../preferences.js';
+import { followPreference, loadPreference, savePreference } from '../../preferences.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Action } from '../../screens/actions/action.js';
 import { getRoomInfo } from '../../stores/room.js';
@@ -54,6 +54,9 @@ export const maxRecords = 30;
 export const maxStudents = 256;
 
 const records = signal(loadRecords());
+followPreference(storageKey, () => {
+  records.value = loadRecords();
+});
 
 /** False if the browser refused to store the records, so that only this page has them. */
 export const isParticipationStored = signal(true);

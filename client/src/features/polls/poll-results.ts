@@ -3,7 +3,7 @@ import { quoteCsvField } from '@quorate/shared/core';
 import * as v from 'valibot';
 import type { PollInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { loadPreference, savePreference } from '../../preferences.js';
+import { followPreference, loadPreference, savePreference } from '../../preferences.js';
 import type { Action } from '../../screens/actions/action.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { saveLines } from '../../ui/platform/save.js';
@@ -42,6 +42,9 @@ const nearlyFullCount = 180;
 
 /** The results of the polls that this browser has recorded as a host or co-host, oldest first. */
 const results = signal(loadResults());
+followPreference(storageKey, () => {
+  results.value = loadResults();
+});
 
 /** False if the browser refused to store the results, so that only this page has them. */
 export const areResultsStored = signal(true);

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { defaultTabCount } from '../../features/playground/playground-url.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
@@ -9,7 +9,7 @@ import { labs } from '../labs/all.js';
 import { currentPlan } from '../plans/plan.js';
 import { Rehearsal } from '../plans/Rehearsal.js';
 import { plansText } from '../plans/text.js';
-import { type CourseItem, isCompleted, listBookmarks, listCompleted, reloadProgress } from '../progress.js';
+import { type CourseItem, isCompleted, listBookmarks, listCompleted } from '../progress.js';
 import { formatLabQuery, formatLessonQuery } from '../routes.js';
 import { unitsText } from '../text.js';
 import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';
@@ -26,11 +26,6 @@ const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:
 
 /** Lists the units of the course with their lessons and quizzes, and marks the completed ones. */
 export function TableOfContents({ base }: Props) {
-  useEffect(() => {
-    // The Back button can restore this page from the browser's cache, with outdated ticks.
-    addEventListener('pageshow', reloadProgress);
-    return () => removeEventListener('pageshow', reloadProgress);
-  }, []);
   const text = contentsText.value;
   const [showsPlan, setShowsPlan] = useState(currentPlan.peek() !== null);
   const playgroundUrl = `${base}?tabs=${defaultTabCount}`;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import * as v from 'valibot';
 import { AnswerKeySchema } from '../../features/polls/answer-key.js';
-import { loadPreference, savePreference } from '../../preferences.js';
+import { followPreference, loadPreference, savePreference } from '../../preferences.js';
 import { WordingSchema } from '../../room/index.js';
 import { findLesson } from '../curriculum.js';
 import { findLab } from '../labs/all.js';
@@ -40,8 +40,8 @@ export const currentPlan = signal(load(planKey, PlanSchema));
 const position = signal(load(positionKey, PositionSchema));
 
 // A teacher may rehearse and edit in one tab while the room is open in another.
-globalThis.addEventListener?.('storage', ({ key }) => {
-  if (key === planKey) currentPlan.value = load(planKey, PlanSchema);
+followPreference(planKey, () => {
+  currentPlan.value = load(planKey, PlanSchema);
 });
 
 /** Returns a stored value, or null if it is missing or has another version's format. */

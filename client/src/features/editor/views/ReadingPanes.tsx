@@ -1,10 +1,10 @@
 import { describeFormat, type Formats } from '@quorate/shared/assignments';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import { loadPreference, savePreference } from '../../../preferences.js';
 import { Button } from '../../../ui/Button.js';
 import { isOfflineFile } from '../../../ui/platform/page-urls.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
+import { countShownHints, showNextHint } from '../progress.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { CopyLink } from './CopyLink.js';
@@ -96,12 +96,8 @@ function FormatList({ formats }: { readonly formats: Formats }) {
 function Hints({ workspace }: Props) {
   const text = editorText.value;
   const { id, hints } = workspace.assignment.value;
-  const storageKey = `quorate.hints.${id}`;
-  const [count, setCount] = useState(() => Number(loadPreference(storageKey)) || 0);
-  const reveal = (): void => {
-    savePreference(storageKey, String(count + 1));
-    setCount(count + 1);
-  };
+  const [count, setCount] = useState(() => countShownHints(id));
+  const reveal = (): void => setCount(showNextHint(id, count));
   if (hints.length === 0) return null;
   return (
     <>
