@@ -1,11 +1,12 @@
 // npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
 import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
-import { runToolMain } from './process.mjs';
+import { listDeclaredOptions, rejectSwallowedOptions, runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();
+  rejectSwallowedOptions(() => listDeclaredOptions('e2e/bench', 'shared/cli/bench'));
   await ensureDependencies();
   const args = process.argv.slice(2);
   // These need no browser, and are subcommands of the command line in `shared/cli`.

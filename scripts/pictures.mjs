@@ -1,11 +1,12 @@
 // npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
 import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
-import { runToolMain } from './process.mjs';
+import { rejectSwallowedOptions, runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();
+  rejectSwallowedOptions(() => ['fixtures']);
   await ensureDependencies();
   await compileTypeScript('e2e');
   await ensureBrowser();

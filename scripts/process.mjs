@@ -1,7 +1,7 @@
 // Helpers for running child processes and logging progress. They use only Node's built-ins, because they run
 // before anything is installed.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -138,11 +138,49 @@ export function parseToolArguments(help, options) {
     process.stdout.write(help);
     process.exit(0);
   }
+  rejectSwallowedOptions(() => Object.keys(options));
   try {
     return parseArgs({ options }).values;
   } catch (error) {
     throw new ToolError(error instanceof Error ? error.message : String(error));
   }
+}
+
+/** Options that are also settings of npm, and so may come from a user's `.npmrc`. */
+const npmSettings = ['cert', 'force', 'json', 'key', 'only', 'save'];
+
+/**
+ * Throws a `ToolError` if npm has taken one of a script's options for a setting of its own. That happens without a
+ * `--`, which PowerShell drops. npm then turns `--a-b` into `npm_config_a_b=true`, `--a=1` into `npm_config_a=1`,
+ * and `--no-a` into an empty `npm_config_a`.
+ * @param {() => readonly string[]} listOptions returns the names, without the leading dashes
+ */
+export function rejectSwallowedOptions(listOptions) {
+  const script = process.env['npm_lifecycle_event'];
+  if (script === undefined) return;
+  const swallowed = [...new Set(listOptions())].filter((name) => {
+    const variable = `npm_config_${name.replace(/^no-/, '').replaceAll('-', '_')}`;
+    return !npmSettings.includes(name) && process.env[variable] !== undefined;
+  });
+  if (swallowed.length === 0) return;
+  const flags = swallowed.map((name) => `--${name}`).join(' ');
+  throw new ToolError(
+    `npm did not pass on ${flags}. Put -- before the options and their values. ` +
+      `In PowerShell, also use npm.cmd, as in: npm.cmd run ${script} -- ${flags}`,
+  );
+}
+
+/**
+ * Returns the names of the Commander options in these folders. It reads the source, which may not be compiled yet.
+ * @param {readonly string[]} folders relative to the repository's root
+ */
+export function listDeclaredOptions(...folders) {
+  return folders.flatMap((folder) =>
+    readdirSync(path.join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => readFileSync(path.join(repositoryRoot, folder, file), 'utf8'))
+      .flatMap((source) => source.match(/(?<=option\(\s*'(?:-\w, )?--)[\w-]+/gi) ?? []),
+  );
 }
 
 /**

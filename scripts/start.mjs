@@ -5,11 +5,19 @@ import path from 'node:path';
 import process from 'node:process';
 import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { requireFreePort } from './port.mjs';
-import { logToStderr, repositoryRoot, runToolMain, ToolError } from './process.mjs';
+import {
+  listDeclaredOptions,
+  logToStderr,
+  rejectSwallowedOptions,
+  repositoryRoot,
+  runToolMain,
+  ToolError,
+} from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();
+  rejectSwallowedOptions(() => listDeclaredOptions('signaling-server/src'));
   const args = process.argv.slice(2);
   const wantsHelp = args.includes('--help') || args.includes('-h');
   if (args.some((arg) => /^--site\b/.test(arg)))
