@@ -4,9 +4,11 @@ import {
   toyProtocol,
   withPatchedProtocolRole,
 } from '../../../testing/runtime/index.js';
+import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { type AnyProtocol, type NodeId, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
+import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
@@ -100,6 +102,47 @@ describe('a stable period, in which a quorum runs without faults to check livene
     expect(cluster.violation?.invariant).toBe('progress');
     // The period must still end, because a run with too many Byzantine nodes continues.
     expect(isOver()).toBe(true);
+  });
+
+  test.each([
+    ['waits while a new leader copies its log at one entry per round trip', 0, undefined],
+    ['reports a progress violation if the copying stops', 1, 'progress'],
+  ])('%s', (_name, lossChance, invariant) => {
+    const protocol = protocols.zab;
+    const protocolOptions = protocol.parseOptions({
+      tickMs: 250,
+      syncLimit: 20,
+      transactionsPerMessageMax: 1,
+      inflightMessagesMax: 1,
+    });
+    const cluster = startSeedCluster(protocol, 3, { protocolOptions });
+    cluster.crash(cluster.node('node1'), 0);
+    const write = encodeOperation({ op: 'put', path: '/a', value: 0 });
+    for (let i = 0; i < 40; i++)
+      cluster.node('node2').request('propose', write, simulatedRunId, () => undefined);
+    cluster.run(3_000, Number.POSITIVE_INFINITY);
+    cluster.remove(cluster.node('node3'), false);
+    let isOver = false;
+    StablePeriod.begin({
+      cluster,
+      protocol,
+      protocolOptions,
+      workload: new LogWorkload(cluster, idle, seedRandom(1)),
+      voters: createSimulatedNodeIds(3),
+      diskLatencyMaxMs: 1,
+      seed: 1,
+      isLast: false,
+      ended: () => {
+        isOver = true;
+      },
+    });
+    const slow = { ...cluster.network.conditions, delayMinMs: 500, delayMaxMs: 500 };
+    cluster.network.conditions = slow;
+    cluster.run(20_000, Number.POSITIVE_INFINITY);
+    cluster.network.conditions = { ...slow, lossChance };
+    cluster.run(150_000, Number.POSITIVE_INFINITY, () => isOver);
+    expect(isOver).toBe(true);
+    expect(cluster.violation?.invariant).toBe(invariant);
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {

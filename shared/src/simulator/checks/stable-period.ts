@@ -82,6 +82,11 @@ export class StablePeriod {
   readonly begunMs: number;
   private readonly progressAtStart: number;
   private readonly conditionsBefore: NetworkConditions;
+  /** The last index of the members' longest log at the start. */
+  private readonly catchUpTarget: number;
+  /** The highest index up to `catchUpTarget` that every member's log has reached. */
+  private caughtUpIndex: number;
+  private catchUpAllowanceMs = 0;
   private isOver = false;
 
   /** Starts a stable period, or returns null if too few correct nodes remain. */
@@ -102,6 +107,8 @@ export class StablePeriod {
     cluster.noteStablePeriod([...members], cuts);
     this.begunMs = scheduler.nowMs;
     this.progressAtStart = this.progress;
+    this.catchUpTarget = Math.max(...this.lastIndexes());
+    this.caughtUpIndex = Math.min(...this.lastIndexes());
     this.conditionsBefore = network.conditions;
     // Divide by four: link quality can double the delay, in each of the two directions.
     const longestMs = Math.max(perfectNetwork.delayMaxMs, (bound.roundTripMs - options.diskLatencyMaxMs) / 4);
@@ -140,6 +147,22 @@ export class StablePeriod {
     return Math.max(...done);
   }
 
+  private lastIndexes(): readonly number[] {
+    return this.nodes().map(({ id }) => this.options.cluster.observed(id)?.lastIndex ?? 0);
+  }
+
+  /**
+   * Extends the deadline by one round trip if the shortest log has gained entries that predate this period. A new
+   * leader applies nothing until a quorum has its log, and the options may allow only one entry per round trip.
+   */
+  private allowForCatchUp(): void {
+    if (this.caughtUpIndex >= this.catchUpTarget) return;
+    const index = Math.min(this.catchUpTarget, ...this.lastIndexes());
+    if (index <= this.caughtUpIndex) return;
+    this.caughtUpIndex = index;
+    this.catchUpAllowanceMs += boundOf(this.options).roundTripMs;
+  }
+
   private memberList(): string {
     return [...this.members].join(', ');
   }
@@ -160,7 +183,8 @@ export class StablePeriod {
     const isBusy = this.progress - this.progressAtStart > waitedMs / 1_000;
     const withinMs =
       protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
-    if (waitedMs < withinMs) return this.schedulePoll();
+    this.allowForCatchUp();
+    if (waitedMs < withinMs + this.catchUpAllowanceMs) return this.schedulePoll();
     cluster.monitor.report({
       invariant: 'progress',
       node: first.id,
