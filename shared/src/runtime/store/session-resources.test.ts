@@ -111,6 +111,24 @@ const fired = (watch: number, index: number): ClientNotification => ({ kind: 'fi
 
 const protocolNames = isFull ? listProtocolNames('log') : (['raft', 'pbft'] as const);
 
+it.each(['raft', 'zab'] as const)(
+  '%s keeps a crashed owner’s ephemeral entry until one leader lasts for the session timeout',
+  (name) => {
+    const cluster = new Cluster(name);
+    cluster.createEphemeral(cluster.guest, '/mine');
+    cluster.guest.crash();
+    for (let crashes = 0; crashes < 5; crashes++) {
+      const leader = cluster.leader();
+      leader.crash();
+      cluster.start(leader);
+      cluster.harness.run(sessionMs / 2);
+    }
+    expect(cluster.children()).toEqual(['/mine']);
+    cluster.harness.run(sessionMs);
+    expect(cluster.children()).toEqual([]);
+  },
+);
+
 describe.each(protocolNames)('ephemeral entries and watches under %s', (name) => {
   it('keeps an ephemeral entry while its owner runs and deletes it after the owner crashes', () => {
     const cluster = new Cluster(name);
