@@ -70,6 +70,7 @@ export const simulatorInvariantNames: readonly string[] = [
   'no-quorum',
   'linearizability',
   'sequential-consistency',
+  'fifo-client-order',
   'fresh-reads',
   'lease-exclusivity',
   'watch-before-read',

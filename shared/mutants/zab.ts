@@ -4,6 +4,7 @@ const broadcast = 'protocols/zab/broadcast';
 const client = 'protocols/common/client/client';
 const durability = 'protocols/common/log/durability';
 const election = 'protocols/zab/election';
+const fifoOrder = 'protocols/common/client/fifo-order';
 const follower = 'protocols/zab/follower';
 const history = 'protocols/zab/history';
 const leader = 'protocols/zab/leader';
@@ -379,6 +380,36 @@ const mutants: readonly Mutant[] = [
     nodes: 3,
     maxSeeds: 200,
     foundBy: ['sequential-consistency'],
+  },
+  {
+    name: 'propose-writes-in-arrival-order',
+    description: 'The leader proposes a session’s writes in the order in which the client submitted them.',
+    edits: [
+      {
+        file: requests,
+        find: 'splitByClientOrder(role, client, requests)',
+        replace: '{ inOrder: requests, early: [] }',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 200,
+    foundBy: ['fifo-client-order'],
+  },
+  {
+    name: 'send-reads-and-writes-together',
+    description: 'A read reflects its client’s earlier writes and none of its later ones.',
+    edits: [{ file: fifoOrder, find: 'isReadMode(pending.mode) === isRead', replace: 'true' }],
+    nodes: 3,
+    maxSeeds: 200,
+    foundBy: ['fifo-client-order'],
+  },
+  {
+    name: 'accept-reordered-reads',
+    description: 'A read reflects at least the state that its client’s previous read did.',
+    edits: [{ file: fifoOrder, find: 'held.applied < lastRead.applied', replace: 'false' }],
+    nodes: 3,
+    maxSeeds: 600,
+    foundBy: ['fifo-client-order'],
   },
 ];
 

@@ -131,6 +131,8 @@ export interface ProtocolInvariants<State, Message, Options> {
    * while it does. Absent if the protocol has no leases.
    */
   holdsLease?(state: State, now: number): boolean;
+  /** Whether each client's requests execute in submission order, even if it does not wait for their results. */
+  readonly hasFifoClientOrder?: boolean;
   /**
    * The kinds of diagnostic note in a node's trace that can prove an invariant violation. Rate limiting never
    * drops these notes.

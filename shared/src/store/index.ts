@@ -6,7 +6,7 @@ export {
   listEntryOperations,
   maxCommandsPerBatch,
 } from './batch.js';
-export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
+export { maxCachedAnswersPerSession, maxSessions, maxStoreSnapshotBytes } from './bounds.js';
 export {
   type ChatValueCounts,
   encodeChatCommand,

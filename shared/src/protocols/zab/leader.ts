@@ -37,6 +37,7 @@ export function becomeProspectiveLeader(step: ZabStepContext): void {
     observers: {},
     since: now,
     initialIndex: 0,
+    proposedSequences: [],
     ...createLeaderPendingRequests(),
   };
   state.role = role;

@@ -1,8 +1,8 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import {
   type ClientState,
+  fifoClientProcess,
   isForwardedRequest,
-  leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
 import { describeZabMessage } from './describe.js';
@@ -48,7 +48,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   ...zabManifest,
   instances: {
     server: { ...zabManifest.instances.server, process: zabServer },
-    client: { ...zabManifest.instances.client, process: leaderBasedClientProcess },
+    client: { ...zabManifest.instances.client, process: fifoClientProcess },
   },
   parseMessage,
   isSentOnRequest: isForwardedRequest,
@@ -72,6 +72,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   invariants: {
     ...zabManifest.invariants,
     createChecker: (voters) => new ZabChecker(voters),
+    hasFifoClientOrder: true,
     evidenceNotes: ['epoch-promised'],
   },
   cost: { messagesPerCommand: (n) => 2 * (n - 1), delays: [2, 4], quietOptions: { tickMs: 250 } },

@@ -9,6 +9,7 @@ import {
 } from '../common/client/index.js';
 import { lastIndex, sumEntryBytesInRange } from '../common/log/index.js';
 import { advanceCommit } from './broadcast.js';
+import { recordProposedSequence, splitByClientOrder } from './client-order.js';
 import { getFollowersAndObservers } from './extensions/observers.js';
 import { queueLinearizableReads, readLocally } from './extensions/reads.js';
 import { lastZxid, type Transaction } from './history.js';
@@ -52,7 +53,9 @@ function acceptRequests(
     bytes: maxOutstandingBytes - sumEntryBytesInRange(history, commitIndex, last),
     commitIndex,
   };
-  const { writes, reads } = acceptClientRequests(step, role, client, requests, capacity);
+  const { inOrder, early } = splitByClientOrder(role, client, requests);
+  const { writes, reads } = acceptClientRequests(step, role, client, inOrder, capacity);
+  respondWithRetry(step, client, early);
   propose(step, role, client, writes);
   queueLinearizableReads(step, role, reads);
 }
@@ -72,6 +75,7 @@ function propose(
   for (const { body } of writes) {
     last = nextZxid(last, role.epoch);
     transactions.push({ zxid: last, command: body });
+    recordProposedSequence(role, body);
   }
   appendTransactions(step, transactions);
   for (const [node, follower] of getFollowersAndObservers(role))

@@ -111,6 +111,13 @@ export type FollowerProgress = {
   probe: { readonly round: number; readonly next: Index } | null;
 };
 
+/** The highest sequence number that a leader has proposed in a client's session. */
+export type ProposedSequence = {
+  readonly client: NodeId;
+  readonly session: number;
+  readonly sequence: number;
+};
+
 /** The state of a ZAB server that has been elected leader, from the discovery phase onwards. */
 export type LeadingRole = LeaderPendingRequests & {
   readonly name: 'leading';
@@ -124,6 +131,8 @@ export type LeadingRole = LeaderPendingRequests & {
   readonly since: number;
   /** The last index of the history with which the epoch starts. */
   initialIndex: Index;
+  /** One record for each client that has written in this epoch. */
+  readonly proposedSequences: ProposedSequence[];
 };
 
 export type ZabRole = LookingForLeaderRole | FollowingRole | LeadingRole;

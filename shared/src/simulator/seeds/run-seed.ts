@@ -32,6 +32,7 @@ import { Nemesis } from '../faults/nemesis.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from '../faults/schedule.js';
 import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
+import { PipeliningClients } from '../workloads/pipelining-clients.js';
 import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
 import {
   createViolationOutcome,
@@ -69,6 +70,8 @@ const disagreementInvariants: ReadonlySet<string> = new Set([
  * their keep-alive traffic could hide a stalled server.
  */
 const sessionClientsChance = 0.3;
+/** Fraction of runs that check FIFO client order, if the protocol guarantees it. */
+const pipeliningChance = 0.4;
 
 export type SeedSimulationOptions = {
   readonly protocol: AnyProtocol;
@@ -188,6 +191,7 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   const { cluster, budget, byzantineNodes } = run;
   for (const node of cluster.nodes) node.start();
   const workload = startWorkload(options, run);
+  const pipelining = startPipeliningClients(options, cluster);
   const hostile = run.isHostile ? new HostileClient(cluster, protocol, seed) : null;
   let isLast = false;
   const nemesis = new Nemesis(cluster, selectActions(run.sampled, options.actions), (periodSeed, ended) =>
@@ -195,11 +199,11 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   );
   const changes = new MembershipChangeDriver(cluster, run.membership, seedRandom(seed, 'changes'));
   const untilMs = Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs);
-  const state = [run, workload, hostile, nemesis, changes, rewoundTrace];
+  const state = [run, workload, pipelining, hostile, nemesis, changes, rewoundTrace];
   const checkpoints = rewoundTrace === null ? 0 : runWithRewinds(cluster, state, seed, untilMs, steps);
   cluster.run(untilMs, steps);
   const faultyMs = cluster.scheduler.nowMs;
-  for (const activity of [workload, changes, hostile]) activity?.stop();
+  for (const activity of [workload, pipelining, changes, hostile]) activity?.stop();
   awaitStablePeriod(cluster, nemesis);
   isLast = true;
   if (endsWithStablePeriod(options)) nemesis.startStablePeriod(nextUint32(seedRandom(seed, 'last lull')));
@@ -303,6 +307,15 @@ export function formsBatches({ protocol: { faultModel }, seed, faults }: SeedSim
     faultModel.sampleOptions(seedRandom(seed, 'options')),
   );
   return (clientRequestsMax ?? 0) >= maxCommandsPerBatch;
+}
+
+function startPipeliningClients(
+  { protocol, seed }: SeedSimulationOptions,
+  cluster: SeedCluster,
+): PipeliningClients | null {
+  const random = seedRandom(seed, 'pipelining');
+  const isChecked = protocol.invariants.hasFifoClientOrder === true && nextBoolean(random, pipeliningChance);
+  return isChecked ? new PipeliningClients(cluster, random) : null;
 }
 
 function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {

@@ -1,6 +1,7 @@
 import {
   type AnyProtocol,
   type ClientNotification,
+  type Index,
   type NodeId,
   nextFloat,
   nextInt,
@@ -89,6 +90,8 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from guests. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
+  /** Called whenever a server commits a log entry. */
+  onCommit: ((index: Index, entry: Uint8Array | null) => void) | null = null;
   /** While true, every message that a client process sends is lost, even to the server on its own node. */
   areClientsMuted = false;
   private readonly seedOptions: SeedClusterOptions;
@@ -253,8 +256,11 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
     if (instance !== serverInstanceName) return;
     if (!this.monitor.isByzantine(node)) this.convergence.afterStep(node, event, effects);
-    for (const effect of effects)
-      if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);
+    for (const effect of effects) {
+      if (effect.type !== 'commit') continue;
+      this.consistencyChecker?.committed(effect.entries);
+      for (const { index, command } of effect.entries) this.onCommit?.(index, command);
+    }
     const requester =
       event.type === 'deliver' ? this.options.protocol.voters.changeRequestedBy?.(event.message) : null;
     if (typeof requester !== 'string' || !this.guests.has(requester)) return;

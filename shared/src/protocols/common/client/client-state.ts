@@ -43,6 +43,27 @@ export type PendingClientRequest = {
    * in flight.
    */
   messageId: number;
+  /** Under FIFO client order, the result that waits for earlier commands, and the log index that it reflects. */
+  held: { readonly result: Uint8Array; readonly applied: Index } | null;
+};
+
+/** A read or write that the client has accepted from its user. */
+export type SubmittedCommand = {
+  readonly request: RequestId;
+  readonly isRead: boolean;
+  readonly operation: Uint8Array;
+  readonly mayBatch: boolean;
+  readonly deadlineAt: number;
+};
+
+/** The additional state of a client that guarantees FIFO client order. */
+export type FifoOrderState = {
+  /** The commands that wait for earlier ones before they become requests, oldest first. */
+  readonly queued: SubmittedCommand[];
+  /** The highest sequence number of a write that has failed but might still execute, or 0. */
+  abandonedSequence: number;
+  /** The log index that the last completed read reflected, and the client's `nextRequest` when it completed. */
+  lastRead: { readonly applied: Index; readonly nextRequest: number };
 };
 
 /**
@@ -98,6 +119,8 @@ export type ClientState = CounterJumpGuard & {
   nextMessageId: number;
   /** The time at which the retry timer is due, or null if it is not set. */
   wakeAt: number | null;
+  /** Null if concurrent requests may execute in any order. */
+  readonly fifo: FifoOrderState | null;
 };
 
 export type ClientStepContext = {

@@ -10,29 +10,29 @@ import {
   type ProcessInit,
   type RequestId,
 } from '../../../core/index.js';
-import {
-  getImplicitSessionId,
-  isBatchable,
-  isSessionExpiryClaim,
-  maxCommandsPerBatch,
-} from '../../../store/index.js';
+import { getImplicitSessionId, isSessionExpiryClaim, maxCommandsPerBatch } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
-import { chooseReadMode, convertToLeaderRead } from './local-reads.js';
+import {
+  advanceInFifoOrder,
+  alignWriteRetries,
+  createFifoOrderState,
+  findRetryStart,
+  holdResult,
+  isUserCommand,
+} from './fifo-order.js';
+import { convertToLeaderRead } from './local-reads.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
 import {
   enqueueRequest,
   failRequest,
-  isReadMode,
   removeFromInFlightMessage,
-  removeRequest,
-  replyToUser,
   reportRequestError,
   scheduleImmediateResend,
   scheduleRetryTimerNoLaterThan,
 } from './requests.js';
-import { incarnationWrite, sendAdminRequests, sendCommands, sendLocalRead, targetServer } from './sending.js';
+import { incarnationWrite, sendAdminRequests, sendCommands, startCommand, targetServer } from './sending.js';
 import {
   getServersToTry,
   isTrustedSender,
@@ -40,16 +40,8 @@ import {
   onClusterServers,
   restoreKnownServers,
 } from './servers.js';
-import {
-  onReadResult,
-  onSessionOpened,
-  onWatchEventsAvailable,
-  onWriteResult,
-  openSession,
-  openSessionIfEager,
-  renewSessionIfDue,
-} from './session.js';
-import { createEmptySessionResources, updateSessionRenewalForCommand } from './session-resources.js';
+import { completeRequest, onWatchEventsAvailable, openSessionIfEager, renewSessionIfDue } from './session.js';
+import { createEmptySessionResources } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 /** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
@@ -63,6 +55,12 @@ export const leaderBasedClientProcess: Process<ClientState, ClientMessage, Leade
   step,
   observe,
   leadershipStatus: ({ leader }) => ({ role: 'client', epoch: 0, leader }),
+};
+
+/** The client with FIFO client order. Its leader must propose each session's writes in order, as ZAB's does. */
+export const fifoClientProcess: typeof leaderBasedClientProcess = {
+  ...leaderBasedClientProcess,
+  create: (init) => ({ ...create(init), fifo: createFifoOrderState() }),
 };
 
 function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions>): ClientState {
@@ -91,6 +89,7 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     messagesInFlight: [],
     nextMessageId: 1,
     wakeAt: null,
+    fifo: null,
   };
 }
 
@@ -108,7 +107,7 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       if (event.hasMore) return step.effects;
       break;
     case 'read':
-      add(step, event.request, chooseReadMode(state, event.operation), event.operation);
+      add(step, event.request, 'read', event.operation);
       break;
     case 'control':
       addControl(step, event.request, event.action);
@@ -128,7 +127,9 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
     default:
       break;
   }
+  if (state.fifo !== null) advanceInFifoOrder(step, state.fifo);
   renewSessionIfDue(step);
+  if (state.fifo !== null) alignWriteRetries(state);
   sendCommands(step);
   sendAdminRequests(step);
   return step.effects;
@@ -166,7 +167,7 @@ function beginIncarnation(step: ClientStepContext, stored: unknown): void {
 function add(
   step: ClientStepContext,
   request: RequestId,
-  mode: 'write' | 'read' | 'localRead',
+  mode: 'write' | 'read',
   operation: Uint8Array,
   mayBatch = false,
 ): void {
@@ -174,16 +175,11 @@ function add(
   const { options } = state;
   if (operation.length > options.commandBytesMax) return reportRequestError(step, request, 'too-large');
   if (isFull(state, quotaOf({ action: null, operation }))) return reportRequestError(step, request, 'busy');
-  if (mode === 'write' && state.session === null && !state.opening) openSession(step);
-  // An empty operation only opens a session.
-  if (operation.length === 0) {
-    step.effects.push({ type: 'reply', request, result: operation });
-    return;
-  }
-  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
-  const added = enqueueRequest(step, request, mode, operation);
-  added.mayBatch = mayBatch && isBatchable(operation);
-  if (mode === 'localRead') sendLocalRead(step, added);
+  const deadlineAt = step.now + options.requestTimeoutMs;
+  const command = { request, isRead: mode === 'read', operation, mayBatch, deadlineAt };
+  if (state.fifo === null || operation.length === 0 || isSessionExpiryClaim(operation))
+    startCommand(step, command);
+  else state.fifo.queued.push(command);
 }
 
 function addControl(step: ClientStepContext, request: RequestId, action: AdminAction): void {
@@ -209,9 +205,9 @@ function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'o
  * Returns whether the user's pending requests of this kind have reached the limit. The client's own requests,
  * such as renewals, are not counted.
  */
-function isFull({ requests, options }: ClientState, quota: Quota): boolean {
-  if (requests.length * maxCommandsPerBatch < options.clientRequestsMax) return false;
-  let count = 0;
+function isFull({ requests, options, fifo }: ClientState, quota: Quota): boolean {
+  let count = quota === 'command' ? (fifo?.queued.length ?? 0) : 0;
+  if (count + requests.length * maxCommandsPerBatch < options.clientRequestsMax) return false;
   for (const each of requests)
     if (each.request !== null && quotaOf(each) === quota) count += each.batchedRequests?.length ?? 1;
   return count >= options.clientRequestsMax;
@@ -228,14 +224,12 @@ function onResponse(step: ClientStepContext, response: ClientResponse, applied: 
     if (request.request === null) return;
     return failRequest(step, request, response.reason);
   }
+  if (response.status === 'retry') return scheduleRetry(step, findRetryStart(state, request), 'retry');
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
   if (request.mode !== 'localRead') expediteRetry(step);
-  if (isReadMode(request.mode)) return onReadResult(step, request, response.result);
-  removeRequest(state, request);
-  if (request.mode === 'openSession') onSessionOpened(step, response.result);
-  else if (request.mode === 'write') onWriteResult(step, request, response.result);
-  else replyToUser(step, request, response.result);
+  if (state.fifo !== null && isUserCommand(request)) holdResult(state, request, response.result, applied);
+  else completeRequest(step, request, response.result);
 }
 
 /**
@@ -375,7 +369,7 @@ function observe(state: ClientState): Observation {
     leader: state.leader,
     detail: {
       session: state.session,
-      requests: state.requests.length,
+      requests: state.requests.length + (state.fifo?.queued.length ?? 0),
       messages: state.messagesInFlight.length,
     },
   };

@@ -1,6 +1,6 @@
 /** The client of the leader-based protocols, and the server-side helpers that handle its requests. */
 export * from './admission.js';
-export { leaderBasedClientProcess } from './client.js';
+export { fifoClientProcess, leaderBasedClientProcess } from './client.js';
 export type { ClientState } from './client-state.js';
 export * from './configuration-id.js';
 export * from './describe.js';

@@ -34,6 +34,7 @@ export function enqueueRequest(
     attempts: 0,
     timeouts: 0,
     messageId: 0,
+    held: null,
   };
   state.requests.push(added);
   scheduleRetryTimerNoLaterThan(step, deadlineAt);
@@ -74,7 +75,7 @@ export function failUserCommands(
 /** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
 export function reissueRead(state: ClientState, request: PendingClientRequest): void {
   removeRequest(state, request);
-  state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
+  state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0, held: null });
 }
 
 /** Returns whether a request is a read, either local or at the leader. */
@@ -118,6 +119,9 @@ export function failRequest(
   request: PendingClientRequest,
   error: RequestError,
 ): void {
+  const { fifo } = step.state;
+  if (fifo !== null && request.request !== null)
+    fifo.abandonedSequence = Math.max(fifo.abandonedSequence, request.sequence);
   removeRequest(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
   else failUserCommands(step, request, error);

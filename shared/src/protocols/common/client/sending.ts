@@ -1,17 +1,23 @@
 import { type AdminAction, type NodeId, serverInstanceName, type WriteId } from '../../../core/index.js';
-import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
+import { isBatchable, isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
 import { batchWaitingCommands } from './batching.js';
-import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
-import { chooseLocalReadServer } from './local-reads.js';
+import type {
+  ClientState,
+  ClientStepContext,
+  PendingClientRequest,
+  SubmittedCommand,
+} from './client-state.js';
+import { chooseLocalReadServer, chooseReadMode } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
   maxRequestBytesPerMessage,
   maxRequestsPerMessage,
 } from './messages.js';
-import { scheduleRetryTimerNoLaterThan } from './requests.js';
+import { enqueueRequest, scheduleRetryTimerNoLaterThan } from './requests.js';
 import { getServersToTry } from './servers.js';
-import { encodeRequestBody, getFirstUnansweredSequence } from './session.js';
+import { encodeRequestBody, getFirstUnansweredSequence, openSession } from './session.js';
+import { updateSessionRenewalForCommand } from './session-resources.js';
 
 export const incarnationWrite: WriteId = 1;
 /**
@@ -20,8 +26,29 @@ export const incarnationWrite: WriteId = 1;
  */
 const maxMessagesInFlight = 4;
 
-function isDue({ now }: ClientStepContext, { messageId, resendAt }: PendingClientRequest): boolean {
-  return messageId === 0 && resendAt <= now;
+function isDue({ now }: ClientStepContext, { messageId, resendAt, held }: PendingClientRequest): boolean {
+  return messageId === 0 && resendAt <= now && held === null;
+}
+
+/** Creates the request for a user's command, and opens a session if the command needs one. */
+export function startCommand(
+  step: ClientStepContext,
+  { request, isRead, operation, mayBatch, deadlineAt }: SubmittedCommand,
+): void {
+  const { state } = step;
+  const mode = isRead ? chooseReadMode(state, operation) : 'write';
+  if (mode === 'write' && state.session === null && !state.opening) openSession(step);
+  // An empty operation only opens a session.
+  if (operation.length === 0) {
+    step.effects.push({ type: 'reply', request, result: operation });
+    return;
+  }
+  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
+  const added = enqueueRequest(step, request, mode, operation);
+  added.mayBatch = mayBatch && isBatchable(operation);
+  added.deadlineAt = deadlineAt;
+  scheduleRetryTimerNoLaterThan(step, deadlineAt);
+  if (mode === 'localRead') sendLocalRead(step, added);
 }
 
 /** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
@@ -88,7 +115,7 @@ export function sendAdminRequests(step: ClientStepContext): void {
  * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
  * flight does not apply, so that these reads work even when the leader is unreachable.
  */
-export function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
+function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
   const { state } = step;
   markSent(step, read, state.nextMessageId++);
   const { self: client, configuration, seen } = state;

@@ -80,8 +80,21 @@ export function getFirstUnansweredSequence(state: ClientState): number {
   return first?.sequence ?? state.nextSequence;
 }
 
+/** Handles the result of a request of any kind. */
+export function completeRequest(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  result: Uint8Array,
+): void {
+  if (isReadMode(request.mode)) return onReadResult(step, request, result);
+  removeRequest(step.state, request);
+  if (request.mode === 'openSession') onSessionOpened(step, result);
+  else if (request.mode === 'write') onWriteResult(step, request, result);
+  else replyToUser(step, request, result);
+}
+
 /** Records the newly opened session so that writes can be sent, or tries again if opening failed. */
-export function onSessionOpened(step: ClientStepContext, result: Uint8Array): void {
+function onSessionOpened(step: ClientStepContext, result: Uint8Array): void {
   const { state } = step;
   const answer = tryDecodeAnswer(result);
   state.opening = false;
@@ -91,13 +104,11 @@ export function onSessionOpened(step: ClientStepContext, result: Uint8Array): vo
 }
 
 /** Handles the response to a write in the session. */
-export function onWriteResult(
-  step: ClientStepContext,
-  request: PendingClientRequest,
-  result: Uint8Array,
-): void {
+function onWriteResult(step: ClientStepContext, request: PendingClientRequest, result: Uint8Array): void {
   const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
+    const { fifo } = step.state;
+    if (fifo !== null && request.sequence > fifo.abandonedSequence) fifo.abandonedSequence = 0;
     applySessionInfoFromResponse(step, answer.update, request.sequence);
     if (request.request === null)
       handleSessionRenewalResponse(step, answer.update, isWatching(step.state), request.sequence);
@@ -119,11 +130,7 @@ function isWatching({ requests }: ClientState): boolean {
  * Handles the response to a read. A client must see a watch event before the change that caused it. The read
  * is therefore repeated if the session may have watches and the response omits their events.
  */
-export function onReadResult(
-  step: ClientStepContext,
-  request: PendingClientRequest,
-  result: Uint8Array,
-): void {
+function onReadResult(step: ClientStepContext, request: PendingClientRequest, result: Uint8Array): void {
   const { session, ownership } = step.state;
   const answer = isMessagePackArray(result) ? tryDecodeAnswer(result) : null;
   if (answer?.kind === 'session-expired') return expireSession(step);
@@ -173,6 +180,7 @@ function expireSession(step: ClientStepContext): void {
   const hasLost = dropSessionResources(step);
   for (const request of state.requests.filter(({ sequence }) => sequence > 0).reverse())
     failRequest(step, request, 'session-expired');
+  if (state.fifo !== null) state.fifo.abandonedSequence = 0;
   for (const { operation } of state.requests) updateSessionRenewalForCommand(step, operation);
   if (hasLost)
     for (const read of state.requests.filter(({ mode }) => isReadMode(mode))) reissueRead(state, read);
