@@ -32,11 +32,30 @@ const layers = {
     ['model'],
     ['ui'],
     ['stores'],
+    ['figure'],
     ['protocols'],
     ['screens'],
     ['features'],
-    ['lessons'],
+    ['activities'],
+    ['classroom'],
+    ['course'],
     ['app'],
+  ],
+  'client/src/figure/': [['parts']],
+  'client/src/activities/': [['progress.ts', 'stage', 'glossary'], ['lesson'], ['lab', 'quiz']],
+  'client/src/classroom/': [
+    ['curriculum.ts', 'polls'],
+    ['lesson', 'lab'],
+    ['groups'],
+    ['plans'],
+    ['lesson-page'],
+  ],
+  // Some lessons compare their protocol with Raft or with a broadcast.
+  'client/src/course/': [
+    ['raft', 'paxos', 'multi-paxos', 'zab'],
+    ['broadcast', 'pbft'],
+    ['introduction'],
+    ['curriculum.ts'],
   ],
   'client/src/room/': [
     ['tools'],
@@ -55,7 +74,7 @@ const layers = {
 
 /** Tests may import from any layer. */
 const tests = '\\.(test|spec)\\.tsx?$|/test/';
-const lessonDefinitions = '^client/src/lessons/.+/lesson\\.ts$';
+const lessonDefinitions = '^client/src/course/.+/lesson\\.ts$';
 
 /**
  * Returns the rules that enforce the layers within one folder.

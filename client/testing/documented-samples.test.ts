@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { protocols } from '@quorate/shared/registry';
 import { ClusterHistory, createSimulatedIdentity, rewindBranch } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
+import { Stage } from '../src/activities/stage/stage.js';
 import { SimulatedCluster } from '../src/cluster/simulated/simulated-cluster.js';
-import { Stage } from '../src/lessons/stage/stage.js';
 import { tabsExcept, waitForLeader } from './simulated-room/room-helpers.js';
 import { createSimulatedRoom } from './simulated-room/simulated-room.js';
 
@@ -53,7 +53,7 @@ test('the documented example pauses the cluster before the leader replicates a n
   const result = `Object.entries(stage.status.nodes)
     .filter(([, { observation }]) => observation.lastIndex === stage.status.nodes[leader].observation.lastIndex)`;
   const variables = { SimulatedCluster, Stage };
-  expect(await runSample('client/src/lessons/stage/README.md', 'new', variables, result)).toHaveLength(1);
+  expect(await runSample('client/src/activities/stage/README.md', 'new', variables, result)).toHaveLength(1);
 });
 
 test('the simulated room sample elects a leader', async () => {

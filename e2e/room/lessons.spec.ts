@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { course } from '../../client/src/lessons/curriculum.js';
+import { course } from '../../client/src/course/curriculum.js';
 import { test } from '../support/live.js';
 import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
 import {

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page, test } from '@playwright/test';
-import { course } from '../../client/src/lessons/curriculum.js';
-import { experimentStep } from '../../client/src/lessons/lesson.js';
+import { experimentStep } from '../../client/src/activities/lesson/lesson.js';
+import { course } from '../../client/src/course/curriculum.js';
 import { languageCodes } from '../../client/src/ui/text/language.js';
 import type { SimulatedClass } from '../../client/testing/dev/simulated-class.js';
 import { repositoryRoot } from '../support/root.js';

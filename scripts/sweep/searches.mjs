@@ -33,7 +33,7 @@ export const searchDescriptions = {
 };
 
 const finiteSearches = ['mutants', 'byzantine', 'corpus'];
-const byzantineTest = 'client/src/lessons/pbft/contested-slot.sweep.test.ts';
+const byzantineTest = 'client/src/course/pbft/contested-slot.sweep.test.ts';
 const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';
 
 /** Keeps the output of failed and interrupted jobs, and the traces of failed browser tests. */

@@ -7,14 +7,14 @@ import { requireConnection } from '../stores/connection.js';
 import { useConnection } from '../stores/index.js';
 import { completeTranslations } from '../ui/text/language.js';
 
-const loadDemo = async () => (await import('../lessons/demo/DemoPanel.js')).DemoPanel;
+const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
 const loadContents = async () => {
-  const { TableOfContents } = await import('../lessons/contents/TableOfContents.js');
+  const { TableOfContents } = await import('./contents/TableOfContents.js');
   return () => <TableOfContents base="playground/" />;
 };
 const loadSaveButton = async () => {
-  const { savePollResults } = await import('../features/polls/poll-results.js');
-  const { saveParticipation } = await import('../features/polls/participation.js');
+  const { savePollResults } = await import('../classroom/polls/poll-results.js');
+  const { saveParticipation } = await import('../classroom/polls/participation.js');
   return () => (
     <>
       <ActionButton action={savePollResults} />

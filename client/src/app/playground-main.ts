@@ -1,8 +1,15 @@
 import type { AnyProtocol } from '@quorate/shared/core';
 import { h } from 'preact';
+import {
+  parseLessonPosition,
+  parsePlaygroundRoute,
+  parseQuizRoute,
+  type QuizRoute,
+} from '../activities/routes.js';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
+import { findLab, findLesson, findQuiz } from '../course/curriculum.js';
 import { Playground } from '../features/playground/playground.js';
 import {
   defaultTabCount,
@@ -12,15 +19,6 @@ import {
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
 import { branchesText } from '../features/playground/text.js';
 import { findMismatchedVersionParam } from '../features/playground/url-version.js';
-import { ContentsPage } from '../lessons/contents/ContentsPage.js';
-import { findLesson } from '../lessons/curriculum.js';
-import { findLab } from '../lessons/labs/all.js';
-import {
-  parseLessonPosition,
-  parsePlaygroundRoute,
-  parseQuizRoute,
-  type QuizRoute,
-} from '../lessons/routes.js';
 import { homeText } from '../screens/home/text.js';
 import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
 import { startRunAndShowCluster } from '../screens/lobby/StartPanel.js';
@@ -28,6 +26,8 @@ import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import { formatEditorUrl } from '../ui/platform/page-urls.js';
 import { restoreLanguage } from '../ui/text/language.js';
+import { ContentsPage } from './contents/ContentsPage.js';
+import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
 import { startLab } from './start-lab.js';
@@ -58,7 +58,7 @@ async function startPlaygroundOrShowContents(element: Element): Promise<void> {
 
 function showContents(element: Element): void {
   // A lesson or lab that exists would have been opened instead.
-  const unknownId = params.get('lesson') || params.get('lab') || null;
+  const unknownId = params.get('lesson') || params.get('lab') || params.get('quiz') || null;
   loadFonts();
   mountPage(
     h(ContentsPage, { unknownId, isChallengeLink: params.has('challenge') || params.has('grade') }),
@@ -119,9 +119,14 @@ async function showFigure(element: Element): Promise<void> {
 }
 
 async function startQuiz(first: QuizRoute, element: Element): Promise<void> {
-  const { QuizPage } = await import('../lessons/quiz/views/QuizPage.js');
+  const found = findQuiz(first.quiz);
+  if (found === undefined) return showContents(element);
+  const { QuizPage } = await import('../activities/quiz/views/QuizPage.js');
   loadFonts();
-  mountPage(h(QuizPage, { first }), element);
+  mountPage(
+    h(QuizPage, { ...found, first, nextLink: h(NextLink, { after: `quiz:${first.quiz}` }) }),
+    element,
+  );
 }
 
 async function showRecorded(element: Element): Promise<void> {

@@ -1,10 +1,10 @@
 import { effect } from '@preact/signals';
+import type { Lab } from '../activities/lab/lab.js';
+import { startSoloLab } from '../activities/lab/solo.js';
+import { LabPage } from '../activities/lab/views/LabPage.js';
+import { markCompleted } from '../activities/progress.js';
+import { formatLabQuery } from '../activities/routes.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
-import type { Lab } from '../lessons/labs/lab.js';
-import { startSoloLab } from '../lessons/labs/solo.js';
-import { LabPage } from '../lessons/labs/views/LabPage.js';
-import { markCompleted } from '../lessons/progress.js';
-import { formatLabQuery } from '../lessons/routes.js';
 import { browserScheduler } from '../net/browser/ports.js';
 import { ContentsLink } from '../screens/frame/ContentsLink.js';
 import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';

@@ -1,15 +1,17 @@
 import { effect } from '@preact/signals';
+import { chooseByKey, createLessonActions } from '../activities/lesson/actions.js';
+import type { CourseEntry } from '../activities/lesson/lesson.js';
+import { type LessonPosition, LessonSession } from '../activities/lesson/lesson-session.js';
+import { playerText } from '../activities/lesson/text.js';
+import { LessonPage } from '../activities/lesson/views/LessonPage.js';
+import { RehearsedWording } from '../activities/lesson/wording.js';
+import { saveBookmark } from '../activities/progress.js';
+import { formatLessonQuery } from '../activities/routes.js';
+import { findRehearsal } from '../classroom/plans/plan.js';
 import { withoutControl } from '../cluster/cluster.js';
-import type { CourseEntry } from '../lessons/curriculum.js';
-import { findRehearsal } from '../lessons/plans/plan.js';
-import { chooseByKey, createLessonActions } from '../lessons/player/actions.js';
-import { LessonPage } from '../lessons/player/LessonPage.js';
-import { type LessonPosition, LessonSession } from '../lessons/player/lesson-session.js';
-import { RehearsedWording } from '../lessons/player/wording.js';
-import { saveBookmark } from '../lessons/progress.js';
-import { formatLessonQuery } from '../lessons/routes.js';
 import { createStores } from '../stores/index.js';
 import { restoreLanguage } from '../ui/text/language.js';
+import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 
 /** Replays a whole lesson, and replaces the page with the playground in the lesson's final state. */
@@ -44,7 +46,17 @@ export async function startLesson(
         name: 'lesson',
         content: (
           <RehearsedWording.Provider value={rehearsal?.wording}>
-            <LessonPage session={session} actions={actions} />
+            <LessonPage
+              session={session}
+              actions={actions}
+              nextLink={
+                rehearsal?.wording === undefined ? (
+                  <NextLink after={`lesson:${entry.id}`} />
+                ) : (
+                  <BackToPlanLink />
+                )
+              }
+            />
           </RehearsedWording.Provider>
         ),
       },
@@ -66,4 +78,12 @@ export async function startLesson(
     };
   };
   await open(first);
+}
+
+function BackToPlanLink() {
+  return (
+    <a class="button main" href="?">
+      {playerText.value.backToPlan}
+    </a>
+  );
 }

@@ -1,6 +1,6 @@
+import { getPredictionKey, initialProgress } from '../../src/activities/lab/progress.js';
 import type { GroupInfo, GroupReport } from '../../src/api/types.js';
-import { crashRaft } from '../../src/lessons/labs/crash-raft/lab.js';
-import { getPredictionKey, initialProgress } from '../../src/lessons/labs/progress.js';
+import { crashRaft } from '../../src/course/raft/crash-raft/lab.js';
 
 /**
  * Returns groups at various rounds of Crash Raft, of which every seventh has lost its quorum. They take

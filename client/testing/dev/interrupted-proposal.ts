@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
-import type { Stage } from '../../src/lessons/stage/stage.js';
+import { takeNodes, without } from '../../src/activities/stage/nodes.js';
+import type { Stage } from '../../src/activities/stage/stage.js';
 
 type InterruptedProposal = {
   readonly value: string;

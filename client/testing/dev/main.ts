@@ -1,5 +1,5 @@
 import { mountRoomPage } from '../../src/app/mount-room.js';
-import { findLesson } from '../../src/lessons/curriculum.js';
+import { findLesson } from '../../src/course/curriculum.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';

@@ -1,5 +1,5 @@
+import { Stage } from '../../src/activities/stage/stage.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
-import { Stage } from '../../src/lessons/stage/stage.js';
 import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 

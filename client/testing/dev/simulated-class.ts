@@ -1,10 +1,10 @@
+import { type CourseEntry, experimentStep } from '../../src/activities/lesson/lesson.js';
 import { mountCluster } from '../../src/app/mount.js';
 import { followTraceScope } from '../../src/app/trace-scope.js';
-import { latestTeachingSession } from '../../src/lessons/classroom/actions.js';
-import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
-import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
-import { type CourseEntry, findLesson } from '../../src/lessons/curriculum.js';
-import { experimentStep } from '../../src/lessons/lesson.js';
+import { latestTeachingSession } from '../../src/classroom/lesson/actions.js';
+import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/classroom/lesson/class-lesson.js';
+import { TeachingSession } from '../../src/classroom/lesson/teaching-session.js';
+import { findLesson } from '../../src/course/curriculum.js';
 import { listExampleNames } from '../../src/model/membership/example-names.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
 import { requireRoom } from '../../src/stores/room.js';

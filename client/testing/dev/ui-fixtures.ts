@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
+import { takeNodes, without } from '../../src/activities/stage/nodes.js';
+import type { Stage } from '../../src/activities/stage/stage.js';
 import type { PollsApi } from '../../src/api/types.js';
-import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
-import { prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
-import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
-import type { Stage } from '../../src/lessons/stage/stage.js';
+import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
+import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';

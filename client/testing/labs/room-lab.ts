@@ -1,9 +1,9 @@
 import { assert } from '@quorate/shared/core';
+import { LabDriver } from '../../src/activities/lab/driver.js';
+import type { Lab } from '../../src/activities/lab/lab.js';
+import { createGroupStore } from '../../src/classroom/lab/group-store.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
-import { findLab } from '../../src/lessons/labs/all.js';
-import { LabDriver } from '../../src/lessons/labs/driver.js';
-import { createGroupStore } from '../../src/lessons/labs/group-store.js';
-import type { Lab } from '../../src/lessons/labs/lab.js';
+import { findLab } from '../../src/course/curriculum.js';
 import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

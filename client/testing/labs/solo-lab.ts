@@ -1,8 +1,8 @@
+import type { LabDriver } from '../../src/activities/lab/driver.js';
+import type { Lab } from '../../src/activities/lab/lab.js';
+import { type SoloOptions, startSoloLab } from '../../src/activities/lab/solo.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { requireControl } from '../../src/cluster/cluster.js';
-import type { LabDriver } from '../../src/lessons/labs/driver.js';
-import type { Lab } from '../../src/lessons/labs/lab.js';
-import { type SoloOptions, startSoloLab } from '../../src/lessons/labs/solo.js';
 import { VirtualClock } from '../net/virtual-network.js';
 import type { RoundScript } from './solutions.js';
 import { VirtualPlayers } from './virtual-players.js';

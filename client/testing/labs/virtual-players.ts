@@ -1,11 +1,11 @@
 import { assert, type ManualPhase } from '@quorate/shared/core';
+import { listDecided } from '../../src/activities/lab/common/cluster.js';
+import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
+import { findOutcome, getRound, type Intent } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { listKnownPlayers } from '../../src/features/byzantine/manual/ChoiceForm.js';
 import { listOfferedChoices } from '../../src/features/byzantine/manual/slot-messages.js';
-import { listDecided } from '../../src/lessons/labs/common/cluster.js';
-import type { LabDriver, LabScheduler } from '../../src/lessons/labs/driver.js';
-import { findOutcome, getRound, type Intent } from '../../src/lessons/labs/progress.js';
 import type { LabPlayers, RoundScript } from './solutions.js';
 
 const thinkingMs = 1_000;

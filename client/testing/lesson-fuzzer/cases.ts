@@ -1,7 +1,6 @@
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { onTestFinished, vi } from 'vitest';
-import { course } from '../../src/lessons/curriculum.js';
-import { labs } from '../../src/lessons/labs/all.js';
+import { course, labs } from '../../src/course/curriculum.js';
 import { fuzzLabRound } from './fuzz-lab.js';
 import { fuzzLesson } from './fuzz-lesson.js';
 

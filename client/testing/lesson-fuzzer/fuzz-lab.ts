@@ -1,7 +1,7 @@
 import { assert } from '@quorate/shared/core';
-import type { LabDriver } from '../../src/lessons/labs/driver.js';
-import type { Lab } from '../../src/lessons/labs/lab.js';
-import { isAwaitingPlayers } from '../../src/lessons/labs/progress.js';
+import type { LabDriver } from '../../src/activities/lab/driver.js';
+import type { Lab } from '../../src/activities/lab/lab.js';
+import { isAwaitingPlayers } from '../../src/activities/lab/progress.js';
 import { driveLab } from '../labs/room-lab.js';
 import { playSoloRound } from '../labs/solo-lab.js';
 import { getSolution } from '../labs/solutions.js';

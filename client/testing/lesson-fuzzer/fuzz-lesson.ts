@@ -1,6 +1,7 @@
+import type { CourseEntry } from '../../src/activities/lesson/lesson.js';
+import { without } from '../../src/activities/stage/nodes.js';
 import type { LessonReplay } from '../../src/api/lessons.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
-import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import {
   type ClassLesson,
   findAbsentNodes,
@@ -10,16 +11,15 @@ import {
   isLastStep,
   isPollOpen,
   resolveClassLesson,
-} from '../../src/lessons/classroom/class-lesson.js';
-import { TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
-import type { CourseEntry } from '../../src/lessons/curriculum.js';
-import { without } from '../../src/lessons/stage/nodes.js';
+} from '../../src/classroom/lesson/class-lesson.js';
+import { TeachingSession } from '../../src/classroom/lesson/teaching-session.js';
+import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { followRoom, resumeLesson } from '../lessons/teach-lesson.js';
 import { deadlineMs, turnMs, UnrulyRoom } from './unruly-room.js';
 
 // Loading this lazily would take real time, during which virtual time would run on.
 // The bundler would remove a static import that binds nothing.
-await import('../../src/lessons/classroom/simulation.js');
+await import('../../src/classroom/lesson/simulation.js');
 
 /** The longest playback of a simulated step. On the room's tabs, playback counts towards the deadline. */
 const playbackMs = 15_000;

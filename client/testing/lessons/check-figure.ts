@@ -1,11 +1,11 @@
-import { arrangePanels, type Figure, minCanvases } from '../../src/lessons/figure/figure.js';
+import { arrangePanels, type Figure, minCanvases } from '../../src/figure/figure.js';
 import {
   type Box,
   estimateWidth,
   fontSize,
   measureOverlap,
   type TextShape,
-} from '../../src/lessons/figure/shapes.js';
+} from '../../src/figure/shapes.js';
 
 /** The area of text that may be covered, because widths are estimates. */
 const tolerance = 2 * fontSize;

@@ -1,16 +1,19 @@
 import { assert } from '@quorate/shared/core';
+import { setCurriculum } from '../../src/classroom/curriculum.js';
+import { answerQuestion, createPrimaryAction } from '../../src/classroom/lesson/actions.js';
+import type { ClassLesson } from '../../src/classroom/lesson/class-lesson.js';
+import { resolveGroupLesson } from '../../src/classroom/lesson/group-lesson.js';
+import { type SimulatedLesson, simulateLesson } from '../../src/classroom/lesson/simulation.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
-import { answerQuestion, createPrimaryAction } from '../../src/lessons/classroom/actions.js';
-import type { ClassLesson } from '../../src/lessons/classroom/class-lesson.js';
-import { resolveGroupLesson } from '../../src/lessons/classroom/group-lesson.js';
-import { type SimulatedLesson, simulateLesson } from '../../src/lessons/classroom/simulation.js';
-import { findLesson } from '../../src/lessons/curriculum.js';
+import { curriculum, findLesson } from '../../src/course/curriculum.js';
 import type { Action } from '../../src/screens/actions/action.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
 import { startGroups } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { followRoom } from './teach-lesson.js';
+
+setCurriculum(curriculum);
 
 /** Virtual time within which a change must reach every member. */
 const deliveryMs = 150;

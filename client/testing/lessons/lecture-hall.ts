@@ -1,7 +1,7 @@
 import { assert } from '@quorate/shared/core';
-import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
-import { leaveLesson } from '../../src/lessons/classroom/teaching-session.js';
-import { findLesson } from '../../src/lessons/curriculum.js';
+import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/classroom/lesson/class-lesson.js';
+import { leaveLesson } from '../../src/classroom/lesson/teaching-session.js';
+import { findLesson } from '../../src/course/curriculum.js';
 import { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { measureTraffic, type TabTraffic } from '../simulated-room/traffic-meter.js';
 import { teachLesson } from './teach-lesson.js';

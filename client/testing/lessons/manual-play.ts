@@ -1,7 +1,12 @@
 import { manualPhases } from '@quorate/shared/core';
 import type { ManualChoice } from '@quorate/shared/faults';
 import { expect } from 'vitest';
+import { takeNodes, without } from '../../src/activities/stage/nodes.js';
+import { Stage } from '../../src/activities/stage/stage.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
+import { listSuspects } from '../../src/course/pbft/break-pbft/suspects.js';
+import { startContestedSlot } from '../../src/course/pbft/contested-slot.js';
+import { listExecutedCommands, listViolatedInvariants } from '../../src/course/pbft/queries.js';
 import { releasePhase } from '../../src/features/byzantine/manual/phases.js';
 import {
   findRequest,
@@ -10,11 +15,6 @@ import {
   violatesAgreement,
 } from '../../src/features/byzantine/manual/slot-messages.js';
 import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
-import { listSuspects } from '../../src/lessons/labs/break-pbft/suspects.js';
-import { startContestedSlot } from '../../src/lessons/pbft/contested-slot.js';
-import { listExecutedCommands, listViolatedInvariants } from '../../src/lessons/pbft/queries.js';
-import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
-import { Stage } from '../../src/lessons/stage/stage.js';
 
 /** Returns every decision that the screen offers to the players, in the order of phases, players and recipients. */
 export function listDecisions(replicas: readonly string[], players: readonly string[]) {

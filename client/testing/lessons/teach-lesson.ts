@@ -1,12 +1,16 @@
 import { assert } from '@quorate/shared/core';
+import type { CourseEntry } from '../../src/activities/lesson/lesson.js';
+import type { StageClock } from '../../src/activities/stage/stage.js';
+import { setCurriculum } from '../../src/classroom/curriculum.js';
+import { resolveClassLesson } from '../../src/classroom/lesson/class-lesson.js';
+import { type TeachingOptions, TeachingSession } from '../../src/classroom/lesson/teaching-session.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
-import { resolveClassLesson } from '../../src/lessons/classroom/class-lesson.js';
-import { type TeachingOptions, TeachingSession } from '../../src/lessons/classroom/teaching-session.js';
-import type { CourseEntry } from '../../src/lessons/curriculum.js';
-import type { StageClock } from '../../src/lessons/stage/stage.js';
+import { curriculum } from '../../src/course/curriculum.js';
 import { RoomSignals } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+
+setCurriculum(curriculum);
 
 /** Timeout for one lesson step, in virtual ms. It is longer than any timeout in a lesson script. */
 const stepTimeoutMs = 300_000;

@@ -3,15 +3,9 @@ import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { isFull } from '@quorate/shared/testing/suite';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import type { SafetyReport } from '../../src/api/types.js';
-import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
-import { findLesson } from '../../src/lessons/curriculum.js';
-import { drawFigure, type Figure, minCanvases } from '../../src/lessons/figure/figure.js';
-import { estimateWidth } from '../../src/lessons/figure/shapes.js';
-import type { TracedRun } from '../../src/lessons/figure/traced-run.js';
-import { parseTerms } from '../../src/lessons/glossary/terms.js';
-import { glossaryText } from '../../src/lessons/glossary/text.js';
+import { parseTerms } from '../../src/activities/glossary/terms.js';
+import { glossaryText } from '../../src/activities/glossary/text.js';
+import { ExperimentTrial } from '../../src/activities/lesson/experiment-trial.js';
 import type {
   Experiment,
   FactsOf,
@@ -19,14 +13,20 @@ import type {
   LessonDefinition,
   LessonText,
   Scene,
-} from '../../src/lessons/lesson.js';
-import { getStepTemplate } from '../../src/lessons/plans/file/step-template.js';
-import { ExperimentTrial } from '../../src/lessons/player/experiment-trial.js';
-import { LessonRunner } from '../../src/lessons/player/lesson-runner.js';
-import { PlaybackClock } from '../../src/lessons/player/playback-clock.js';
-import { getStepFigure } from '../../src/lessons/player/step-figure.js';
-import { getStepText } from '../../src/lessons/player/step-text.js';
-import { Stage } from '../../src/lessons/stage/stage.js';
+} from '../../src/activities/lesson/lesson.js';
+import { LessonRunner } from '../../src/activities/lesson/lesson-runner.js';
+import { PlaybackClock } from '../../src/activities/lesson/playback-clock.js';
+import { getStepFigure } from '../../src/activities/lesson/step-figure.js';
+import { getStepText } from '../../src/activities/lesson/step-text.js';
+import { Stage } from '../../src/activities/stage/stage.js';
+import type { SafetyReport } from '../../src/api/types.js';
+import { getStepTemplate } from '../../src/classroom/plans/file/step-template.js';
+import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
+import { findLesson } from '../../src/course/curriculum.js';
+import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
+import { drawFigure, type Figure, minCanvases } from '../../src/figure/figure.js';
+import { estimateWidth } from '../../src/figure/shapes.js';
+import type { TracedRun } from '../../src/figure/traced-run.js';
 import { languageCodes, setLanguage } from '../../src/ui/text/language.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { createRoomStage } from '../dev/room-stage.js';

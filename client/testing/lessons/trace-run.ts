@@ -1,5 +1,5 @@
 import { type Cluster, withoutControl } from '../../src/cluster/cluster.js';
-import { TracedRun, type TracedScene } from '../../src/lessons/figure/traced-run.js';
+import { TracedRun, type TracedScene } from '../../src/figure/traced-run.js';
 import { applyEventsToViewState } from '../../src/model/view-state/reduce.js';
 import { emptyViewState } from '../../src/model/view-state/state.js';
 import { getProtocolView } from '../../src/protocols/registry.js';

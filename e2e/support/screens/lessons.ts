@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { type CourseEntry, course, findLesson } from '../../../client/src/lessons/curriculum.js';
+import type { CourseEntry } from '../../../client/src/activities/lesson/lesson.js';
+import { course, findLesson } from '../../../client/src/course/curriculum.js';
 
 /**
  * Timeout for one lesson step. It is longer than any timeout in a lesson script, so that a stuck step shows

@@ -3,9 +3,6 @@ import { SimulatedConnection } from '../../../testing/dev/simulated-connection.j
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { equivocationScenario } from '../../lessons/scenarios/byzantine/scenario.js';
-import { midBroadcastCrashScenario } from '../../lessons/scenarios/mid-broadcast-crash/scenario.js';
-import { startScenario } from '../../lessons/scenarios/scenario.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
@@ -15,6 +12,9 @@ import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
+import { equivocationScenario } from '../scenarios/byzantine/scenario.js';
+import { midBroadcastCrashScenario } from '../scenarios/mid-broadcast-crash/scenario.js';
+import { startScenario } from '../scenarios/scenario.js';
 
 beforeEach(() => stubBrowser());
 

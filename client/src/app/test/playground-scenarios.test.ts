@@ -2,14 +2,13 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { without } from '../../activities/stage/nodes.js';
+import { Stage } from '../../activities/stage/stage.js';
 import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { startElection } from '../../course/raft/elections.js';
 import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls.js';
-import { startElection } from '../../lessons/raft/elections.js';
-import { scenarios } from '../../lessons/scenarios/all.js';
-import { without } from '../../lessons/stage/nodes.js';
-import { Stage } from '../../lessons/stage/stage.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { mergeLogs } from '../../protocols/common/log/merged-log.js';
@@ -19,6 +18,7 @@ import { describeMemberState, getClusterMembers } from '../../screens/members.js
 import { reducers } from '../../screens/reducers.js';
 import { createStores } from '../../stores/index.js';
 import { loadedReducers } from '../../stores/view-store.js';
+import { scenarios } from '../scenarios/all.js';
 
 beforeEach(() => stubBrowser());
 

@@ -7,18 +7,9 @@ import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
+import { Stage } from '../../activities/stage/stage.js';
+import { getPoll } from '../../classroom/polls/poll-state.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { getPoll } from '../../features/polls/poll-state.js';
-import { scenarios } from '../../lessons/scenarios/all.js';
-import { leaderCrashScenario } from '../../lessons/scenarios/leader-crash/scenario.js';
-import { getShownLeader, needsLeader } from '../../lessons/scenarios/preconditions.js';
-import {
-  createScenarioAction,
-  type Scenario,
-  scenarioDelay,
-  startScenario,
-} from '../../lessons/scenarios/scenario.js';
-import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
@@ -26,6 +17,10 @@ import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
+import { scenarios } from '../scenarios/all.js';
+import { leaderCrashScenario } from '../scenarios/leader-crash/scenario.js';
+import { getShownLeader, needsLeader } from '../scenarios/preconditions.js';
+import { createScenarioAction, type Scenario, scenarioDelay, startScenario } from '../scenarios/scenario.js';
 
 /*
  * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's

@@ -5,14 +5,14 @@ import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { takeNodes } from '../../activities/stage/nodes.js';
+import { startContestedSlot } from '../../course/pbft/contested-slot.js';
 import { releasePhase } from '../../features/byzantine/manual/phases.js';
 import {
   findRequest,
   listOfferedChoices,
   readSlotHistory,
 } from '../../features/byzantine/manual/slot-messages.js';
-import { startContestedSlot } from '../../lessons/pbft/contested-slot.js';
-import { takeNodes } from '../../lessons/stage/nodes.js';
 import { sendNodeCommand } from '../../room/api/async-commands.js';
 
 /** Deals secret roles in a group of tabs 1 to 5. Tab 1 is the primary, tab 2 deals, and tab 5 is a client. */

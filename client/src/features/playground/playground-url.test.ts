@@ -1,7 +1,7 @@
 import { deflate, encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
+import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../../activities/routes.js';
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
-import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../../lessons/routes.js';
 import { hasRunSavedFromClass, isIncompatibleLink, parsePlaygroundHash } from './playground-url.js';
 import { addVersionParam, findMismatchedVersionParam } from './url-version.js';
 

@@ -3,7 +3,7 @@ import { listGroupTabs, raftActivity, startGroups } from '../../../testing/simul
 import { getTabByIndex as at, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { initialProgress } from '../../lessons/labs/progress.js';
+import { initialProgress } from '../../activities/lab/progress.js';
 
 async function startTwoGroups(activity = raftActivity) {
   const sim = createSimulatedRoom(7, 1, { isFast: true });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { initialProgress } from '../../lessons/labs/progress.js';
+import { initialProgress } from '../../activities/lab/progress.js';
 
 /** Assigns a lab to two groups, and waits until the links between them have closed. Returns the first group. */
 async function startLab() {

@@ -1,0 +1,51 @@
+import { useState } from 'preact/hooks';
+import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
+import { parseTerms, type TextPiece } from './terms.js';
+import { type GlossaryEntry, glossaryText } from './text.js';
+import './glossary.css';
+
+/** Renders a paragraph whose glossary terms show their definition below it when they are pressed. */
+export function TextWithTerms({ text }: { readonly text: string }) {
+  const [openId, setOpenId] = useState<string | null>(null);
+  const glossary: { readonly [id: string]: GlossaryEntry } = glossaryText.value;
+  const open = openId === null ? undefined : glossary[openId];
+  const pieces = parseTerms(text);
+  return (
+    <>
+      <p>
+        {pieces.map((piece, i) => {
+          if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length);
+          if (piece.kind !== 'term') return <strong key={i}>{piece.text}</strong>;
+          const isOpen = piece.id === openId;
+          return (
+            <span key={i} class="glossary-word">
+              <button
+                type="button"
+                class="glossary-term"
+                aria-expanded={isOpen}
+                onClick={() => setOpenId(isOpen ? null : piece.id)}
+              >
+                {piece.text}
+              </button>
+              {getTermSuffix(pieces, i)}
+            </span>
+          );
+        })}
+      </p>
+      {open !== undefined && (
+        <p key={openId} ref={scrollIntoView} class="glossary-definition" role="note">
+          <strong>{open.term}</strong>: {open.definition}
+        </p>
+      )}
+    </>
+  );
+}
+
+/**
+ * Returns the punctuation or Korean particle that directly follows the glossary term at `index`. Returns an
+ * empty string if that piece is not a term.
+ */
+function getTermSuffix(pieces: readonly TextPiece[], index: number): string {
+  const [term, next] = [pieces[index], pieces[index + 1]];
+  return term?.kind === 'term' && next?.kind === 'plain' ? next.text.replace(/\s.*/s, '') : '';
+}

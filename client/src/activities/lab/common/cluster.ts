@@ -1,0 +1,80 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { NodeSummary } from '../../../api/types.js';
+import type { Facts } from '../../lesson/lesson.js';
+import type { Stage } from '../../stage/stage.js';
+
+/* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
+
+/** At this speed a message takes a quarter of a second, and an election timeout about two seconds. */
+export const labSpeed = 1 / 10;
+
+/** Maximum duration of each shortcut in a set-up, in real ms. The set-up then continues at `labSpeed`. */
+export const shortcutMs = 1_000;
+
+/** Runs real tabs at full speed until `isDone`. Election timeouts must be held, because a phone may be too slow. */
+export async function fastForward(stage: Stage, isDone: () => boolean): Promise<void> {
+  if (stage.cluster.hasSharedClock) return;
+  await stage.setSpeed(1);
+  await stage.resume();
+  await stage.waitAtMost(shortcutMs, isDone);
+  await stage.setSpeed(labSpeed);
+}
+
+/** Removes every breakpoint, including those that an earlier coordinator has set. */
+export function clearBreakpoints(stage: Stage): Promise<void> {
+  return stage.control((control, run) => control.breakpoints.clear(run));
+}
+
+export function listUp(stage: Stage): readonly NodeId[] {
+  return stage.status.voters.filter((node) => stage.isUp(node));
+}
+
+export function listDown(stage: Stage): readonly NodeId[] {
+  return stage.status.voters.filter((node) => !stage.isUp(node));
+}
+
+/** Returns a node's latest summary, or undefined if the node is down or has sent none. */
+export function findSummary(stage: Stage, node: NodeId): NodeSummary | undefined {
+  return stage.isUp(node) ? stage.status.nodes[node] : undefined;
+}
+
+/** Returns the leader with the highest term, ballot, view or epoch among the nodes that are up. */
+export function findLeader(stage: Stage, among = stage.status.voters) {
+  const leaders = among.flatMap((leader) => {
+    const state = findSummary(stage, leader)?.observation;
+    return state?.leader === leader ? { leader, term: state.epoch } : [];
+  });
+  return leaders.toSorted((a, b) => b.term - a.term)[0];
+}
+
+/** Returns the last three values that a node has committed or delivered, oldest first. */
+export function listDecided(stage: Stage, node: NodeId): readonly string[] {
+  return stage.status.nodes[node]?.decided ?? [];
+}
+
+/** Returns whether some voter is up, and every voter that is up has committed or delivered the values. */
+export function haveAllDecided(stage: Stage, ...values: readonly string[]): boolean {
+  const up = listUp(stage);
+  return (
+    up.length > 0 && up.every((node) => values.every((value) => listDecided(stage, node).includes(value)))
+  );
+}
+
+/** The facts from which `DecidedValues` draws a round's result. */
+export type Snapshot = Facts & { readonly down: readonly NodeId[] };
+
+/** Returns the name of the fact that lists a node's values in a `Snapshot`. */
+export function getValuesKey(node: NodeId): string {
+  return `at ${node}`;
+}
+
+/** Records which voters are down, and what each voter has committed or delivered. */
+export function takeSnapshot(
+  stage: Stage,
+  listValues = (node: NodeId) => listDecided(stage, node),
+): Pick<Snapshot, 'down'> {
+  // A page that has just opened has no summary from a closed tab. That node keeps its row from an earlier snapshot.
+  const { voters, nodes } = stage.status;
+  const rows = voters.filter((node) => node in nodes).map((node) => [getValuesKey(node), listValues(node)]);
+  return { ...Object.fromEntries(rows), down: listDown(stage) };
+}

@@ -1,0 +1,99 @@
+import { getOwn } from '@quorate/shared/core';
+import { useRoom } from '../../../stores/index.js';
+import { canManageRoom } from '../../../stores/room.js';
+import { Button } from '../../../ui/Button.js';
+import { saveLines } from '../../../ui/platform/save.js';
+import { parseTerms } from '../../glossary/terms.js';
+import { StepBody } from '../../lesson/views/StepView.js';
+import { findOutcome } from '../progress.js';
+import { labsText } from '../text.js';
+import type { LabView, LabViewProps } from './lab-view.js';
+import './lab.css';
+
+/** Shows a finished lab's conclusion, and the outcome, question and answer of every round that was played. */
+export function LabSummary({ view }: LabViewProps) {
+  const text = labsText.value;
+  const room = useRoom();
+  const { driver, progress, hasControls, act } = view;
+  return (
+    <>
+      <StepBody text={{ body: driver.lab.text.value.conclusion }} />
+      <ol class="lab-summary">
+        {summarizeRounds(view).map(({ title, outcome, question, answer, prediction, isPredicted }, i) => (
+          <li key={i}>
+            <p>
+              <strong>{title}</strong>
+              {outcome}
+            </p>
+            {hasControls && (
+              <Button kind="quiet" onClick={() => act(() => driver.open(i + 1, progress))}>
+                {text.playAgain}
+              </Button>
+            )}
+            {answer !== undefined && (
+              <p class="lab-takeaway">
+                <span class="muted">{question}</span>
+                {answer}
+                {prediction !== undefined &&
+                  (isPredicted ? <small>{prediction}</small> : <span class="muted">{prediction}</span>)}
+              </p>
+            )}
+          </li>
+        ))}
+      </ol>
+      {!view.isProjector && (
+        <div class="lab-buttons">
+          <Button onClick={() => saveSummary(view)}>{text.saveSummary}</Button>
+        </div>
+      )}
+      {!view.isAlone && view.member !== null && !canManageRoom(room) && (
+        <p class="hint">{text.whatFollows}</p>
+      )}
+    </>
+  );
+}
+
+type RoundSummary = {
+  readonly title: string;
+  readonly outcome: string;
+  /** The rest is missing for a skipped round, so that it can still be played without knowing the answer. */
+  readonly question?: string;
+  readonly answer?: string;
+  readonly prediction?: string | undefined;
+  readonly isPredicted?: boolean;
+};
+
+function summarizeRounds({ driver, progress, getPrediction }: LabView): readonly RoundSummary[] {
+  const text = labsText.value;
+  return driver.lab.rounds.map((round, i) => {
+    const { title, question, choices } = round.text();
+    const outcome = findOutcome(driver.lab, progress, i + 1)?.summary;
+    const correct = choices[round.answer];
+    if (outcome === undefined || correct === undefined) return { title, outcome: text.skipped };
+    const predicted = getOwn(choices, getPrediction(i + 1) ?? '');
+    const isPredicted = predicted === correct;
+    return {
+      title,
+      outcome,
+      question,
+      answer: `${text.answer(correct.label)} ${correct.reply}`,
+      prediction: isPredicted ? text.predictedCorrectly : predicted && text.predictedOther(predicted.label),
+      isPredicted,
+    };
+  });
+}
+
+/** Downloads the summary as plain text, with this member's predictions. */
+function saveSummary(view: LabView): void {
+  const { title, conclusion } = view.driver.lab.text.value;
+  const rounds = summarizeRounds(view).flatMap(({ title, outcome, question, answer, prediction }, i) => [
+    '',
+    `${i + 1}. ${title}: ${outcome}`,
+    ...[question, answer, prediction].filter((line) => line !== undefined),
+  ]);
+  const plainConclusion = parseTerms(conclusion)
+    .map((piece) => piece.text)
+    .join('');
+  // Without the byte order mark, some phones display Korean in the wrong encoding.
+  saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', plainConclusion, ...rounds]);
+}

@@ -1,0 +1,74 @@
+import { ActionButton } from '../../../screens/actions/action.js';
+import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
+import { Button } from '../../../ui/Button.js';
+import { StepQuestion } from '../../lesson/views/StepView.js';
+import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
+import { labsText } from '../text.js';
+import type { LabViewProps } from './lab-view.js';
+import { Overdue } from './Overdue.js';
+import './lab.css';
+
+/** Shows a round's goal and its question, and lets any member start the round. */
+export function Prediction({ view }: LabViewProps) {
+  const text = labsText.value;
+  const { driver, shared, progress, round, member, present, absent, act } = view;
+  const chosen = view.getPrediction();
+  const predictions = getPredictions(shared.answers, progress.round);
+  const isWaiting = !view.isAlone && getOpenPrediction(progress) !== null;
+  const awaited = isWaiting ? present.filter((node) => !(node in predictions)) : [];
+  const previous = view.isAlone ? undefined : findOutcome(driver.lab, progress, progress.round - 1);
+  const isLocked = member === null || (chosen !== undefined && progress.attempt > 0);
+  const mustPredict = member !== null && chosen === undefined;
+  // A teacher who has just opened the group has yet to receive its answers.
+  const namesAwaited = !view.isProjector && (member !== null || shared.answers.length > 0);
+  const isEveryoneReady = awaited.length + absent.length === 0;
+  const isSplit =
+    findOutcome(driver.lab, progress, progress.round) === undefined &&
+    isWaiting &&
+    member !== null &&
+    awaited.length === 0 &&
+    new Set(present.map((node) => predictions[node])).size > 1;
+  return (
+    <>
+      <p class="lab-goal">{round.text().goal}</p>
+      {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
+      <Overdue view={view} />
+      <StepQuestion
+        text={round.text()}
+        chosen={chosen}
+        onChoose={isLocked ? null : (choice) => act(() => driver.predict(member, choice, progress))}
+      />
+      <p class="muted" role="status">
+        {mustPredict
+          ? text.predictAlone
+          : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
+        {isSplit && text.predictionsDiffer}{' '}
+        {present.length < driver.lab.minPlayers && text.tooFew(driver.lab.minPlayers)}
+      </p>
+      <AbsentMembers view={view} nodes={absent} />
+      {view.hasControls && !mustPredict && (
+        <div class="lab-buttons">
+          <Button kind={isEveryoneReady ? 'main' : 'quiet'} onClick={() => act(() => driver.start(progress))}>
+            {isEveryoneReady ? text.start : text.startAnyway}
+          </Button>
+        </div>
+      )}
+      {view.isAlone && progress.attemptId === 0 && <p class="hint">{text.alone}</p>}
+      {previous !== undefined && <p class="hint">{text.previous(previous.summary)}</p>}
+    </>
+  );
+}
+
+/** Names the members whose tabs are closed, and offers the QR code with which they can come back. */
+export function AbsentMembers({ view, nodes }: LabViewProps & { readonly nodes: readonly string[] }) {
+  const text = labsText.value;
+  if (nodes.length === 0 || view.isSolo) return null;
+  return (
+    <div class="lab-aside">
+      <p>{text.absent(view.formatNames(nodes))}</p>
+      {view.hasControls && (
+        <ActionButton action={{ ...toggleRoomCode, label: () => text.showCode, kind: () => 'quiet' }} />
+      )}
+    </div>
+  );
+}

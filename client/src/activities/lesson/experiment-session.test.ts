@@ -1,0 +1,78 @@
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { findLesson } from '../../course/curriculum.js';
+import { startZab } from '../../course/zab/set-up.js';
+import { createStores } from '../../stores/index.js';
+import { lessonLanguage } from '../../ui/text/example-values.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
+import { Stage } from '../stage/stage.js';
+import { ExperimentSession } from './experiment-session.js';
+import { ExperimentTrial } from './experiment-trial.js';
+
+const { lesson } = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
+
+beforeEach(() => stubBrowser());
+
+async function createExperiment(): Promise<ExperimentSession> {
+  const cluster = new SimulatedCluster({ names: ['Sora', 'Kofi', 'Oto'] });
+  await cluster.waitFor(
+    cluster.control.start({ protocol: 'raft', voters: cluster.nodes.value.map(({ id }) => id) }),
+  );
+  return new ExperimentSession(lesson, createStores({ cluster, room: null, connection: null }));
+}
+
+async function chooseAndSkip(experiment: ExperimentSession, ...values: readonly string[]): Promise<void> {
+  const trials = values.map((value) => experiment.choose(value));
+  experiment.skip();
+  await Promise.all(trials);
+}
+
+it('only sets up the safe trial before the first choice', async () => {
+  const experiment = await createExperiment();
+  await experiment.choose();
+  expect(experiment.source).toMatchObject({ isRunning: false, warning: undefined });
+  expect(experiment.outcomes).toEqual([]);
+});
+
+it('cancels a trial at the next choice, and names the voters as the lesson does', async () => {
+  const experiment = await createExperiment();
+  await chooseAndSkip(experiment, 'on', 'off');
+  expect(experiment.outcomes).toMatchObject([{ value: 'off', isViolation: true }]);
+  expect(stripMarkup(experiment.outcome?.headline ?? '')).toMatch(/^Oto wins/);
+  expect(experiment.source?.warning).toContain('unsafe');
+});
+
+it('submits the example values of the room’s lesson', async () => {
+  lessonLanguage.value = 'ko';
+  onTestFinished(() => {
+    lessonLanguage.value = undefined;
+  });
+  const experiment = await createExperiment();
+  await chooseAndSkip(experiment, 'off');
+  expect(experiment.outcome?.headline).toContain('overwrites 녹차');
+});
+
+it('stops playing if a trial fails', async () => {
+  const experiment = await createExperiment();
+  vi.spyOn(ExperimentTrial.prototype, 'play').mockRejectedValueOnce(new Error('timed out'));
+  await expect(experiment.choose('off')).rejects.toThrow('timed out');
+  expect(experiment.isPlaying).toBe(false);
+});
+
+it('lists each value once, most recent first', async () => {
+  const experiment = await createExperiment();
+  for (const value of ['on', 'off', 'on']) await chooseAndSkip(experiment, value);
+  expect(experiment.outcomes.map(({ value }) => value)).toEqual(['on', 'off']);
+});
+
+it('gives ZAB’s leader the name of the lesson’s leader, wherever that is in the list of voters', async () => {
+  const zab = findLesson('zab-broadcast')?.lesson ?? expect.fail('the lesson is missing');
+  const cluster = new SimulatedCluster({ names: ['Sora', 'Kofi', 'Oto'] });
+  const [leader] = await startZab(new Stage(cluster, cluster), 3);
+  const page = createStores({ cluster, room: null, connection: null });
+  const experiment = new ExperimentSession(zab, page);
+  await experiment.choose();
+  const trial = experiment.source?.stores;
+  expect(trial?.roster.nameOf(trial.cluster.readStatus().leader ?? '')).toBe(page.roster.nameOf(leader));
+});

@@ -1,0 +1,20 @@
+import type { LessonWording } from '../../api/types.js';
+import type { ExportedFigure } from '../../screens/figure-export/figure-url.js';
+import { formatLessonQuery } from '../routes.js';
+import type { CourseEntry, ExperimentValue } from './lesson.js';
+
+/** Returns the figure of a step, counted from 1. `trial` is the chosen value, if the step is an experiment. */
+export function describeStepFigure(
+  { id, lesson }: CourseEntry,
+  step: number,
+  trial: ExperimentValue | undefined,
+  wording: LessonWording | undefined,
+): ExportedFigure {
+  const headline = wording?.[`${Object.keys(lesson.steps)[step - 1]}.headline`];
+  return {
+    title: lesson.text.value.title,
+    name: [id, step, trial ?? []].flat().join('-'),
+    link: formatLessonQuery(id, { step, choices: {} }),
+    params: { ...(trial !== undefined && { trial: String(trial) }), ...(headline && { headline }) },
+  };
+}

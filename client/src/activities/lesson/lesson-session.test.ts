@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { findLesson } from '../../course/curriculum.js';
+import { createLessonActions } from './actions.js';
+import { LessonSession } from './lesson-session.js';
+
+const entry = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
+
+it('follows a teacher to their latest step, with the same trace as a replay', async () => {
+  const [following, replayed] = [new LessonSession(entry), new LessonSession(entry)];
+  await Promise.all([following.follow(1, false), following.follow(3, true), following.follow(4, false)]);
+  await replayed.replayTo({ step: 4, choices: {} });
+  expect(following.scenes.value).toEqual(replayed.scenes.value);
+  expect(following.cluster.trace()).toEqual(replayed.cluster.trace());
+});
+
+it('does not run extra steps if a render calls follow() again between two steps', async () => {
+  const session = new LessonSession(entry);
+  const calls = [session.follow(3, false)];
+  // Preact renders in a microtask, and runs the pending effects first.
+  session.scenes.subscribe(() => queueMicrotask(() => void calls.push(session.follow(3, false))));
+  for (const call of calls) await call;
+  expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'predict', 'refused']);
+});
+
+it('binds the arrow keys and the keys of a presentation remote', () => {
+  const { back, next } = createLessonActions(new LessonSession(entry), async () => undefined);
+  expect(back.shortcut?.keys).toEqual(['ArrowLeft', 'PageUp']);
+  expect(next.shortcut?.keys).toEqual(['ArrowRight', 'PageDown']);
+});
+
+it('provides a step’s facts while it plays, except for the answer to a prediction', async () => {
+  const session = new LessonSession(entry);
+  await session.replayTo({ step: 1, choices: {} });
+  const announced: unknown[] = [];
+  session.upcoming.subscribe((scene) => void (scene && announced.push(scene)));
+  // The second call skips the animation.
+  for (let step = 2; step <= 5; step++) await Promise.all([session.next(), session.next()]);
+  expect(announced).toEqual(session.scenes.value.slice(1).filter(({ step }) => step !== 'refused'));
+});

@@ -1,0 +1,52 @@
+import { computed } from '@preact/signals';
+import { type Cluster, withoutControl } from '../../cluster/cluster.js';
+import { createStores, type Stores } from '../../stores/index.js';
+import { rankTabs } from '../stage/start.js';
+import type { Lesson } from './lesson.js';
+import type { FindNodeName } from './step-text.js';
+
+/**
+ * Creates the stores with which a page observes a simulated cluster. The simulation's voters are displayed with
+ * the names of `namesakes`, which are nodes of the page's cluster, so that the lesson's text matches the figure.
+ */
+export function createSimulationStores(
+  cluster: Cluster,
+  page: Stores,
+  namesakes: readonly string[],
+  lesson: Pick<Lesson, 'rankVoters'> = {},
+): Stores {
+  const rename = createRenamer(
+    cluster,
+    namesakes,
+    (id) => page.roster.tab(id) && page.roster.nameOf(id),
+    lesson,
+  );
+  const nodes = computed(() => rename(cluster.nodes.value));
+  const own = createStores({ cluster: { ...withoutControl(cluster), nodes }, room: null, connection: null });
+  // The page's shortcuts act on its own stores, so Escape closes the inspector only if `selection` is shared.
+  const { room, connection, commands, navigation, selection } = page;
+  return { ...own, room, connection, commands, navigation, selection };
+}
+
+type Nodes = Cluster['nodes']['value'];
+
+/** Returns a function that gives a simulation's nodes the current names of `namesakes`. The rest get example names. */
+export function createRenamer(
+  cluster: Cluster,
+  namesakes: readonly string[],
+  findName: FindNodeName,
+  { rankVoters = (voters) => voters }: Pick<Lesson, 'rankVoters'>,
+): (nodes: Nodes) => Nodes {
+  const ranked = rankVoters([
+    ...new Set([...cluster.readStatus().voters, ...rankTabs(cluster.nodes.peek(), [])]),
+  ]);
+  // A subscription to the page's roster would keep every simulation in memory.
+  const names = rankVoters(namesakes).map(findName);
+  return (nodes) => {
+    const unused = nodes.map(({ name }) => name).filter((name) => !names.includes(name));
+    return nodes.map((node) => ({
+      ...node,
+      name: names[ranked.indexOf(node.id)] ?? unused.shift() ?? node.name,
+    }));
+  };
+}

@@ -1,0 +1,37 @@
+import type { LessonWording } from '../../api/types.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { Facts, Lesson, Scene, StepText } from './lesson.js';
+import { fillTemplate, mapStepText } from './wording.js';
+
+/** Returns the display name of a node, or undefined if the string is not a node's id. */
+export type FindNodeName = (id: string) => string | undefined;
+
+/** Returns a scene's text in the current language, or in the teacher's `wording`. Throws if the lesson has no such step. */
+export function getStepText(
+  lesson: Lesson,
+  { step, facts }: Scene,
+  findName: FindNodeName,
+  wording: LessonWording = {},
+): StepText {
+  const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
+  if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
+  const shown = markUpFacts(facts, findName);
+  return mapStepText(step, render(shown), (key, builtIn) => {
+    const template = wording[key];
+    return template === undefined ? builtIn : fillTemplate(template, shown);
+  });
+}
+
+/** Prepares facts for display: node ids become names, and all other strings are marked up as commands. */
+export function markUpFacts(facts: Facts, findName: FindNodeName): Facts {
+  const markUp = (value: string): string => {
+    const name = findName(value);
+    return name === undefined ? quoteUserText(value) : markUpNodeName(name);
+  };
+  const displayed = Object.entries(facts).map(([key, value]) => [
+    key,
+    typeof value === 'number' ? value : typeof value === 'string' ? markUp(value) : value.map(markUp),
+  ]);
+  return Object.fromEntries(displayed);
+}

@@ -1,0 +1,131 @@
+import { getOwn } from '@quorate/shared/core';
+import { useContext } from 'preact/hooks';
+import { useStores } from '../../../stores/index.js';
+import { getRoomInfo, getTabs } from '../../../stores/room.js';
+import { Sentence } from '../../../ui/Sentence.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
+import type { CourseEntry, Lesson, Scene, StepText } from '../lesson.js';
+import { getStepText } from '../step-text.js';
+import { playerText } from '../text.js';
+import { getRoomWording, RehearsedWording } from '../wording.js';
+import './step.css';
+
+/** Returns a function that gives the text of a lesson's scene, with the names of this page's nodes. */
+export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
+  const { roster, room } = useStores();
+  // A lesson that has moved to a simulation still shows the result of a question about the room's tabs.
+  const findName = (id: string) =>
+    roster.tab(id) ? roster.nameOf(id) : getTabs(room).find((tab) => tab.id === id)?.name;
+  const wording = useContext(RehearsedWording) ?? getRoomWording(getRoomInfo(room));
+  return (scene) => getStepText(lesson, scene, findName, wording);
+}
+
+/** Shows a lesson's place in the course, its title and the current step's number. */
+export function LessonHeading({
+  entry,
+  step,
+  groupName,
+}: {
+  readonly entry: CourseEntry;
+  readonly step: number;
+  readonly groupName?: string | undefined;
+}) {
+  const text = playerText.value;
+  const { lesson, unit, number } = entry;
+  const stepNames = Object.keys(lesson.steps);
+  return (
+    <div class="lesson-heading">
+      <p class="muted">{groupName ?? text.place(unit.getTitle(), number, unit.lessonCount)}</p>
+      <h1>{lesson.text.value.title}</h1>
+      <div class="lesson-progress" role="img" aria-label={text.step(step, stepNames.length)}>
+        {stepNames.map((name, i) => (
+          <span key={name} class={i < step ? 'reached' : ''} />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Shows a step's explanation. */
+export function StepBody({ text: { body } }: { readonly text: Pick<StepText, 'body'> }) {
+  return (
+    <div class="step-body">
+      <TextWithTerms key={body} text={body} />
+    </div>
+  );
+}
+
+type QuestionProps = {
+  readonly text: Pick<StepText, 'question' | 'choices'>;
+  readonly chosen: string | undefined;
+  /** Null if the choice can no longer be changed. */
+  readonly onChoose: ((choice: string) => void) | null;
+  /** Leaves more space for a figure on a phone and on the projector. */
+  readonly isDense?: boolean;
+};
+
+/** Shows a step's question and its choices. Renders nothing if the step has no question. */
+export function StepQuestion({ text: { question, choices = {} }, chosen, onChoose, isDense }: QuestionProps) {
+  if (question === undefined) return null;
+  return (
+    <fieldset class="step-question" tabindex={-1} disabled={onChoose === null}>
+      <legend>
+        <Sentence text={question} />
+      </legend>
+      <div class={`step-choices ${isDense ? 'dense' : ''}`}>
+        {Object.entries(choices).map(([id, { label }], i) => (
+          <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onChoose?.(id)}>
+            <kbd>{String.fromCharCode('A'.charCodeAt(0) + i)}</kbd>
+            <span>
+              <Sentence text={label} />
+            </span>
+          </button>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+/** Shows whether the learner's prediction in an earlier scene was correct, and why. */
+export function PredictionFeedback(props: {
+  readonly lesson: Lesson;
+  readonly asked: Scene;
+  readonly chosen: string;
+}) {
+  const { lesson, asked, chosen } = props;
+  const { choices = {} } = useStepText(lesson)(asked);
+  const answer = lesson.steps[asked.step]?.answer;
+  return <ChoiceReply choices={choices} chosen={chosen} isCorrect={answer === chosen} answer={answer} />;
+}
+
+/** Shows the reply to a prediction. Renders nothing if `chosen` is not one of the choices. */
+export function ChoiceReply(props: {
+  readonly choices: NonNullable<StepText['choices']>;
+  readonly chosen: string;
+  readonly isCorrect: boolean;
+  /** The correct choice, if a wrong one should reveal it. */
+  readonly answer?: string | undefined;
+  /** Returns the line above the reply. The default calls the choice a prediction. */
+  readonly formatCaption?: (label: string) => string;
+}) {
+  const text = playerText.value;
+  const { choices, chosen, isCorrect, formatCaption = text.yourPrediction } = props;
+  const choice = getOwn(choices, chosen);
+  if (choice === undefined) return null;
+  const correction = isCorrect ? undefined : getOwn(choices, props.answer ?? '');
+  return (
+    <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
+      <small>
+        <Sentence text={formatCaption(choice.label)} />
+      </small>
+      <p>
+        <strong>{isCorrect ? text.correct : text.incorrect}</strong> <Sentence text={choice.reply} />
+      </p>
+      {correction !== undefined && (
+        <strong>
+          <Sentence text={text.rightAnswer(correction.label)} />
+        </strong>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+import { afterEach, expect, it } from 'vitest';
+import { paxosQuiz } from '../../course/paxos/quiz/quiz.js';
+import { pbftQuiz } from '../../course/pbft/quiz/quiz.js';
+import { setLanguage } from '../../ui/text/language.js';
+import { formatQuizQuery, parseQuizRoute } from '../routes.js';
+
+afterEach(() => setLanguage('en'));
+
+it('asks the same questions for a seed in every language, with translated values', async () => {
+  const english = await paxosQuiz.generate(7);
+  await setLanguage('ko');
+  const korean = await paxosQuiz.generate(7);
+  const summarise = (questions: typeof english) => questions.map(({ rule, answer }) => [rule.id, answer]);
+  expect(summarise(korean)).toEqual(summarise(english));
+  expect(korean.map(({ message }) => message).join()).not.toMatch(/“[a-z]/);
+});
+
+it('keeps the answers to the longest quiz in its URL', async () => {
+  const answers = (await pbftQuiz.generate(1)).map(({ answer }) => answer);
+  const route = { quiz: 'pbft', seed: 1, answers } as const;
+  expect(parseQuizRoute(formatQuizQuery(route))).toEqual(route);
+});

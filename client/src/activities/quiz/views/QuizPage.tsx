@@ -1,0 +1,129 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { addVersionParam } from '../../../features/playground/url-version.js';
+import { ContentsLink } from '../../../screens/frame/ContentsLink.js';
+import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
+import { Button } from '../../../ui/Button.js';
+import { language } from '../../../ui/text/language.js';
+import { markCompleted } from '../../progress.js';
+import { formatQuizQuery, type QuizRoute } from '../../routes.js';
+import type { Question, Quiz } from '../quiz.js';
+import { quizText } from '../text.js';
+import { QuestionView } from './QuestionView.js';
+import { QuizResult } from './QuizResult.js';
+import { ResultMark } from './ResultMark.js';
+import './quiz.css';
+
+type PageProps = {
+  readonly quiz: Quiz;
+  readonly getUnitTitle: () => string;
+  readonly first: QuizRoute;
+  /** The link that leads on from the score. */
+  readonly nextLink: ComponentChildren;
+};
+
+/** The page on which a learner plays one node, and chooses its response to each message. */
+export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
+  const [route, setRoute] = useState(first);
+  useEffect(() => history.replaceState(null, '', addVersionParam(formatQuizQuery(route))), [route]);
+  return (
+    <>
+      <header class="bar">
+        <span class="brand">Quorate</span>
+        <ContentsLink />
+        <p class="quiz-title">
+          <strong>{quizText.value.title}</strong>
+          <span class="muted">{getUnitTitle()}</span>
+        </p>
+        <span class="space" />
+        <div class="preferences">
+          <LanguageAndThemeButtons />
+        </div>
+      </header>
+      <main class="quiz">
+        <Attempt key={route.seed} quiz={quiz} nextLink={nextLink} route={route} onChange={setRoute} />
+      </main>
+    </>
+  );
+}
+
+type Props = Pick<PageProps, 'quiz' | 'nextLink'> & {
+  readonly route: QuizRoute;
+  readonly onChange: (route: QuizRoute) => void;
+};
+
+/** One attempt at a quiz: shows the questions one at a time, and then the score. */
+function Attempt({ quiz, nextLink, route, onChange }: Props) {
+  const { seed, answers } = route;
+  const text = quizText.value;
+  const { questions, error } = useQuestions(quiz, seed);
+  const [at, setAt] = useState(answers.length);
+  const isFinished = questions.length > 0 && answers.length >= questions.length;
+  useEffect(() => {
+    if (isFinished) markCompleted(`quiz:${route.quiz}`);
+  }, [isFinished]);
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
+  }, [at]);
+  if (error !== null)
+    return (
+      <p class="error" role="alert">
+        {error}
+      </p>
+    );
+  if (questions.length === 0)
+    return (
+      <p class="muted" role="status">
+        {text.loading}
+      </p>
+    );
+  const question = questions[at];
+  if (question === undefined)
+    return (
+      <QuizResult quiz={quiz} questions={questions} answers={answers}>
+        {nextLink}
+        <Button onClick={() => onChange({ ...route, seed: seed + 1, answers: [] })}>{text.again}</Button>
+      </QuizResult>
+    );
+  return (
+    <>
+      <ol class="quiz-marks" aria-label={text.progress(at + 1, questions.length)}>
+        {questions.map(({ answer }, i) =>
+          i < answers.length ? (
+            <ResultMark key={i} isCorrect={answers[i] === answer} />
+          ) : (
+            <li key={i} class="quiz-mark" aria-current={i === at}>
+              {i + 1}
+            </li>
+          ),
+        )}
+      </ol>
+      <QuestionView
+        key={at}
+        quiz={quiz}
+        question={question}
+        isFirst={at === 0}
+        given={answers[at] ?? null}
+        onAnswer={(answer) => onChange({ ...route, answers: [...answers, answer] })}
+        onNext={() => setAt(at + 1)}
+      />
+    </>
+  );
+}
+
+/**
+ * Generates the quiz's questions, and regenerates them when the language changes. The list is empty until
+ * they are ready.
+ */
+function useQuestions(quiz: Quiz, seed: number) {
+  const [questions, setQuestions] = useState<readonly Question[]>([]);
+  const [error, setError] = useState<string | null>(null);
+  useEffect(() => {
+    quiz
+      .generate(seed)
+      .then(setQuestions, (cause: unknown) =>
+        setError(cause instanceof Error ? cause.message : String(cause)),
+      );
+  }, [quiz, seed, language.value]);
+  return { questions, error };
+}

@@ -1,0 +1,233 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { CourseEntry } from '../../activities/lesson/lesson.js';
+import { type CourseItem, isCompleted, listBookmarks, listCompleted } from '../../activities/progress.js';
+import { formatLabQuery, formatLessonQuery } from '../../activities/routes.js';
+import { setCurriculum } from '../../classroom/curriculum.js';
+import { currentPlan } from '../../classroom/plans/plan.js';
+import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
+import { plansText } from '../../classroom/plans/text.js';
+import { course, curriculum, labs, type UnitName, unitNames } from '../../course/curriculum.js';
+import { unitsText } from '../../course/text.js';
+import { defaultTabCount } from '../../features/playground/playground-url.js';
+import { topBarText } from '../../screens/frame/text.js';
+import { CheckIcon } from '../../ui/icons.js';
+import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
+import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';
+import { ResetProgress } from './ResetProgress.js';
+import { contentsText } from './text.js';
+import './contents.css';
+
+// The home page loads this module without the features, and the class plan needs the course.
+setCurriculum(curriculum);
+
+type Props = {
+  /** The URL of the standalone page, relative to this page. */
+  readonly base: string;
+};
+
+const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);
+
+/** Lists the units of the course with their lessons and quizzes, and marks the completed ones. */
+export function TableOfContents({ base }: Props) {
+  const text = contentsText.value;
+  const [showsPlan, setShowsPlan] = useState(currentPlan.peek() !== null);
+  const playgroundUrl = `${base}?tabs=${defaultTabCount}`;
+  return (
+    <section class="contents" aria-label={text.title}>
+      <header class="contents-header">
+        <h2>{text.title}</h2>
+        <p class="muted">{text.about}</p>
+        <a class="button" href={playgroundUrl}>
+          {text.openPlayground}
+        </a>
+        <a class="button" href={base + formatEditorUrl()}>
+          {topBarText.value.writeProtocol}
+        </a>
+        <SuggestedLessonLink base={base} />
+      </header>
+      <div class="contents-tools">
+        <nav class="buttons" aria-label={text.units}>
+          {unitNames.map((unit) => (
+            <a key={unit} class="button quiet" href={`#${unit}`}>
+              {unitsText.value[unit].title}
+            </a>
+          ))}
+        </nav>
+        <div class="buttons">
+          <ResetProgress />
+          <button
+            type="button"
+            class="button quiet"
+            aria-expanded={showsPlan}
+            onClick={() => setShowsPlan(!showsPlan)}
+          >
+            {plansText.value.show}
+          </button>
+        </div>
+      </div>
+      {showsPlan && <Rehearsal base={base} />}
+      <LabsSection base={base} />
+      {unitNames.map((unit) => (
+        <UnitSection key={unit} unit={unit} base={base} />
+      ))}
+      <section class="contents-unit">
+        <div class="unit-heading">
+          <h3>{text.more}</h3>
+        </div>
+        <div class="unit-lessons">
+          <a class="panel contents-card" href={playgroundUrl}>
+            <CardText {...text.playground} />
+          </a>
+          <a class="panel contents-card" href={base + formatEditorUrl()}>
+            <CardText title={topBarText.value.writeProtocol} summary={text.editorSummary} />
+          </a>
+          {!isOfflineFile && (
+            <a
+              class="panel contents-card"
+              href={`${base}../file/playground/index.html`}
+              download="quorate-playground.html"
+            >
+              <CardText {...text.offline} />
+            </a>
+          )}
+        </div>
+      </section>
+    </section>
+  );
+}
+
+function SuggestedLessonLink({ base }: Props) {
+  const text = contentsText.value;
+  const entry = suggestLesson(listCompleted(), listBookmarks());
+  if (entry === undefined) return null;
+  const { title } = entry.lesson.text.value;
+  const position = findResumePosition(entry, listBookmarks());
+  return (
+    <a class="button main" href={base + formatLessonQuery(entry.id, position)}>
+      {position === undefined
+        ? text[course.some(isLessonCompleted) ? 'continue' : 'start'](title)
+        : text.resume(title, position.step)}
+    </a>
+  );
+}
+
+function LabsSection({ base }: Props) {
+  const { title, summary } = contentsText.value.labs;
+  return (
+    <section id="labs" class="contents-unit" aria-label={title}>
+      <div class="unit-heading">
+        <h3>{title}</h3>
+        <p class="muted">{summary}</p>
+      </div>
+      <div class="unit-lessons">
+        {Object.entries(labs).map(([id, lab], i) => (
+          <a key={id} class="panel contents-card" href={base + formatLabQuery(id)}>
+            <ProgressMark item={`lab:${id}`} number={i + 1} />
+            <CardText {...lab.text.value} />
+          </a>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
+  const text = contentsText.value;
+  const { title, summary } = unitsText.value[unit];
+  const lessons = course.filter((entry) => entry.unit.id === unit);
+  return (
+    <section id={unit} class="contents-unit" aria-label={title}>
+      <div class="unit-heading">
+        <h3>{title}</h3>
+        <p class="muted">{summary}</p>
+        <p class="hint">{text.progress(lessons.filter(isLessonCompleted).length, lessons.length)}</p>
+        <KeyTermIndex unit={unit} base={base} />
+      </div>
+      <ol class="unit-lessons">
+        {lessons.map((entry) => (
+          <LessonCard key={entry.id} entry={entry} base={base} />
+        ))}
+      </ol>
+      <ul class="buttons unit-quizzes">
+        {listQuizzes(unit).map(({ item, query, title }) => (
+          <li key={item}>
+            <a class="button quiet" href={base + query}>
+              <ProgressMark item={item} />
+              <span>
+                <span class="muted">{text.quiz}</span> {title}
+              </span>
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** A lesson's card. If the learner left the lesson partway, it resumes there and has a second link that starts over. */
+function LessonCard({ entry, base }: Props & { readonly entry: CourseEntry }) {
+  const text = contentsText.value;
+  const { id, lesson, number } = entry;
+  const { title, summary } = lesson.text.value;
+  const position = findResumePosition(entry, listBookmarks());
+  return (
+    <li class="lesson-card">
+      <a class="panel contents-card" href={base + formatLessonQuery(id, position)}>
+        <ProgressMark item={`lesson:${id}`} number={number} />
+        <CardText title={title} summary={summary}>
+          {position !== undefined && (
+            <span class="card-resume">{text.resumeAt(position.step, Object.keys(lesson.steps).length)}</span>
+          )}
+        </CardText>
+      </a>
+      {position !== undefined && (
+        <a
+          class="card-start-over"
+          href={base + formatLessonQuery(id)}
+          aria-label={`${text.startOver}: ${title}`}
+        >
+          {text.startOver}
+        </a>
+      )}
+    </li>
+  );
+}
+
+/** A folded list of a unit's key terms. Each links to the step that shows it. */
+function KeyTermIndex({ unit, base }: Props & { readonly unit: UnitName }) {
+  return (
+    <details class="unit-terms">
+      <summary>{contentsText.value.keyTerms}</summary>
+      <ul>
+        {listKeyTerms(unit).map(({ term, query }) => (
+          <li key={term}>
+            <a href={base + query}>{term}</a>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function CardText(props: {
+  readonly title: string;
+  readonly summary: string;
+  readonly children?: ComponentChildren;
+}) {
+  return (
+    <span class="card-text">
+      <strong>{props.title}</strong> <span class="muted">{props.summary}</span> {props.children}
+    </span>
+  );
+}
+
+/** A circle with a tick if the item has been completed, and otherwise with its number, if it has one. */
+function ProgressMark({ item, number }: { readonly item: CourseItem; readonly number?: number }) {
+  if (!isCompleted(item)) return <span class="progress-mark">{number}</span>;
+  return (
+    <span class="progress-mark completed" role="img" aria-label={contentsText.value.completed}>
+      <CheckIcon />
+    </span>
+  );
+}

@@ -1,0 +1,105 @@
+import { manualPhases } from '@quorate/shared/core';
+import type { ContestedSlot } from '@quorate/shared/faults';
+import { takeNodes } from '../../../activities/stage/nodes.js';
+import { requireControl, toleratesByzantine } from '../../../cluster/cluster.js';
+import { startContestedSlot } from '../../../course/pbft/contested-slot.js';
+import { ChoiceForm, listKnownPlayers } from '../../../features/byzantine/manual/ChoiceForm.js';
+import { findCurrentPhase, releasePhase } from '../../../features/byzantine/manual/phases.js';
+import { SlotPicture, useRunEvents } from '../../../features/byzantine/manual/SlotTables.js';
+import { readSlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
+import { phaseNames } from '../../../features/byzantine/manual/text.js';
+import { type Action, ActionButton, controlRun } from '../../../screens/actions/action.js';
+import type { Panel } from '../../../screens/feature.js';
+import { type Stores, useCluster } from '../../../stores/index.js';
+import { createScenarioAction } from '../scenario.js';
+import { text } from './text.js';
+import './manual-play.css';
+
+/** The positions of the replicas that the user can play. */
+const roles = { primary: [0], backup: [1], both: [0, 1] };
+
+function isAvailable({ cluster }: Stores): boolean {
+  return cluster.rewind !== null && toleratesByzantine(cluster);
+}
+
+/** The playground's panel for playing Byzantine PBFT replicas by hand. */
+export const manualPlayPanel: Panel = {
+  name: 'manual-play',
+  label: () => text.value.label,
+  isAvailable,
+  Content: ManualPlayPanel,
+};
+
+export const openManualPlay: Action = {
+  label: () => text.value.open,
+  isAvailable,
+  perform: ({ navigation }) => {
+    navigation.panel.value = manualPlayPanel.name;
+  },
+};
+
+function ManualPlayPanel() {
+  const slot = useCluster().byzantineNodes.value.find(({ play, ended }) => play && !ended)?.play?.slot;
+  return (
+    <section class="panel manual-play" aria-label={text.value.label}>
+      {slot !== undefined && <CurrentPhase slot={slot} />}
+      <p class="muted">{slot === undefined ? text.value.introduction : text.value.again}</p>
+      <div class="buttons">
+        <ActionButton action={startAs('primary')} />
+        <ActionButton action={startAs('backup')} />
+        <ActionButton action={startAs('both')} />
+      </div>
+    </section>
+  );
+}
+
+function CurrentPhase({ slot }: { readonly slot: ContestedSlot }) {
+  const cluster = useCluster();
+  const history = readSlotHistory(useRunEvents(), cluster.status.value.voters, slot);
+  const players = listKnownPlayers(cluster);
+  const held = requireControl(cluster).breakpoints.list();
+  const phase = findCurrentPhase(held);
+  const sent = phase === null ? manualPhases : manualPhases.slice(0, manualPhases.indexOf(phase));
+  const advance: Action = {
+    label: () => (phase === null ? text.value.releaseTimers : text.value.send(phaseNames[phase])),
+    kind: () => 'main',
+    disabledReason: ({ commands }) => commands.controlsDisabledReason(),
+    perform: controlRun(({ breakpoints }, run) =>
+      phase === null ? breakpoints.clear(run) : releasePhase(breakpoints, phase, run),
+    ),
+  };
+  return (
+    <>
+      {phase !== null && (
+        <div class="manual-players">
+          {players.map((player) => (
+            <ChoiceForm key={player} player={player} phase={phase} />
+          ))}
+        </div>
+      )}
+      {held.length > 0 && <ActionButton action={advance} />}
+      {sent.length > 0 && <SlotPicture history={history} players={players} phases={sent} />}
+    </>
+  );
+}
+
+/** Starts a new run of four replicas in which the user has the role. */
+function startAs(role: keyof typeof roles): Action {
+  return createScenarioAction({
+    name: `play-${role}`,
+    label: () => text.value.roles[role],
+    disabledReason: ({ cluster }) => (cluster.nodes.value.length < 4 ? text.value.needsFour : null),
+    setUp: async (stage) => {
+      const { speed } = stage.status;
+      const replicas = takeNodes(4, stage.nodes);
+      await stage.stop();
+      await startContestedSlot(
+        stage,
+        replicas,
+        replicas.filter((_, i) => roles[role].includes(i)),
+        { isSecret: false },
+      );
+      await stage.setSpeed(speed);
+    },
+  });
+}

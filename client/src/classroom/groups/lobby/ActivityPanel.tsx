@@ -1,0 +1,141 @@
+import { listProtocolNames } from '@quorate/shared/manifest';
+import type { GroupActivity, GroupWork } from '../../../api/types.js';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { Slot } from '../../../screens/feature.js';
+import { SettingsButton } from '../../../screens/lobby/SettingsButton.js';
+import { useStores } from '../../../stores/index.js';
+import { requireRoom } from '../../../stores/room.js';
+import { listUnits } from '../../curriculum.js';
+import { dissolveGroups, startActivity } from '../actions.js';
+import { describeActivity, listLabActivities } from '../activity.js';
+import { chooseActivity, getActivityKey, getChosenActivity } from './activity-choice.js';
+import { groupLobbyText } from './text.js';
+import '../../../ui/styles/select.css';
+import '../../../screens/lobby/start-card.css';
+import './group-lobby.css';
+
+const groupSizes = [3, 4, 5, 6];
+
+type Props = { readonly work: GroupWork };
+
+/** The panel in which the host chooses the groups' activity and seating, and starts them. */
+export function ActivityPanel({ work }: Props) {
+  const text = groupLobbyText.value;
+  const chosen = getChosenActivity(work.size);
+  const { minMembers } = describeActivity(chosen);
+  const hasSmallGroup =
+    (work.seating === 'dealt' && work.size < minMembers) ||
+    work.groups.some(({ members }) => members.length < minMembers);
+  return (
+    <section class="panel start-card activity-panel" aria-label={text.chooseActivity}>
+      <h2>{text.chooseActivity}</h2>
+      {listLabActivities().map((activity) => (
+        <LabOption key={getActivityKey(activity)} activity={activity} />
+      ))}
+      <p class="hint">{text.duration}</p>
+      <OtherActivitySelect />
+      {chosen.kind === 'protocol' && <Slot name="startOptions" />}
+      {!work.includesHost && <SeatingOptions work={work} />}
+      <ActionButton action={startActivity(work, chosen)} />
+      {hasSmallGroup && (
+        <p class="hint">
+          {text.smallGroups[chosen.kind === 'protocol' ? 'intolerant' : 'simulated'](minMembers)}
+        </p>
+      )}
+      <div class="buttons">
+        {!work.includesHost && <ActionButton action={dissolveGroups} />}
+        <SettingsButton />
+      </div>
+    </section>
+  );
+}
+
+function LabOption({ activity }: { readonly activity: GroupActivity }) {
+  const { title, summary } = describeActivity(activity);
+  const isChosen = getActivityKey(activity) === getActivityKey(getChosenActivity());
+  return (
+    <label class={isChosen ? 'lab-option is-chosen' : 'lab-option'}>
+      <input type="radio" name="lab" checked={isChosen} onChange={() => chooseActivity(activity)} />
+      <strong>{title}</strong> <small>{summary}</small>
+    </label>
+  );
+}
+
+/** A drop-down with the guided lessons and the protocols. */
+function OtherActivitySelect() {
+  const text = groupLobbyText.value;
+  const chosen = getChosenActivity();
+  const sections = [
+    {
+      label: text.freeExperiments,
+      activities: [...listProtocolNames(), 'custom'].map(
+        (protocol): GroupActivity => ({ kind: 'protocol', protocol }),
+      ),
+    },
+    ...listUnits().map(({ title, lessons }) => ({
+      label: text.lessonsOn(title),
+      activities: lessons.map(({ id }): GroupActivity => ({ kind: 'lesson', id })),
+    })),
+  ];
+  return (
+    <select
+      class="button dropdown"
+      aria-label={text.otherActivity}
+      value={chosen.kind === 'lab' ? '' : getActivityKey(chosen)}
+      onChange={({ currentTarget: { value } }) => {
+        const all = sections.flatMap(({ activities }) => activities);
+        chooseActivity(all.find((activity) => getActivityKey(activity) === value) ?? chosen);
+      }}
+    >
+      <option value="" disabled>
+        {text.otherActivity}
+      </option>
+      {sections.map(({ label, activities }) => (
+        <optgroup key={label} label={label}>
+          {activities.map((activity) => (
+            <option key={getActivityKey(activity)} value={getActivityKey(activity)}>
+              {describeActivity(activity).title}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
+
+function SeatingOptions({ work }: Props) {
+  const { room, commands } = useStores();
+  const text = groupLobbyText.value;
+  const split = (size: number, seating: GroupWork['seating']): void =>
+    commands.act(() => requireRoom(room).api.groups.split(size, { seating }));
+  return (
+    <div class="buttons">
+      {/* A new size would discard the tables that the students have chosen. */}
+      {work.seating === 'dealt' && (
+        <select
+          class="button dropdown"
+          aria-label={text.size}
+          value={work.size}
+          onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
+        >
+          {[...new Set([...groupSizes, work.size])].map((size) => (
+            <option key={size} value={size}>
+              {text.groupsOf(size)}
+            </option>
+          ))}
+        </select>
+      )}
+      <select
+        class="button dropdown"
+        aria-label={text.seating}
+        value={work.seating}
+        onChange={({ currentTarget }) =>
+          split(work.size, currentTarget.value === 'choice' ? 'choice' : 'dealt')
+        }
+      >
+        <option value="dealt">{text.dealt}</option>
+        <option value="choice">{text.choice}</option>
+      </select>
+    </div>
+  );
+}

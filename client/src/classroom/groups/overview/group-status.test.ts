@@ -1,0 +1,291 @@
+import { describe, expect, test } from 'vitest';
+import { startGroups } from '../../../../testing/simulated-room/groups.js';
+import { waitForLeader } from '../../../../testing/simulated-room/room-helpers.js';
+import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
+import { initialProgress } from '../../../activities/lab/progress.js';
+import type { GroupActivity } from '../../../api/types.js';
+import { curriculum } from '../../../course/curriculum.js';
+import { setCurriculum } from '../../curriculum.js';
+import { describeGroup } from './group-status.js';
+
+setCurriculum(curriculum);
+
+/** Starts one group of four. Under PBFT, Ada is the primary. */
+async function startGroup(activity: GroupActivity = { kind: 'protocol', protocol: 'pbft' }, speed = 1 / 20) {
+  const sim = createSimulatedRoom(5, 1, { isFast: true, names: ['Prof', 'Ada', 'Jun', 'Kim', 'Lea'] });
+  await sim.waitFor(sim.host.quorate.speed.set(speed));
+  const members = sim.tabs.slice(1);
+  await startGroups(sim, [members], activity);
+  /** Returns the group's row as a teacher's tab or a projector page shows it. */
+  const read = ({ quorate, room }: VirtualTab = sim.host, isProjector = false): string => {
+    const { groupWork, tabs } = quorate.room();
+    const [group] = quorate.groups.list();
+    if (!groupWork?.assignment || group === undefined) return '';
+    const nameOf = (id: string): string => tabs.find((tab) => tab.id === id)?.name ?? id;
+    const isInRoom = (id: string) => tabs.some((tab) => tab.id === id && tab.presence === 'here');
+    const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), {
+      nameOf,
+      isInRoom,
+      isProjector,
+    });
+    return `${status.kind}: ${status.headline} | ${status.detail}`;
+  };
+  const readAfter = (ms: number): string => {
+    sim.advance(ms);
+    return read();
+  };
+  sim.advance(10_000);
+  return {
+    sim,
+    members,
+    read,
+    readAfter,
+    ada: sim.tab(1),
+    jun: sim.tab(2),
+    kim: sim.tab(3),
+    lea: sim.tab(4),
+  };
+}
+
+/** Submits a command that may never get a reply. */
+function submit({ quorate }: VirtualTab, word: string): void {
+  void Promise.allSettled([quorate.broadcast(word)]);
+}
+
+describe('a healthy group', () => {
+  test('shows only submitted commands, in the agreed order, also after two tabs rejoin', async () => {
+    const { sim, readAfter, ada, jun, kim } = await startGroup();
+    await sim.waitFor(jun.quorate.openSession());
+    expect(readAfter(2_000)).toBe('working: Primary Ada, view 0 | No recent commands');
+    await sim.waitFor(jun.quorate.broadcast('pizza'));
+    await sim.waitFor(kim.quorate.broadcast('kimbap'));
+    const expected = 'working: Primary Ada, view 0 | Last committed: pizza, kimbap';
+    expect(readAfter(2_000)).toBe(expected);
+    for (const tab of [ada, jun]) tab.close();
+    sim.advance(5_000);
+    for (const tab of [ada, jun]) tab.open();
+    expect(readAfter(5_000)).toBe(expected);
+  });
+
+  test.each(['raft', 'multi-paxos', 'zab', 'paxos', 'gossip'])(
+    'is not highlighted under %s',
+    async (protocol) => {
+      const { sim, readAfter, jun } = await startGroup({ kind: 'protocol', protocol });
+      await sim.waitFor<unknown>(jun.quorate[protocol === 'paxos' ? 'propose' : 'broadcast']('pizza'));
+      expect(readAfter(15_000)).toMatch(/^working: .*: pizza/);
+    },
+  );
+
+  test('is highlighted after three idle minutes, not counting the teacher’s pause', async () => {
+    const { sim, readAfter } = await startGroup();
+    expect(readAfter(180_000)).toMatch(/^stuck: No progress for 3 minutes/);
+    await sim.waitFor(sim.host.quorate.groups.setPaused(true));
+    expect(readAfter(2_000)).toMatch(/^working: .*Paused/);
+    await sim.waitFor(sim.host.quorate.groups.setPaused(false));
+    expect(readAfter(2_000)).toMatch(/^working: Primary Ada/);
+  });
+});
+
+describe('a stuck group is highlighted within ten seconds', () => {
+  test('if two silent backups block a request, without naming them', async () => {
+    const { sim, readAfter, jun, kim, lea } = await startGroup();
+    for (const tab of [kim, lea]) await sim.waitFor(tab.quorate.byzantine.add(tab.id, 'silent'));
+    submit(jun, 'pizza');
+    expect(readAfter(10_000)).toMatch(/^stuck: Request pending for \d\ss \| Every node is up$/);
+    expect(readAfter(60_000)).toMatch(/^stuck: .* \| Every node is up$/);
+    expect(sim.host.quorate.groups.list()[0]?.report?.run?.byzantineNodes).toEqual([]);
+  });
+
+  test('if its view change stalls', async () => {
+    const { sim, readAfter, ada, jun, lea } = await startGroup(undefined, 1);
+    await sim.waitFor(lea.quorate.byzantine.add(lea.id, 'silent'));
+    ada.close();
+    submit(jun, 'pizza');
+    expect(readAfter(10_000)).toMatch(/^stuck: View change stalled for \d\ss \| Ada closed their tab$/);
+  });
+
+  test('if its election stalls, until it heals the network', async () => {
+    const { sim, members, readAfter, jun } = await startGroup({ kind: 'protocol', protocol: 'raft' }, 1);
+    await sim.waitFor(jun.quorate.faults.set([{ kind: 'cut', from: '*', to: '*' }]));
+    expect(readAfter(10_000)).toMatch(/^stuck: Election stalled for \d\ss \| The group has injected faults$/);
+    await sim.waitFor(jun.quorate.clearFaults());
+    const { name } = waitForLeader(sim, members);
+    expect(readAfter(2_000)).toContain(`working: Leader ${name}`);
+  });
+
+  test('if one tab is closed and the reporter’s phone sleeps', async () => {
+    const { readAfter, ada, lea } = await startGroup();
+    lea.close();
+    ada.freeze();
+    expect(readAfter(10_000)).toMatch(
+      /^stuck: No quorum for \d\ss \| Lea closed their tab · Ada is not responding$/,
+    );
+  });
+
+  test('if a killed tab’s last record still lists links to the closed tabs', async () => {
+    const { sim, readAfter, jun, kim, lea } = await startGroup();
+    // The browser closes a killed tab's socket, but its peers are not notified.
+    sim.server.setMemberListMutator((members) => members.filter(({ nodeId }) => nodeId !== lea.id));
+    lea.kill();
+    for (const tab of [jun, kim]) tab.close();
+    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* \| Jun.*Kim.* closed their tabs/);
+  });
+
+  test('if it has stopped its cluster', async () => {
+    const { sim, readAfter, jun } = await startGroup();
+    await sim.waitFor(jun.quorate.stop());
+    expect(readAfter(10_000)).toMatch(/^stuck: Stopped/);
+  });
+
+  test('if nobody reports, and the duration survives the teacher’s reload', async () => {
+    const { sim, members, readAfter } = await startGroup();
+    for (const tab of members) tab.close();
+    expect(readAfter(10_000)).toMatch(/^stuck: No report for 1\d\ss \| No member is connected/);
+    sim.advance(30_000);
+    sim.host.close();
+    sim.host.open();
+    expect(readAfter(1_000)).toMatch(/^stuck: No report for 4\d\ss/);
+  });
+});
+
+test('a duration survives reloads, and is the same on a projector, whatever the clocks say', async () => {
+  const { sim, read, readAfter, ada, kim, lea } = await startGroup();
+  ada.setClockOffset(3_600_000);
+  sim.host.setClockOffset(-600_000);
+  for (const tab of [kim, lea]) tab.close();
+  sim.advance(25_000);
+  for (const [i, tab] of [sim.host, ada].entries()) {
+    tab.close();
+    tab.open();
+    expect(readAfter(10_000)).toMatch(new RegExp(`^stuck: No quorum for ${3 + i}[3-5]\\ss`));
+  }
+  const projector = sim.openWatcher();
+  projector.setClockOffset(120_000);
+  sim.advance(10_000);
+  expect(read(projector)).toMatch(/^stuck: No quorum for 5[3-5]\ss \| Kim and Lea closed their tabs$/);
+});
+
+describe('a group in a lab', () => {
+  const lab = { kind: 'lab', id: 'crash-raft' } as const;
+
+  async function startStep(round: number, name: string) {
+    const group = await startGroup(lab);
+    const { sim, ada, members } = group;
+    const run = await sim.waitFor(
+      ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
+    );
+    const step = { name, isReady: true };
+    const roles = { players: members.map(({ id }) => id), facts: { oldLeader: ada.id } };
+    await sim.waitFor(
+      ada.quorate.groups.setLab({
+        ...initialProgress,
+        ...roles,
+        revision: 1,
+        phase: 'play',
+        round,
+        run,
+        step,
+      }),
+    );
+    sim.advance(2_000);
+    return group;
+  }
+
+  test('is highlighted if it waits long for one member’s prediction', async () => {
+    const { sim, read, readAfter, ada, jun, kim } = await startGroup(lab);
+    for (const { quorate } of [ada, jun, kim])
+      await sim.waitFor(quorate.groups.answer('predict/1', 'itself'));
+    expect(readAfter(5_000)).toBe('working: Round 1: Commit a command | 3 of 4 answered');
+    expect(readAfter(45_000)).toMatch(/^stuck: Waiting for .* Lea has not answered$/);
+    expect(read(sim.host, true)).toMatch(/^stuck: .* \| 3 of 4 answered$/);
+  });
+
+  test('shows the larger part of a group in which one member cannot link to the others', async () => {
+    const { sim, readAfter, lea } = await startGroup(lab);
+    lea.close();
+    sim.network.isCut = (...ends) => ends.includes(lea.id) && !ends.includes(sim.host.id);
+    lea.open();
+    for (let i = 0; i < 100; i += 1) expect(readAfter(250)).not.toContain('Only 1 of 4');
+  });
+
+  test('mentions an absence during the prediction, and is highlighted once too few remain', async () => {
+    const { readAfter, kim, lea } = await startGroup(lab);
+    lea.close();
+    expect(readAfter(10_000)).toMatch(/^working: .* Lea closed their tab/);
+    kim.close();
+    expect(readAfter(10_000)).toBe('stuck: Only 2 of 4 members present | Kim and Lea closed their tabs');
+  });
+
+  test('is highlighted if it does not retry a lost round, or has no quorum after it', async () => {
+    const { sim, readAfter, ada, kim, lea } = await startStep(2, 'close');
+    await sim.waitFor(
+      ada.quorate.groups.setLab({
+        ...initialProgress,
+        revision: 2,
+        round: 2,
+        phase: 'result',
+        verdict: 'followerClosed',
+        verdicts: [null, 'followerClosed'],
+      }),
+    );
+    expect(readAfter(35_000)).toMatch(/^stuck: Lost round not retried/);
+    for (const tab of [kim, lea]) tab.close();
+    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
+  });
+
+  test('is highlighted with its instruction and the awaited member after an idle minute', async () => {
+    const { readAfter } = await startStep(4, 'cut');
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open.*Ada/);
+  });
+
+  test('is highlighted without the markup of its instruction', async () => {
+    const { readAfter } = await startStep(1, 'atLeader');
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress[^[]*leader[^[]*$/);
+  });
+
+  test.each([
+    { round: 1, step: 'atLeader', closed: 2, atFirst: /^stuck: No quorum/ },
+    { round: 3, step: 'oneMore', closed: 2, atFirst: /^working: Round 3/ },
+    { round: 5, step: 'closeAll', closed: 4, atFirst: /^working: No report/ },
+  ])(
+    'that closes $closed tabs in round $round is $atFirst at first',
+    async ({ round, step, closed, atFirst }) => {
+      const { members, readAfter } = await startStep(round, step);
+      for (const tab of members.slice(-closed)) tab.close();
+      expect(readAfter(10_000)).toMatch(atFirst);
+      expect(readAfter(90_000)).toMatch(/^stuck: No (quorum|report) for 1 minute/);
+    },
+  );
+});
+
+test('a group in a lesson needs no quorum, and is highlighted if it waits long for an answer', async () => {
+  const { sim, readAfter, ada, kim, lea } = await startGroup({ kind: 'lesson', id: 'leader-election' });
+  for (const tab of [kim, lea]) tab.close();
+  expect(readAfter(10_000)).toBe('working: Step 1 | Kim and Lea closed their tabs');
+  await sim.waitFor(sim.host.quorate.groups.moveTo(4));
+  await sim.waitFor(ada.quorate.groups.answer('lesson/predict', 'early'));
+  expect(readAfter(5_000)).toMatch(/^working: Step 4 .* 1 of 2 answered$/);
+  expect(readAfter(30_000)).toMatch(/^stuck: Waiting .* Jun has not answered$/);
+  await sim.waitFor(sim.host.quorate.groups.moveTo(16));
+  expect(readAfter(5_000)).toBe('working: Finished | ');
+});
+
+describe('a Byzantine fault', () => {
+  test('is reported without a name until the equivocating node is revealed', async () => {
+    const { sim, readAfter, ada, jun } = await startGroup(undefined, 1);
+    await sim.waitFor(ada.quorate.byzantine.add(ada.id, 'equivocating'));
+    await sim.waitFor(jun.quorate.broadcast('pizza'));
+    expect(readAfter(15_000)).toBe('fault: Equivocation detected | ');
+    await sim.waitFor(ada.quorate.reveal(ada.id));
+    expect(readAfter(2_000)).toBe('fault: Equivocation detected | Ada is Byzantine');
+  });
+
+  test('that violates agreement is attributed to the colluders, and not to a correct replica', async () => {
+    const { sim, readAfter, ada, jun, kim } = await startGroup(undefined, 1);
+    for (const tab of [ada, kim]) await sim.waitFor(tab.quorate.byzantine.add(tab.id, 'colluding'));
+    expect(readAfter(2_000)).toMatch(/^working/);
+    submit(jun, 'pizza');
+    expect(readAfter(10_000)).toBe('fault: Agreement violated | Ada and Kim are Byzantine');
+  });
+});

@@ -1,0 +1,131 @@
+import { signal } from '@preact/signals';
+import type { Lab } from '../../../activities/lab/lab.js';
+import { findOutcome, getPredictionKey, initialProgress } from '../../../activities/lab/progress.js';
+import type { StepText } from '../../../activities/lesson/lesson.js';
+import { type FindNodeName, getStepText } from '../../../activities/lesson/step-text.js';
+import type { GroupActivity, GroupInfo, LessonWording } from '../../../api/types.js';
+import { stripMarkup } from '../../../ui/text/sentence.js';
+import { getCurriculum } from '../../curriculum.js';
+import { getQuestionKey } from '../../lesson/group-lesson.js';
+import type { SimulatedLesson } from '../../lesson/simulation.js';
+import { pollsText } from '../../polls/text.js';
+import { findAssignedLab } from '../activity.js';
+import { groupsText } from '../text.js';
+import { groupResultsText } from './text.js';
+
+export type GroupResult = {
+  readonly number: number;
+  /** Number of members who predicted each choice. */
+  readonly counts: readonly number[];
+  /** Null if the group has not found out yet. */
+  readonly outcome: { readonly summary: string; readonly isSolved: boolean } | null;
+};
+
+/** One question of a lab or a lesson, with every group's predictions and outcome. */
+export type QuestionResults = {
+  /** The round or step, such as "Round 2". */
+  readonly label: string;
+  readonly question: string;
+  /** The group whose wording is used, if the question mentions the nodes of a group's own run. */
+  readonly wordedFor: number | null;
+  readonly choices: readonly { readonly label: string; readonly isCorrect: boolean }[];
+  readonly groups: readonly GroupResult[];
+};
+
+const simulatedLesson = signal<SimulatedLesson | null>(null);
+
+/** Simulates the assigned lesson, if any, because its questions mention facts from its run. */
+export async function loadQuestions(activity: GroupActivity | undefined): Promise<void> {
+  const entry = activity?.kind === 'lesson' ? getCurriculum().findLesson(activity.id) : undefined;
+  if (entry === undefined) return;
+  const { simulateLesson } = await import('../../lesson/simulation.js');
+  simulatedLesson.value = await simulateLesson(entry);
+}
+
+/**
+ * Returns the results of every round of a lab, or of the questions of a lesson that some group has reached. A lesson
+ * has none until `loadQuestions` has resolved. Without `findName`, the nodes are numbered.
+ */
+export function collectResults(
+  activity: GroupActivity,
+  groups: readonly GroupInfo[],
+  findName?: FindNodeName,
+): readonly QuestionResults[] {
+  const lab = findAssignedLab(activity);
+  if (lab !== undefined) return collectLabResults(lab, groups);
+  const simulated = simulatedLesson.value;
+  if (activity.kind !== 'lesson' || simulated?.entry.id !== activity.id) return [];
+  return collectLessonResults(simulated, groups, findName, activity.wording);
+}
+
+function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly QuestionResults[] {
+  return lab.rounds.map((round, i) => {
+    const text = round.text();
+    return {
+      label: groupsText.value.round(i + 1),
+      wordedFor: null,
+      ...describeQuestion(text, round.answer),
+      groups: groups.map((group) => ({
+        ...countAnswers(group, getPredictionKey(i + 1), text),
+        outcome: findOutcome(lab, group.report?.lab ?? initialProgress, i + 1) ?? null,
+      })),
+    };
+  });
+}
+
+function collectLessonResults(
+  { entry: { lesson }, scenes, listNodes }: SimulatedLesson,
+  groups: readonly GroupInfo[],
+  findName?: FindNodeName,
+  wording?: LessonWording,
+): readonly QuestionResults[] {
+  const getStep = ({ report }: GroupInfo): number => report?.lesson?.step ?? 0;
+  return scenes.flatMap((scene, i) => {
+    const answer = lesson.steps[scene.step]?.answer;
+    const asked = groups.find((group) => getStep(group) > i);
+    if (answer === undefined || asked === undefined) return [];
+    const nodes = listNodes(asked.report?.lesson?.namesakes ?? [], (id) => findName?.(id));
+    const names = new Map(
+      nodes.map(({ id, name }, n) => [
+        id,
+        findName === undefined ? pollsText.value.anonymousNode(n + 1) : name,
+      ]),
+    );
+    const text = getStepText(lesson, scene, (id) => names.get(id), wording);
+    const revealed = { summary: groupResultsText.value.revealed, isSolved: true };
+    return {
+      label: groupsText.value.step(i + 1),
+      wordedFor: asked.number,
+      ...describeQuestion(text, String(answer)),
+      groups: groups.map((group) => ({
+        ...countAnswers(group, getQuestionKey(scene.step), text),
+        outcome: getStep(group) > i + 1 ? revealed : null,
+      })),
+    };
+  });
+}
+
+type QuestionText = Pick<StepText, 'question' | 'choices'>;
+
+function describeQuestion({ question = '', choices = {} }: QuestionText, answer: string) {
+  return {
+    question: stripMarkup(question),
+    choices: Object.entries(choices).map(([id, { label }]) => ({
+      label: stripMarkup(label),
+      isCorrect: id === answer,
+    })),
+  };
+}
+
+function countAnswers({ number, report }: GroupInfo, key: string, { choices = {} }: QuestionText) {
+  const given = report?.answers.find(({ question }) => question === key)?.choices ?? [];
+  return {
+    number,
+    counts: Object.keys(choices).map((id) => given.filter((choice) => choice === id).length),
+  };
+}
+
+/** Returns whether every group has an outcome, so that showing the answer cannot affect a prediction. */
+export function isQuestionClosed({ groups }: QuestionResults): boolean {
+  return groups.every(({ outcome }) => outcome !== null);
+}

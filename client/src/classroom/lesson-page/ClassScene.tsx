@@ -1,0 +1,71 @@
+import { useMemo } from 'preact/hooks';
+import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
+import { experimentStep, type Scene } from '../../activities/lesson/lesson.js';
+import { getStepSource } from '../../activities/lesson/step-source.js';
+import { playerText } from '../../activities/lesson/text.js';
+import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot.js';
+import { SceneView } from '../../activities/lesson/views/SceneView.js';
+import { useStepText } from '../../activities/lesson/views/StepView.js';
+import { isNodeUp } from '../../api/availability.js';
+import { useStores } from '../../stores/index.js';
+import { type ClassLesson, getShownLesson, isReviewing } from '../lesson/class-lesson.js';
+import { classroomText } from '../lesson/text.js';
+import { SettingUp } from './SettingUp.js';
+import { useSimulatedStep } from './use-simulations.js';
+
+type Props = { readonly lesson: ClassLesson; readonly experiment: ExperimentSession | null };
+
+/** Shows the displayed step's figure, or the invitation until the lesson has reached its first step. */
+export function ClassScene({ lesson, experiment }: Props) {
+  const { entry, scene, status } = getShownLesson(lesson);
+  if (scene === undefined) return <SettingUp entry={entry} isRunning={status === 'running'} />;
+  return <StepScene key={entry.id} {...{ lesson, scene, experiment }} />;
+}
+
+function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scene }) {
+  const stores = useStores();
+  const text = playerText.value;
+  const { entry, scenes, status, replayTo, poll } = getShownLesson(lesson);
+  const isStalled = replayTo !== undefined || status === 'interrupted';
+  const isRunning = status === 'running' && !isStalled;
+  const isPast = isReviewing(lesson) && scene.step !== experimentStep;
+  const live = isStalled ? null : getStepSource(stores, entry.lesson, scene, isRunning);
+
+  const history = useMemo(() => new Map<string, Snapshot>(), []);
+  const recorded = history.get(scene.step);
+  const kept = isPast && recorded?.key === live?.key ? recorded : undefined;
+  const simulated = useSimulatedStep(entry, isPast && kept === undefined ? scenes : null);
+  const source = experiment?.source ?? (isPast ? simulated : live);
+  const snapshot = useSnapshot(kept ?? source);
+  const isLive = snapshot?.stores === stores;
+  const isCurrent = isLive && !isPast && !isRunning && snapshot.key === live?.key;
+  const isCatchingUp = isCurrent && lacksVoter(snapshot);
+  // A step's text describes the nodes before its task, so a snapshot from after a student's crash does not count.
+  const isAfterTask = scene.task?.nodes.some((id) =>
+    scene.task?.action === 'closeTab'
+      ? snapshot?.run.isUp(id) === false
+      : recorded?.key === live?.key && recorded?.run.isUp(id) !== snapshot?.run.isUp(id),
+  );
+  if (isCurrent && !isCatchingUp && isAfterTask !== true) history.set(scene.step, snapshot);
+
+  const { headline, question } = useStepText(entry.lesson)(scene);
+  const sentence = stores.navigation.isProjector && poll !== null ? question : headline;
+  const isSimulated = lesson.isSimulated === true || (snapshot !== null && !isLive);
+  return (
+    <SceneView
+      headline={isRunning ? (question ?? text.running) : sentence}
+      snapshot={snapshot}
+      experiment={experiment}
+      note={isSimulated ? classroomText.value.simulated : isCatchingUp ? text.catchingUp : undefined}
+      isPast={kept !== undefined || isStalled}
+      isBusy={isCatchingUp || (isPast && (kept ?? simulated) === null)}
+    />
+  );
+}
+
+/** Returns whether a running voter's trace is still missing, as it is when a page opens during a lesson. */
+function lacksVoter({ stores, run }: Snapshot): boolean {
+  return stores.roster.tabs.some(
+    (tab) => run.voters.includes(tab.id) && isNodeUp(tab) && !run.view.nodes.has(tab.id),
+  );
+}

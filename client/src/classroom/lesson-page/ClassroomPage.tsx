@@ -1,0 +1,203 @@
+import type { ComponentChildren } from 'preact';
+import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
+import { experimentStep } from '../../activities/lesson/lesson.js';
+import { playerText } from '../../activities/lesson/text.js';
+import { ExperimentView } from '../../activities/lesson/views/ExperimentView.js';
+import { StepArea } from '../../activities/lesson/views/StepArea.js';
+import {
+  LessonHeading,
+  StepBody,
+  StepQuestion,
+  useStepText,
+} from '../../activities/lesson/views/StepView.js';
+import type { LessonInfo } from '../../api/types.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
+import { useStores } from '../../stores/index.js';
+import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
+import { groupText } from '../../stores/text.js';
+import { lessonLanguage } from '../../ui/text/example-values.js';
+import { languageCodes } from '../../ui/text/language.js';
+import { createExperimentControls, leaveLessonAction } from '../lesson/actions.js';
+import {
+  type ClassLesson,
+  findAssignedLesson,
+  getShownLesson,
+  isLastStep,
+  isPollOpen,
+  isReviewing,
+  isTextOutdated,
+  resolveClassLesson,
+} from '../lesson/class-lesson.js';
+import { classroomText } from '../lesson/text.js';
+import { ClassScene } from './ClassScene.js';
+import { GroupLesson } from './GroupLesson.js';
+import { LessonButtons } from './LessonButtons.js';
+import { LessonCluster } from './LessonCluster.js';
+import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
+import { LessonPoll, LessonPollResult } from './LessonPoll.js';
+import { OwnNodeHint } from './OwnNodeHint.js';
+import { useClassExperiment } from './use-simulations.js';
+import '../../activities/lesson/views/lesson-page.css';
+import './classroom.css';
+
+type Props = { readonly lesson: ClassLesson };
+
+/** The page that every tab of a room shows during a lesson. */
+export function ClassroomPage() {
+  const { room, navigation } = useStores();
+  const info = getRoomInfo(room);
+  const lesson = resolveClassLesson(info);
+  const assigned = findAssignedLesson(info);
+  const Page = navigation.isProjector ? ProjectorLesson : TabLesson;
+  const activity = info?.groupWork?.assignment?.activity;
+  const language = activity?.kind === 'lesson' ? activity.language : lesson?.language;
+  useLayoutEffect(() => {
+    lessonLanguage.value = languageCodes.find((code) => code === language);
+    return () => {
+      lessonLanguage.value = undefined;
+    };
+  }, [language]);
+  if (assigned !== undefined && info?.group?.lesson)
+    return <GroupLesson info={info} entry={assigned} progress={info.group.lesson} Page={Page} />;
+  if (lesson === null) return <UnknownLesson />;
+  return (
+    <MalformedStepBoundary>
+      <LessonCluster lesson={lesson} Page={Page} />
+    </MalformedStepBoundary>
+  );
+}
+
+/**
+ * An error boundary that shows `UnknownLesson` if rendering a step throws, because another tab has
+ * published malformed data.
+ */
+function MalformedStepBoundary({ children }: { readonly children: ComponentChildren }) {
+  const published = getRoomLesson(useStores().room);
+  const [failed, setFailed] = useState<LessonInfo | null>(null);
+  useErrorBoundary((error: unknown) => {
+    console.warn('The lesson’s step could not be displayed:', error);
+    setFailed(published);
+  });
+  return failed === published ? <UnknownLesson /> : children;
+}
+
+function UnknownLesson() {
+  return (
+    <main class="home">
+      <p class="intro" role="alert">
+        {classroomText.value.unknown}
+      </p>
+      <div>
+        <ActionButton action={leaveLessonAction} />
+      </div>
+    </main>
+  );
+}
+
+/** Shows the lesson on a laptop or phone, with controls for the teacher or the group, and poll choices for a student. */
+function TabLesson({ lesson }: Props) {
+  const stores = useStores();
+  const { room } = stores;
+  const group = getCurrentGroup(room);
+  const groupName = group === null || isStudyGroup(room) ? undefined : groupText.value.name(group.number);
+  const shown = getShownLesson(lesson);
+  const { entry, scenes, scene } = shown;
+  const experiment = useClassExperiment(shown);
+  const controls = createExperimentControls(stores, lesson);
+  const getText = useStepText(entry.lesson);
+  const isOutdated = isTextOutdated(lesson);
+  const text = scene && (isOutdated ? { body: describeTransition(lesson) } : getText(scene));
+  const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
+  const isWatching = isLive && !isTeacher(room) && !isPollOpen(lesson) && !isLastStep(lesson);
+  return (
+    <main class="lesson">
+      <div class="panel lesson-text">
+        <LessonHeading entry={entry} step={scenes.length} groupName={groupName} />
+        <StepArea step={scenes.length + Number(isOutdated)}>
+          <LessonNotices lesson={lesson} />
+          <TaskPrompt lesson={lesson} />
+          {isTeacher(room) && <InviteBack lesson={lesson} />}
+          <LessonPollResult lesson={shown} />
+          {text !== undefined && <StepBody text={text} />}
+          {scene !== undefined && isReviewing(lesson) && (
+            <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
+          )}
+          <LessonPoll lesson={shown} />
+          {experiment !== null && controls === null && lesson.group === undefined && (
+            <p class="muted">{classroomText.value.teacherChooses}</p>
+          )}
+          {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
+          {isWatching && <OwnNodeHint lesson={isOutdated ? { ...lesson, scene: undefined } : lesson} />}
+          {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
+        </StepArea>
+        {(isTeacher(room) || lesson.group !== undefined) && (
+          <div class="lesson-buttons">
+            <LessonButtons lesson={lesson} isTrialPlaying={experiment?.isPlaying === true} />
+          </div>
+        )}
+      </div>
+      <ClassScene lesson={lesson} experiment={experiment} />
+    </main>
+  );
+}
+
+/** Returns the text to show while the next step plays. */
+function describeTransition({ entry, scene }: ClassLesson): string {
+  const text = classroomText.value;
+  if (scene?.step !== experimentStep) return text.playingNext;
+  return entry.lesson.experiment.control === 'rule' ? text.afterRuleExperiment : text.afterExperiment;
+}
+
+/** The lesson in the projector view: one sentence, the figure, and a strip for the poll, a task or the experiment. */
+function ProjectorLesson({ lesson }: Props) {
+  const invite = useInvite();
+  const shown = getShownLesson(lesson);
+  const { entry, scenes, scene, result } = shown;
+  const { steps, text } = entry.lesson;
+  const experiment = useClassExperiment(shown);
+  const showsExperiment = experiment !== null && (result === null || experiment.chosen.value !== undefined);
+  return (
+    <main class="projected-lesson" inert>
+      <ClassScene lesson={lesson} experiment={experiment} />
+      <div class="projected-strip">
+        {showsExperiment ? (
+          <ExperimentView experiment={experiment} controls={null} />
+        ) : (
+          <LessonPollResult lesson={shown} />
+        )}
+        <LessonPoll lesson={shown} />
+        <TaskPrompt lesson={lesson} />
+        <InviteBack lesson={lesson} />
+        <LessonNotices lesson={lesson} />
+      </div>
+      <footer>
+        <p>
+          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
+        </p>
+        <h1>{text.value.title}</h1>
+        {scene !== undefined && (
+          <p class="projected-step">{`${scenes.length}/${Object.keys(steps).length}`}</p>
+        )}
+      </footer>
+    </main>
+  );
+}
+
+/** Cites the lesson's source, and links to the playground in the lesson's final state. */
+function ConclusionFooter({ lesson: { entry } }: Props) {
+  return (
+    <>
+      <p class="muted">{entry.lesson.text.value.source}</p>
+      {/* The link opens a new tab, so that this one stays in the room. */}
+      <a
+        class="button"
+        href={`playground/?lesson=${entry.id}&open=playground`}
+        target="_blank"
+        rel="noopener"
+      >
+        {playerText.value.tryIt}
+      </a>
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+import { signal } from '@preact/signals';
+import type { FunctionComponent } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { CourseEntry } from '../../activities/lesson/lesson.js';
+import type { GroupLessonProgress, RoomInfo } from '../../api/types.js';
+import { StoresProvider, useStores } from '../../stores/index.js';
+import type { ClassLesson } from '../lesson/class-lesson.js';
+import { resolveGroupLesson } from '../lesson/group-lesson.js';
+import type { LessonSimulation } from '../lesson/simulation.js';
+import { SettingUp } from './SettingUp.js';
+
+/** The group's lesson that this page displays. The keyboard shortcuts act on it. */
+export const shownGroupLesson = signal<ClassLesson | null>(null);
+
+type Props = {
+  readonly info: RoomInfo;
+  readonly entry: CourseEntry;
+  readonly progress: GroupLessonProgress;
+  readonly Page: FunctionComponent<{ readonly lesson: ClassLesson }>;
+};
+
+/** Renders a group's lesson on this page's own simulation. */
+export function GroupLesson(props: Props) {
+  const { roster } = useStores();
+  const { step, namesakes } = props.progress;
+  // A simulation only moves forward and copies the names once, so an earlier step or a new name replaces it.
+  const seen = useRef({ step, rewinds: 0 });
+  seen.current = { step, rewinds: seen.current.rewinds + Number(step < seen.current.step) };
+  const names = namesakes.map((node) => roster.nameOf(node));
+  const key = [props.info.groupWork?.assignment?.serial, seen.current.rewinds, ...names].join();
+  return <SimulatedPage key={key} {...props} />;
+}
+
+function SimulatedPage({ info, entry, progress, Page }: Props) {
+  const simulation = useSimulation(entry, progress);
+  const scenes = simulation?.session.scenes.value;
+  const lesson = useMemo(
+    () => (scenes === undefined ? null : resolveGroupLesson(info, entry, progress, scenes)),
+    [info, entry, progress, scenes],
+  );
+  useLayoutEffect(() => {
+    shownGroupLesson.value = lesson;
+    return () => {
+      shownGroupLesson.value = null;
+    };
+  }, [lesson]);
+  if (simulation === null || lesson === null) return <SettingUp entry={entry} isRunning />;
+  return (
+    <StoresProvider stores={simulation.stores}>
+      <Page lesson={lesson} />
+    </StoresProvider>
+  );
+}
+
+/** Skips to the group's step, and then plays each later one. Returns null until it has caught up. */
+function useSimulation(
+  entry: CourseEntry,
+  { step, namesakes }: GroupLessonProgress,
+): LessonSimulation | null {
+  const stores = useStores();
+  const [simulation, setSimulation] = useState<LessonSimulation | null>(null);
+  useEffect(() => {
+    stores.commands.actInBackground(async () => {
+      const { createLessonSimulation } = await import('../lesson/simulation.js');
+      const created = createLessonSimulation({ entry, formerVoters: namesakes }, stores);
+      await created.session.follow(step, false);
+      setSimulation(created);
+    });
+  }, []);
+  useEffect(() => {
+    stores.commands.actInBackground(async () => simulation?.session.follow(step - 1, true));
+  }, [simulation, step]);
+  return simulation;
+}

@@ -1,0 +1,45 @@
+import { ActionButton } from '../../screens/actions/action.js';
+import { useCluster } from '../../stores/index.js';
+import { listUnits } from '../curriculum.js';
+import { createStartAction } from '../lesson/actions.js';
+import { countMissingTabs } from '../lesson/class-lesson.js';
+import { classroomText } from '../lesson/text.js';
+import { showPlan } from '../plans/actions.js';
+import './lesson-list.css';
+
+/** The dialog in which the teacher picks a lesson. */
+export function LessonList() {
+  const cluster = useCluster();
+  const text = classroomText.value;
+  return (
+    <div class="teach-list">
+      <div class="buttons">
+        <h2 class="space">{text.listTitle}</h2>
+        <ActionButton action={showPlan} />
+      </div>
+      <p class="muted">{text.listIntro}</p>
+      <div class="teach-units">
+        {listUnits().map((unit) => (
+          <section key={unit.title}>
+            <h3>{unit.title}</h3>
+            {unit.lessons.map((entry) => {
+              const { title, summary } = entry.lesson.text.value;
+              return (
+                <ActionButton
+                  key={entry.id}
+                  action={{ ...createStartAction(entry, () => title), title: () => summary }}
+                >
+                  <span>{title}</span>{' '}
+                  {countMissingTabs(cluster, entry.lesson) > 0 && (
+                    <small>{text.tabCount(entry.lesson.nodeCount)}</small>
+                  )}{' '}
+                  <small class="teach-summary">{summary}</small>
+                </ActionButton>
+              );
+            })}
+          </section>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+import { useEffect } from 'preact/hooks';
+import type { StepText } from '../../activities/lesson/lesson.js';
+import { PredictionFeedback, StepQuestion, useStepText } from '../../activities/lesson/views/StepView.js';
+import { waitText } from '../../activities/stage/text.js';
+import type { PollInfo } from '../../api/types.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import { useStores } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { answerQuestion, isTeaching } from '../lesson/actions.js';
+import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from '../lesson/class-lesson.js';
+import { startDiscussion } from '../polls/PollControls.js';
+import { getResultKey } from '../polls/poll-results.js';
+import { getChoiceLetter } from '../polls/poll-text.js';
+import { pollsText } from '../polls/text.js';
+import { usePollAnswer } from '../polls/use-poll-answer.js';
+import './classroom.css';
+
+type Props = { readonly lesson: ClassLesson };
+
+/**
+ * Shows the current step's question once its poll has been opened. During the discussion phase, the teacher
+ * sees the distribution of answers instead.
+ */
+export function LessonPoll({ lesson }: Props) {
+  const stores = useStores();
+  const { navigation } = stores;
+  const text = pollsText.value;
+  const { entry, scene, poll } = lesson;
+  const getText = useStepText(entry.lesson);
+  const isAsked = getRoomInfo(stores.room)?.group?.own ?? !isTeaching(stores, lesson);
+  const canAnswer = isPollOpen(lesson) && !navigation.isProjector && isAsked;
+  const { chosen, isDelayed, answer } = usePollAnswer(poll, (api, choice) =>
+    answerQuestion(api, lesson, choice),
+  );
+  if (scene === undefined || poll === null) return null;
+  const awaited = isPollOpen(lesson) && chosen !== null ? listUnanswered(getRoomInfo(stores.room), poll) : [];
+  const status = [
+    (!canAnswer || lesson.group !== undefined) && text.answered(poll.answered, poll.participants),
+    awaited.length > 0 && waitText.value.waitingFor(awaited.join(', ')),
+    canAnswer && isDelayed && text.stillSending,
+    poll.phase === 'discuss' ? text.discussNow : canAnswer && text.canChange,
+  ];
+  return (
+    <div class="lesson-poll">
+      {poll.phase === 'discuss' && poll.counts !== null && !navigation.isProjector ? (
+        <Distribution poll={poll} text={getText(scene)} />
+      ) : (
+        <StepQuestion
+          isDense
+          text={getText(scene)}
+          chosen={poll.choices[chosen ?? -1]}
+          onChoose={canAnswer ? (choice) => answer(poll.choices.indexOf(choice)) : null}
+        />
+      )}
+      <p class={poll.phase === 'discuss' ? '' : 'muted'}>{status.filter(Boolean).join(' · ')}</p>
+      {poll.phase === 'open' && isTeaching(stores, lesson) && !navigation.isProjector && (
+        <ActionButton action={startDiscussion} />
+      )}
+    </div>
+  );
+}
+
+/**
+ * Shows the result of the previous step's poll. A student who answered sees feedback on their answer, and
+ * everyone else sees the distribution of answers.
+ */
+export function LessonPollResult({ lesson }: Props) {
+  const { entry, result } = lesson;
+  const getText = useStepText(entry.lesson);
+  useResultRecording(lesson);
+  if (result === null) return null;
+  const { asked, poll } = result;
+  const chosen = poll.choices[poll.ownAnswer ?? -1];
+  if (chosen !== undefined) return <PredictionFeedback lesson={entry.lesson} asked={asked} chosen={chosen} />;
+  return <Distribution poll={poll} text={getText(asked)} />;
+}
+
+/** Records the lesson's poll in the browsers of the host and the co-hosts, whichever of them runs the lesson. */
+function useResultRecording(lesson: ClassLesson): void {
+  const { cluster, room } = useStores();
+  // The groups' answers reach the teacher in their reports instead.
+  const roomCode = canManageRoom(room) && lesson.group === undefined ? getRoomInfo(room)?.code : undefined;
+  useEffect(() => {
+    if (roomCode !== undefined) recordLessonPoll(roomCode, cluster, lesson);
+  }, [roomCode, getResultKey(cluster, lesson.result?.poll ?? lesson.poll)]);
+}
+
+/** Shows how many students picked each choice, before and after the discussion, and marks the correct one. */
+function Distribution(props: { readonly poll: PollInfo; readonly text: StepText }) {
+  const { question = '', choices = {} } = props.text;
+  const { counts, correctChoice } = props.poll;
+  const { first, last } = counts ?? { first: null, last: [] };
+  const total = last.reduce((sum, count) => sum + count, 0);
+  return (
+    <section class="distribution">
+      <h2>
+        <Sentence text={question} />
+      </h2>
+      <ol>
+        {Object.values(choices).map(({ label }, i) => (
+          <li
+            key={i}
+            class={i === correctChoice ? 'right-answer' : ''}
+            style={{ '--fraction': (last[i] ?? 0) / Math.max(1, total) }}
+          >
+            {i === correctChoice ? (
+              <kbd>
+                ✓<span class="visually-hidden">{pollsText.value.answer}</span>
+              </kbd>
+            ) : (
+              <kbd>{getChoiceLetter(i)}</kbd>
+            )}
+            <span>
+              <Sentence text={label} />
+            </span>
+            <span class="answer-count">
+              {first !== null && `${first[i] ?? 0} → `}
+              <strong>{last[i] ?? 0}</strong>
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

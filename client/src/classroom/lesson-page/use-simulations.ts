@@ -1,0 +1,56 @@
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
+import { type CourseEntry, experimentStep, type Scene } from '../../activities/lesson/lesson.js';
+import type { FigureSource } from '../../activities/lesson/use-snapshot.js';
+import { type Stores, useStores } from '../../stores/index.js';
+import type { ClassLesson } from '../lesson/class-lesson.js';
+
+/** Plays the published choice in this page's own simulation. Returns null unless the experiment's step is shown. */
+export function useClassExperiment({ entry, scene, status, view }: ClassLesson): ExperimentSession | null {
+  const stores = useStores();
+  const [simulator, setSimulator] = useState<typeof import('../lesson/simulation.js') | null>(null);
+  // Load the simulator at the lesson's start, so that the first choice plays at once.
+  useEffect(
+    () => stores.commands.actInBackground(async () => setSimulator(await import('../lesson/simulation.js'))),
+    [],
+  );
+  const isShown = scene?.step === experimentStep && status === 'waiting';
+  const experiment = useMemo(
+    () => (isShown && simulator !== null ? new simulator.ExperimentSession(entry.lesson, stores) : null),
+    [isShown, simulator, entry, stores],
+  );
+  const { index = -1, serial, isSkipped } = view?.trial ?? {};
+  const trialKey = [experiment, index, serial, formatVoterNames(stores)];
+  useLayoutEffect(() => {
+    stores.commands.actInBackground(async () => experiment?.choose(experiment.definition.values[index]));
+    return () => experiment?.cancel();
+  }, trialKey);
+  useLayoutEffect(() => {
+    if (isSkipped === true) experiment?.skip();
+  }, [...trialKey, isSkipped]);
+  return experiment;
+}
+
+/** Simulates a lesson up to the last of these steps. Returns null until that is done, and if `scenes` is null. */
+export function useSimulatedStep(entry: CourseEntry, scenes: readonly Scene[] | null): FigureSource | null {
+  const stores = useStores();
+  const [sources, setSources] = useState<{ readonly [key: string]: FigureSource | null }>({});
+  const key = `${entry.id} ${JSON.stringify(scenes?.at(-1))} ${formatVoterNames(stores)}`;
+  useLayoutEffect(() => {
+    if (scenes === null || key in sources) return undefined;
+    let isWanted = true;
+    stores.commands.actInBackground(async () => {
+      const source = await (await import('../lesson/simulation.js')).simulateStep(entry, scenes, stores);
+      if (isWanted) setSources({ [key]: source });
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [key]);
+  return sources[key] ?? null;
+}
+
+/** Returns the names that a simulation copies. A page that has just joined learns them after the lesson. */
+function formatVoterNames({ cluster, roster }: Stores): string {
+  return cluster.status.value.voters.map((node) => roster.nameOf(node)).join();
+}

@@ -1,0 +1,68 @@
+import type { CourseEntry, Lesson, Scene } from '../../activities/lesson/lesson.js';
+import { getStepText } from '../../activities/lesson/step-text.js';
+import type { GroupLessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
+import { type ClassLesson, hasQuestion } from './class-lesson.js';
+
+/** Returns the name under which a group stores its answers to a step's question. */
+export function getQuestionKey(step: string): string {
+  return `lesson/${step}`;
+}
+
+/** Returns the key of the question that a group answers at this step, or null if the step has none. */
+export function findOpenQuestion({ steps }: Lesson, step: number): string | null {
+  const [name = '', definition] = Object.entries(steps)[step - 1] ?? [];
+  return definition?.answer === undefined ? null : getQuestionKey(name);
+}
+
+/** Returns a group's lesson as a page displays it. `scenes` are the steps that the page's simulation has reached. */
+export function resolveGroupLesson(
+  room: RoomInfo,
+  entry: CourseEntry,
+  group: GroupLessonProgress,
+  scenes: readonly Scene[],
+): ClassLesson {
+  const { id, lesson } = entry;
+  const isPlaying = scenes.length < Math.min(group.step, Object.keys(lesson.steps).length);
+  const [asked, scene] = [scenes.at(-2), scenes.at(-1)];
+  const revealed = derivePoll(room, lesson, asked, 'revealed');
+  return {
+    ...{ id, entry, group, scenes, scene },
+    ...(group.view && { view: group.view }),
+    status: isPlaying ? 'running' : 'waiting',
+    isSimulated: true,
+    poll: derivePoll(room, lesson, scene, isPlaying ? 'closed' : 'open'),
+    result: asked === undefined || revealed === null ? null : { asked, poll: revealed },
+  };
+}
+
+/** Presents the members' answers to a step's question as a poll. Returns null if the step has no question. */
+function derivePoll(
+  { group, tabs }: RoomInfo,
+  lesson: Lesson,
+  scene: Scene | undefined,
+  phase: PollInfo['phase'],
+): PollInfo | null {
+  if (group === null || scene === undefined || !hasQuestion(lesson, scene)) return null;
+  const choices = Object.keys(getStepText(lesson, scene, () => undefined).choices ?? {});
+  const answers = group.answers.filter(
+    ({ question, node, choice }) =>
+      question === getQuestionKey(scene.step) && group.members.includes(node) && choices.includes(choice),
+  );
+  const respondents = answers.map(({ node }) => node);
+  const present = group.members.filter((node) =>
+    tabs.some((tab) => tab.id === node && tab.presence === 'here'),
+  );
+  const own = answers.find(({ node }) => tabs.some(({ id, self }) => self && id === node));
+  const last = choices.map((id) => answers.filter(({ choice }) => choice === id).length);
+  const isRevealed = phase === 'revealed';
+  return {
+    ...{ topic: 'lesson', about: [scene.step], choices, phase, respondents },
+    // No tab has opened this poll, and answers need no acknowledgement.
+    ...{ serial: 0, by: '', run: null, pending: null },
+    ownAnswer: own === undefined ? null : choices.indexOf(own.choice),
+    participants: new Set([...present, ...respondents]).size,
+    answered: respondents.length,
+    counts: isRevealed ? { first: null, last } : null,
+    correctChoice: isRevealed ? choices.indexOf(String(lesson.steps[scene.step]?.answer)) : null,
+  };
+}

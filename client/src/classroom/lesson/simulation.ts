@@ -1,0 +1,89 @@
+import type { CourseEntry, Facts, Scene } from '../../activities/lesson/lesson.js';
+import { createLessonCluster, LessonSession } from '../../activities/lesson/lesson-session.js';
+import { PlaybackClock } from '../../activities/lesson/playback-clock.js';
+import { createRenamer, createSimulationStores } from '../../activities/lesson/simulation-stores.js';
+import { getStepSource } from '../../activities/lesson/step-source.js';
+import type { FindNodeName } from '../../activities/lesson/step-text.js';
+import type { FigureSource } from '../../activities/lesson/use-snapshot.js';
+import { without } from '../../activities/stage/nodes.js';
+import type { Stores } from '../../stores/index.js';
+import type { ClassLesson } from './class-lesson.js';
+import { ClassStage } from './class-stage.js';
+
+/* The code for teaching a lesson in a simulated cluster. It includes the simulator, so import it lazily. */
+
+export { ExperimentSession } from '../../activities/lesson/experiment-session.js';
+
+/** A page's own copy of a simulated lesson. Simulations are deterministic, so all pages show the same run. */
+export type LessonSimulation = { readonly session: LessonSession; readonly stores: Stores };
+
+/** Creates a page's copy of a simulated lesson. Its stores combine the simulated cluster with the page's room. */
+export function createLessonSimulation(
+  { entry, formerVoters = [] }: Pick<ClassLesson, 'entry' | 'formerVoters'>,
+  page: Stores,
+): LessonSimulation {
+  const session = new LessonSession(entry);
+  return { session, stores: createSimulationStores(session.cluster, page, formerVoters, entry.lesson) };
+}
+
+/** Returns the source of the last scene's figure, for a page that did not see that step. */
+export async function simulateStep(
+  entry: CourseEntry,
+  scenes: readonly Scene[],
+  page: Stores,
+): Promise<FigureSource | null> {
+  const session = new LessonSession(entry);
+  await session.replayTo({ step: scenes.length, choices: {} });
+  const scene = session.scenes.peek().at(-1);
+  if (scene === undefined) return null;
+  const namesakes = matchVoters(
+    { voters: session.cluster.readStatus().voters, facts: scene.facts },
+    { voters: page.cluster.status.peek().voters, facts: scenes.at(-1)?.facts ?? {} },
+  );
+  return getStepSource(createSimulationStores(session.cluster, page, namesakes), entry.lesson, scene, false);
+}
+
+/** All steps of a lesson, as every group's simulation produces them. */
+export type SimulatedLesson = {
+  readonly entry: CourseEntry;
+  readonly scenes: readonly Scene[];
+  /** Returns the simulated nodes, with the names that they have in a group. */
+  listNodes(namesakes: readonly string[], findName: FindNodeName): readonly { id: string; name: string }[];
+};
+
+export async function simulateLesson(entry: CourseEntry): Promise<SimulatedLesson> {
+  const session = new LessonSession(entry);
+  await session.follow(Number.POSITIVE_INFINITY, false);
+  // A group's page assigns the names before the script has chosen its voters.
+  const unstarted = createLessonCluster(entry.lesson);
+  return {
+    entry,
+    scenes: session.scenes.peek(),
+    listNodes: (namesakes, findName) =>
+      createRenamer(unstarted, namesakes, findName, entry.lesson)(unstarted.nodes.peek()),
+  };
+}
+
+type Roles = { readonly voters: readonly string[]; readonly facts: Facts };
+
+/** Returns, for each simulated voter, the real voter that has its role. Another node may have won a real election. */
+export function matchVoters(simulated: Roles, real: Roles): readonly string[] {
+  const matches = new Map<unknown, string>();
+  for (const [name, value] of Object.entries(simulated.facts))
+    for (const [i, node] of [value].flat().entries()) {
+      const match = real.voters.find((voter) => voter === [real.facts[name]].flat()[i]);
+      if (match !== undefined) matches.set(node, match);
+    }
+  const others = [...without(real.voters, ...matches.values())];
+  return simulated.voters.flatMap((voter) => matches.get(voter) ?? others.shift() ?? []);
+}
+
+/** Creates the stage on which a simulated lesson's script runs, without animation, and its clock. */
+export function createSimulatedStage({ lesson }: CourseEntry): {
+  stage: ClassStage;
+  playback: PlaybackClock;
+} {
+  const cluster = createLessonCluster(lesson);
+  const playback = new PlaybackClock(cluster);
+  return { stage: new ClassStage(cluster, playback), playback };
+}

@@ -1,0 +1,154 @@
+import { signal } from '@preact/signals';
+import { playerText } from '../../activities/lesson/text.js';
+import { QuorateError } from '../../api/error.js';
+import type { GroupActivity } from '../../api/types.js';
+import type { Action } from '../../screens/actions/action.js';
+import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
+import type { Stores } from '../../stores/index.js';
+import { canManageRoom, getAssignment, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import { getCurriculum } from '../curriculum.js';
+import { defaultGroupSize } from '../groups/actions.js';
+import { withExampleLanguage } from '../groups/activity.js';
+import { groupLobbyText } from '../groups/lobby/text.js';
+import {
+  createStartAction,
+  getBusyReason,
+  latestTeachingSession,
+  leaveLessonAction,
+} from '../lesson/actions.js';
+import { leaveLesson } from '../lesson/teaching-session.js';
+import { saveAnswerKey } from '../polls/answer-key.js';
+import {
+  currentPlan,
+  getItemTitle,
+  getPosition,
+  type PlanItem,
+  type PlannedPoll,
+  setPosition,
+} from './plan.js';
+import { plansText } from './text.js';
+
+/** True while an item starts. Without it, a double click would skip an item. */
+const isStarting = signal(false);
+
+export const showPlan: Action = {
+  label: () => plansText.value.show,
+  kind: () => 'quiet',
+  isAvailable: ({ room, connection }) => canManageRoom(room) && connection !== null,
+  perform: ({ navigation }) => navigation.toggleOverlay('plan'),
+};
+
+export function getRoomPosition({ room }: Stores<'room'>): number {
+  return getPosition(getRoomInfo(room)?.code ?? '');
+}
+
+/** Says what the teacher must end before starting another item, or returns null if there is nothing. */
+export function describeUnfinishedActivity({ room }: Stores<'room'>): string | null {
+  // Ending the activity discards its results, so the teacher confirms that in its own dialog.
+  if (getAssignment(room) !== null) return plansText.value.groupsAreWorking;
+  const poll = getRoomInfo(room)?.poll;
+  const isCollecting = (poll?.phase === 'open' || poll?.phase === 'discuss') && poll.answered > 0;
+  return isCollecting ? plansText.value.pollIsOpen : null;
+}
+
+/** Returns the action that starts the plan's item at `index`, in place of the current lesson or poll. */
+export function createItemAction(item: PlanItem, index: number): Action {
+  return {
+    label: () => getItemTitle(item),
+    disabledReason: ({ room }) => {
+      const unfinished = describeUnfinishedActivity({ room });
+      if (unfinished !== null) return unfinished;
+      if (item.kind === 'lesson' || item.kind === 'poll') return null;
+      const hasStudents = getTabs(room).some(
+        ({ host, coHost, watching, presence }) => !host && !coHost && !watching && presence === 'here',
+      );
+      return hasStudents ? null : groupLobbyText.value.needsStudents;
+    },
+    perform: async (stores) => {
+      const { code } = requireRoom(stores.room).api.room();
+      const previous = getPosition(code);
+      stores.navigation.overlay.value = null;
+      // A lesson takes seconds to start, and continues if the page is reloaded meanwhile.
+      setPosition(code, index);
+      isStarting.value = true;
+      try {
+        await startItem(item, stores);
+      } catch (error) {
+        setPosition(code, previous);
+        throw error;
+      } finally {
+        isStarting.value = false;
+      }
+    },
+  };
+}
+
+/** Returns the action that starts the plan's next item, or undefined if none remains. */
+export function createNextItemAction(stores: Stores): Action | undefined {
+  const index = getRoomPosition(stores) + 1;
+  const item = currentPlan.value?.items[index];
+  if (item === undefined) return undefined;
+  const action = createItemAction(item, index);
+  return {
+    ...action,
+    label: () => plansText.value.start[item.kind],
+    title: action.label,
+    kind: () => 'main',
+    disabledReason: () =>
+      isStarting.value ? playerText.value.isRunning : (action.disabledReason?.(stores) ?? null),
+  };
+}
+
+/** Returns the main action at the end of a lesson, or undefined if the room is not following a plan. */
+export function createContinueAction(stores: Stores): Action | undefined {
+  if (getRoomPosition(stores) === -1) return undefined;
+  const next = createNextItemAction(stores);
+  const action = next ? { ...next, label: () => plansText.value.next } : leaveLessonAction;
+  // This button replaces Next, so it would receive the second click of a double click.
+  return { ...action, disabledReason: () => getBusyReason() ?? action.disabledReason?.(stores) ?? null };
+}
+
+async function startItem(item: PlanItem, stores: Stores): Promise<unknown> {
+  switch (item.kind) {
+    case 'lesson': {
+      const entry = getCurriculum().findLesson(item.id);
+      if (entry === undefined) throw new QuorateError('bad-options', `There is no lesson ${item.id}.`);
+      return createStartAction(entry, () => item.id, { wording: item.wording }).perform(stores, null);
+    }
+    case 'groupLesson':
+      return startGroups({ ...item, kind: 'lesson' }, stores);
+    case 'lab':
+      return startGroups(item, stores);
+    case 'poll':
+      return openPoll(item, stores);
+  }
+}
+
+async function startGroups(activity: GroupActivity, stores: Stores): Promise<void> {
+  const { api } = requireRoom(stores.room);
+  await endLesson(stores);
+  if (api.room().groupWork === null) await api.groups.split(defaultGroupSize);
+  await api.speed.set(chosenSpeed.peek());
+  await api.groups.start(withExampleLanguage(activity));
+}
+
+async function openPoll(item: PlannedPoll, stores: Stores): Promise<void> {
+  const { question, scenario, choices, correctChoice, replies } = item;
+  const poll = { topic: 'own', about: scenario === undefined ? [question] : [question, scenario], choices };
+  await endLesson(stores);
+  saveAnswerKey(poll, { correctChoice, replies });
+  const { api } = requireRoom(stores.room);
+  // Only these two screens have the poll's controls.
+  stores.navigation.show(api.status().run === null ? 'lobby' : 'cluster');
+  await api.polls.open(poll);
+}
+
+/** Ends the room's lesson, if any, together with its run. */
+async function endLesson({ room, navigation }: Stores): Promise<void> {
+  const { api } = requireRoom(room);
+  if (api.room().lesson === null) return;
+  latestTeachingSession.value?.end();
+  navigation.show('lobby');
+  if (api.status().run !== null) await api.stop();
+  await leaveLesson(api);
+}

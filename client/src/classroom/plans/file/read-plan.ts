@@ -1,0 +1,126 @@
+import { getCurriculum } from '../../curriculum.js';
+import type { Plan, PlanItem, PlannedPoll, PlanProblem } from '../plan.js';
+import { plansText } from '../text.js';
+import { checkNotes, checkText, findNearest, shorten } from './check-text.js';
+import { joinBlocks, type ReportProblem, type Section, splitSections } from './markdown.js';
+import { type Catalogue, findActivityId, findKind, readOutline, removeKind } from './outline.js';
+import { readWording } from './read-wording.js';
+import { planFileText } from './text.js';
+
+/** The limits of a file, which are checked before it is parsed. The whole course takes less than half of each. */
+const maxKib = 256;
+const maxLines = 3_000;
+const maxItems = 100;
+/** Maximum number of a poll's choices. More would not fit on the projector. */
+const maxChoices = 6;
+
+/** `plan` is null if the file has no usable item. */
+type Result = { readonly plan: Plan | null; readonly problems: readonly PlanProblem[] };
+
+/** Reads a plan in any language. It leaves out each part that has a mistake, and keeps the rest. */
+export async function readPlan(file: File): Promise<Result> {
+  const text = planFileText.value;
+  const refuse = (message: string): Result => ({ plan: null, problems: [{ line: null, message }] });
+  if (file.size > maxKib * 1024) return refuse(text.tooLarge(maxKib, maxLines));
+  const source = await file.text();
+  if (source.includes('\0') || source.includes('\ufffd')) return refuse(text.notText);
+  const lines = source.split(/\r\n?|\n/);
+  if (lines.length > maxLines) return refuse(text.tooLarge(maxKib, maxLines));
+
+  const problems: { line: number; message: string }[] = [];
+  const report: ReportProblem = (line, message) => problems.push({ line, message });
+  const { title, intro, sections, catalogues } = await readOutline(lines, report);
+  const hasTitle = title !== undefined && title.text !== '' && checkText(title, 'title', report);
+  checkNotes(intro, report);
+  const items: PlanItem[] = [];
+  for (const section of sections.slice(0, maxItems)) {
+    const item = await readItem(section, catalogues, report);
+    if (item !== null) items.push(item);
+  }
+  const surplus = sections[maxItems];
+  if (surplus !== undefined) report(surplus.heading.line, text.tooManyItems(maxItems));
+  problems.sort((a, b) => a.line - b.line);
+  if (items.length === 0) return { plan: null, problems: [{ line: null, message: text.empty }, ...problems] };
+  return { plan: { title: hasTitle ? title.text : shorten(file.name), items, lines }, problems };
+}
+
+async function readItem(
+  { heading, blocks }: Section,
+  catalogues: readonly Catalogue[],
+  report: ReportProblem,
+): Promise<PlanItem | null> {
+  if (!heading.isValid) return null;
+  const text = planFileText.value;
+  const name = removeKind(heading.text);
+  const kind = findKind(heading.text, catalogues);
+  if (kind === undefined) {
+    const isChallenge = /^(?:challenge|도전\s*과제)/i.test(heading.text);
+    report(heading.line, isChallenge ? text.challengesRemoved : text.unknownKind);
+    return null;
+  }
+  if (kind === 'poll') return readPoll({ heading: { ...heading, text: name }, blocks }, report);
+
+  const activities = catalogues.flatMap((catalogue) => catalogue.activities);
+  const id = findActivityId(heading.text, catalogues);
+  if (id === undefined) {
+    const nearest = findNearest(
+      name,
+      activities.map(({ title }) => title),
+    );
+    const isLab = activities.some((each) => each.title === nearest && each.isLab);
+    const suggested = plansText.value.kinds[isLab ? 'lab' : kind === 'lab' ? 'lesson' : kind];
+    report(heading.line, text.unknownName(shorten(heading.text), `${suggested}: ${nearest}`));
+    return null;
+  }
+  const entry = getCurriculum().findLesson(id);
+  if (kind === 'lab' || entry === undefined) {
+    checkNotes(blocks, report);
+    return { kind: 'lab', id };
+  }
+  const builtIn = activities.filter((each) => each.id === id).map(({ steps }) => steps);
+  return { kind, id, wording: await readWording(blocks, entry, builtIn, report) };
+}
+
+/** Returns null if any part has a mistake, because the rest of the poll would be misleading. */
+function readPoll({ heading, blocks }: Section, report: ReportProblem): PlannedPoll | null {
+  const text = planFileText.value;
+  const { intro, sections } = splitSections(blocks, () => true);
+  checkNotes(
+    sections.map((section) => section.heading),
+    report,
+  );
+  const choices = intro.filter(({ kind }) => kind === 'item');
+  const [right, second] = choices.filter(({ isTicked }) => isTicked);
+  // An item without a box may be a note or a mistyped answer, which students must not see.
+  const malformed = choices.find(
+    (choice) => choice.isValid && (choice.isTicked === undefined || choice.text === ''),
+  );
+  // Paragraphs below the choices are notes, and may give the answer away.
+  const scenario = joinBlocks(intro.filter(({ line }) => line < (choices[0]?.line ?? 0)));
+  const nested = intro.filter(({ kind }) => kind === 'nested');
+  const indented = nested.find((block) => /^\[ ?x? ?\]/i.test(block.text));
+  const replies = choices.map((choice) =>
+    joinBlocks(nested.filter((block) => choices.findLast(({ line }) => line < block.line) === choice)),
+  );
+  const checks = [
+    checkText(heading, 'poll', report),
+    scenario === undefined || checkText(scenario, 'scenario', report),
+    ...choices.map((each) => checkText(each, 'choice', report)),
+    ...replies.map((each) => each === undefined || checkText(each, 'reply', report)),
+  ];
+  if (heading.text === '') report(heading.line, text.pollQuestion);
+  else if (indented !== undefined) report(indented.line, text.nestedChoice);
+  else if (malformed !== undefined || choices.length < 2 || choices.length > maxChoices)
+    report((malformed ?? heading).line, text.pollChoices(maxChoices));
+  else if (second !== undefined) report(second.line, text.pollAnswers);
+  else if (!checks.includes(false))
+    return {
+      kind: 'poll',
+      question: heading.text,
+      choices: choices.map((choice) => choice.text),
+      correctChoice: right === undefined ? null : choices.indexOf(right),
+      ...(scenario && { scenario: scenario.text }),
+      ...(nested.length > 0 && { replies: replies.map((reply) => reply?.text ?? '') }),
+    };
+  return null;
+}

@@ -1,0 +1,74 @@
+import type { CourseEntry, Lesson } from '../../../activities/lesson/lesson.js';
+import { mapStepText } from '../../../activities/lesson/wording.js';
+import type { LessonWording } from '../../../api/types.js';
+import { getCurriculum } from '../../curriculum.js';
+import { groupsText } from '../../groups/text.js';
+import { getItemTitle, type Plan, type PlanItem } from '../plan.js';
+import { plansText } from '../text.js';
+import { getStepTemplate } from './step-template.js';
+import { planFileText } from './text.js';
+
+/** Returns a plan with these lessons, followed by an example of a poll and of a lab. */
+export function createStartingPlan(lessons: readonly CourseEntry[]): Plan {
+  const text = planFileText.value;
+  return {
+    title: text.exampleTitle,
+    items: [
+      ...lessons.map(({ id }): PlanItem => ({ kind: 'lesson', id, wording: {} })),
+      {
+        kind: 'poll',
+        question: text.exampleQuestion,
+        scenario: text.exampleScenario,
+        choices: ['1', '2', '3'],
+        correctChoice: 1,
+        replies: ['', text.exampleReply, ''],
+      },
+      { kind: 'lab', id: 'crash-raft' },
+    ],
+  };
+}
+
+/** Returns a plan as Markdown in the current language, with the text of every step. */
+export function writePlan({ title, items }: Plan): string {
+  const header = [`# ${escapeMarkdown(title)}`, `<!--\n${planFileText.value.instructions}\n-->`];
+  return `${[...header, ...items.flatMap(writeItem)].join('\n\n')}\n`;
+}
+
+function writeItem(item: PlanItem): readonly string[] {
+  const heading = `## ${plansText.value.kinds[item.kind]}: ${escapeMarkdown(getItemTitle(item))}`;
+  if (item.kind === 'lab') return [heading];
+  if (item.kind === 'poll') {
+    const choices = item.choices.map((label, i) =>
+      writeChoice(escapeMarkdown(label), i === item.correctChoice, escapeMarkdown(item.replies?.[i] ?? '')),
+    );
+    return [heading, ...(item.scenario ? [escapeMarkdown(item.scenario)] : []), choices.join('\n')];
+  }
+  const lesson = getCurriculum().findLesson(item.id)?.lesson;
+  return [heading, ...(lesson === undefined ? [] : writeSteps(lesson, item.wording).flat())];
+}
+
+/** Returns the Markdown blocks of each step. */
+export function writeSteps(lesson: Lesson, wording: LessonWording): readonly (readonly string[])[] {
+  return Object.entries(lesson.steps).map(([step, { answer }], i) => {
+    const text = mapStepText(step, getStepTemplate(lesson, step).text, (key, builtIn) =>
+      escapeMarkdown(wording[key] ?? builtIn),
+    );
+    const blocks = [`### ${groupsText.value.step(i + 1)}: ${text.headline}`, text.body];
+    const choices = Object.entries(text.choices ?? {}).map(([id, { label, reply }]) =>
+      writeChoice(label, id === answer, reply),
+    );
+    return text.question === undefined ? blocks : [...blocks, `#### ${text.question}`, choices.join('\n')];
+  });
+}
+
+function writeChoice(label: string, isCorrect: boolean, reply: string): string {
+  const choice = `- [${isCorrect ? 'x' : ' '}] ${label}`;
+  return reply === '' ? choice : `${choice}\n  - ${reply}`;
+}
+
+/** Escapes everything that Markdown would interpret, except links to the glossary. */
+function escapeMarkdown(text: string): string {
+  return text
+    .replace(/[\\*_`]|[<&](?! )|^[>~+-]|^#(?!\d)|#$/g, '\\$&')
+    .replace(/^(\d+)([.)](?: |$))/, '$1\\$2');
+}

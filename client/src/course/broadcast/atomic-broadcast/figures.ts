@@ -1,0 +1,122 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { type LogCell, logs } from '../../../figure/parts/logs.js';
+import { network, triangle } from '../../../figure/parts/network.js';
+import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
+import { getClientId, keepFirst, keepLatest } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { findBroadcast, formatValue, listCopies } from '../figure-parts.js';
+import { broadcastFigureText } from '../text.js';
+import { text } from './text.js';
+
+/** The number of messages that the lesson broadcasts in one run, at most. */
+const columns = 3;
+
+/** Draws two messages of one sender, and what a receiver does as each arrives. */
+export function drawFifo(run: TracedRun): Figure {
+  const labels = text.value.figure;
+  const [receiver = '', sender = ''] = run.voters;
+  const getLabel = (number: number) => `#${number} ${findBroadcast(run, sender, number).value}`;
+  const copies = run.messages('Broadcast').filter(({ from, to }) => from === sender && to === receiver);
+  const numbered = copies.map((copy) => ({ ...copy, number: Number(copy.summary['sequence']) }));
+  const gapEnd = numbered.findIndex(({ number, fate }) => number === 1 && fate === 'delivered');
+  const rows: Sequence['rows'] = [
+    ...numbered
+      .slice(0, gapEnd < 0 ? undefined : gapEnd + 1)
+      .flatMap(({ number, ...copy }) => [
+        [{ ...copy, label: getLabel(number), tone: number }],
+        number > 1 && copy.fate === 'delivered'
+          ? [{ at: receiver, text: labels.holdsBack(number), isBold: true }]
+          : [],
+      ]),
+    ...run
+      .eventsOf('delivery', receiver)
+      .filter(({ origin }) => origin === sender)
+      .map((each) => [{ at: receiver, text: labels.delivers(getLabel(each.sequence)), tone: each.sequence }]),
+  ];
+  return [sequence({ actors: [run.node(sender), run.node(receiver)], rows, rowCount: 6, captionLines: 1 })];
+}
+
+/** Draws each replica's value, the messages, and the order of each replica's deliveries. */
+export function drawReplicas(run: TracedRun): Figure {
+  const { order, legend } = broadcastFigureText.value;
+  const orders = run.voters.map((node) => listCells(run, node));
+  const values = orders.map((cells) => cells.findLast(({ isCommitted }) => isCommitted));
+  const isComplete = orders.every((cells) => cells.filter(({ isCommitted }) => isCommitted).length === 2);
+  const hasDiverged = (i: number) => isComplete && values[i]?.text !== values[0]?.text;
+  const actors = [triangle.top, triangle.left, triangle.right].map((place, i) => ({
+    ...run.node(run.voters[i] ?? ''),
+    ...place,
+    value: values[i]?.text,
+    tone: values[i]?.tone,
+    isLeader: run.observe(run.voters[i] ?? '')?.role === 'leader',
+    details: [hasDiverged(i) && ({ text: text.value.figure.diverged, tone: 'fault', isBold: true } as const)],
+  }));
+  const rows = run.voters.map((node, i) => ({
+    ...run.node(node),
+    cells: (orders[i] ?? []).map((cell) => ({ ...cell, isMarked: hasDiverged(i) })),
+  }));
+  const messages =
+    run.protocol === 'raft' ? describeOrdering(run, orders[0] ?? []) : describeDirectCopies(run);
+  const later = orders[0]?.length === 2 ? orders[0][1] : undefined;
+  const arrows = messages.map((arrow) =>
+    arrow.to === run.voters[0] && arrow.tone === later?.tone
+      ? { ...arrow, label: `${later?.text}\n${text.value.figure.slower}` }
+      : arrow,
+  );
+  return [network({ actors, arrows }), logs({ rows, columns, heading: order, legend })];
+}
+
+/** Returns a node's deliveries with a colour for each message, and then the entries that it has only stored. */
+function listCells(run: TracedRun, node: NodeId): readonly LogCell[] {
+  const deliveries = run.eventsOf('delivery', node).filter(({ origin }) => run.voters.includes(origin));
+  // A node whose tab is reopened reports its deliveries again.
+  const tones = new Map(deliveries.map((each) => [formatValue(each), run.voters.indexOf(each.origin)]));
+  return [
+    ...[...tones].map(([value, tone], i) => ({
+      text: value,
+      tone: i < 2 ? tone : columns,
+      isCommitted: true,
+    })),
+    ...run
+      .log(node)
+      .cells.slice(tones.size)
+      .map((cell): LogCell => ({ text: cell.text, tone: 'muted' })),
+  ];
+}
+
+function describeDirectCopies(run: TracedRun): readonly Arrow[] {
+  return run.voters.flatMap((sender, tone) => {
+    const broadcast = findBroadcast(run, sender);
+    return keepFirst(listCopies(run, broadcast)).map((copy) => ({ ...copy, tone, label: broadcast.value }));
+  });
+}
+
+/** Returns each sender's latest request to the leader, and the order that the leader has sent back. */
+function describeOrdering(run: TracedRun, log: readonly LogCell[]): readonly Arrow[] {
+  const [leader = '', first = '', second = ''] = run.voters;
+  // The last message is drawn on its own.
+  const start = log.length === columns ? columns - 1 : 0;
+  const requests = (start > 0 ? [first] : [first, second]).flatMap((sender, i) => {
+    const cell = start > 0 ? log[start] : log.find(({ tone }) => tone === i + 1);
+    const sent = run
+      .messages('ClientRequests')
+      .filter(({ from, to }) => from === getClientId(sender) && to === leader);
+    return keepLatest(sent).map((request) => ({
+      ...request,
+      from: sender,
+      tone: start + i + 1,
+      label: request.fate === 'delivered' ? cell?.text : undefined,
+    }));
+  });
+  const appends = run
+    .messages('AppendEntries')
+    .filter(({ entries, tracked, to }) => entries > 0 && tracked && run.isUp(to));
+  const orders = keepLatest(appends).flatMap((append): readonly Arrow[] => {
+    const entries = log.slice(start, Number(append.summary['prevLogIndex']) + append.entries);
+    const label = entries.map((entry, i) => `${start + i + 1}. ${entry.text}`).join('\n');
+    return entries.length === 0 ? [] : [{ ...append, tone: 'plain', label }];
+  });
+  return [...requests, ...orders];
+}

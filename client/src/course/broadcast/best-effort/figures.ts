@@ -1,0 +1,37 @@
+import type { Figure } from '../../../figure/figure.js';
+import { logs } from '../../../figure/parts/logs.js';
+import { keepFirst } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { describeCopies, drawBroadcast, findBroadcast, hasDelivered, listCopies } from '../figure-parts.js';
+import { broadcastFigureText } from '../text.js';
+
+/** Draws the first broadcast, and the retransmission that replaces a lost copy. */
+export function drawRetransmission(run: TracedRun): Figure {
+  const broadcast = findBroadcast(run, run.voters[0] ?? '');
+  const copies = describeCopies(run, broadcast);
+  const resent = keepFirst(listCopies(run, broadcast).filter(({ fate }) => fate !== 'lost'))
+    .filter(({ id }) => !copies.some((copy) => copy.id === id))
+    .map((copy) => ({ ...copy, tone: broadcast.sequence, label: broadcastFigureText.value.resent }));
+  return drawBroadcast(run, broadcast, [...copies, ...resent]);
+}
+
+export function drawCrash(run: TracedRun, sequence: number, isOver = false): Figure {
+  const broadcast = findBroadcast(run, run.voters[0] ?? '', sequence);
+  return drawBroadcast(run, broadcast, describeCopies(run, broadcast), isOver);
+}
+
+/** Compares the deliveries of both broadcasts. */
+export function drawDeliveries(run: TracedRun): Figure {
+  const text = broadcastFigureText.value;
+  const broadcasts = [1, 2].map((sequence) => findBroadcast(run, run.voters[0] ?? '', sequence));
+  const rows = run.voters.map((node) => ({
+    ...run.node(node),
+    cells: broadcasts.map((each) =>
+      hasDelivered(each, node) ? { text: each.value, tone: each.sequence, isCommitted: true } : {},
+    ),
+    note: broadcasts.every((each) => hasDelivered(each, node))
+      ? undefined
+      : ({ text: text.missed, tone: 'fault', isBold: true } as const),
+  }));
+  return [logs({ rows, columns: 2, heading: text.order, legend: text.legend, noteWidth: 96 })];
+}

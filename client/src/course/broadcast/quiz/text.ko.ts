@@ -1,0 +1,97 @@
+import type { Prompt } from '../../../activities/quiz/quiz.js';
+import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
+import type { DeliverySituation, Message, RelaySituation } from './situation.js';
+import type { text } from './text.js';
+
+const describe = ({ origin, sequence, value }: Message): string =>
+  `${origin}의 ${sequence}번 메시지 “${value}”`;
+const list = (messages: readonly Message[]): string => messages.map(describe).join(', ') || '없음';
+
+function describeArrival({ message, relayedBy }: DeliverySituation | RelaySituation): string {
+  return `${josa(describe(message), '이/가')} ${relayedBy === null ? '' : `${relayedBy}의 중계로 `}도착했습니다.`;
+}
+
+function askDelivery(facts: DeliverySituation): Prompt {
+  const { message, delivered, heldBack, missingCauses } = facts;
+  const causes = missingCauses.map(
+    (cause) =>
+      `${josa(message.origin, '은/는')} ${josa(describe(cause), '을/를')} 전달한 뒤에 이 메시지를 보냈습니다. 그 메시지는 내 노드에 아직 오지 않았습니다.`,
+  );
+  return {
+    message: describeArrival(facts),
+    state: [`전달함: ${list(delivered)}`, `보류 중: ${list(heldBack)}`, ...causes],
+    choices: { deliver: '지금 전달하기', hold: '보류하기', drop: '버리기' },
+  };
+}
+
+function askRelay(facts: RelaySituation): Prompt {
+  return {
+    message: `${describeArrival(facts)} 전달한 다음, 중계도 해야 할까요?`,
+    state: [
+      '처음 받은 메시지입니다.',
+      `장애 감지기가 ${josa(facts.suspects.join(', '), '을/를')} 의심하고 있습니다.`,
+    ],
+    choices: { yes: '지금 중계하기', no: '지금은 중계하지 않기' },
+  };
+}
+
+const book = 'Cachin, Guerraoui, Rodrigues (2011)';
+
+export const broadcastQuiz: typeof text.value = {
+  task: 'FIFO 순서를 보장하는 지연 중계(lazy) 방식의 신뢰성 브로드캐스트에서 노드 5개 중 하나를 맡았습니다. 프로토콜이라면 어떻게 할까요?',
+  glossaryTitle: '전달, 중계, FIFO 순서란?',
+  glossary: [
+    '네트워크에서 받은 메시지를 애플리케이션에 넘기는 것이 전달(deliver)입니다. 받은 메시지를 바로 넘기지 않고 보류할 수도 있습니다.',
+    '송신자는 자기가 브로드캐스트하는 메시지에 1, 2, 3 순으로 번호를 붙입니다. 다른 노드의 메시지를 대신 보내는 것이 중계(relay)입니다.',
+    'FIFO는 선입선출(first in, first out)입니다. 네트워크에서는 메시지가 지연되거나 순서가 바뀔 수 있습니다.',
+  ],
+  rules: {
+    noDuplication: {
+      statement: '메시지는 한 번만 전달합니다. 같은 메시지인지는 원래 송신자와 번호로 판단합니다.',
+      source: `${book} 3.3절, 속성 RB2`,
+    },
+    relay: { statement: '원래 송신자가 의심될 때만 중계합니다.', source: `${book} 3.3절, 알고리즘 3.2` },
+    fifo: {
+      statement: '한 송신자의 메시지는 번호 순서대로 전달합니다.',
+      source: `${book} 3.9절, 알고리즘 3.12`,
+    },
+    causal: {
+      statement: '다른 송신자의 메시지는 기다리지 않습니다. FIFO 순서는 인과 순서보다 약한 보장입니다.',
+      source: `${book} 3.9절`,
+    },
+  },
+  questions: {
+    duplicate: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `이미 전달한 메시지이므로 중복입니다. ${josa(`${facts.relayedBy}`, '이/가')} ${josa(facts.message.origin, '을/를')} 의심하게 되자, 내가 이미 받은 줄 모르고 중계한 것입니다.`,
+    }),
+    sameValue: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `내용은 같지만 번호가 다르므로 중복이 아닙니다. ${josa(facts.message.origin, '이/가')} ${josa(`“${facts.message.value}”`, '을/를')} 두 번 브로드캐스트했습니다.`,
+    }),
+    gap: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `먼저 전달해야 할 ${facts.message.origin}의 ${facts.message.sequence - 1}번 메시지를 앞질러 왔습니다. 다른 송신자의 번호는 상관없습니다. FIFO 순서가 필요 없다면 바로 전달합니다.`,
+    }),
+    gapRemains: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `${facts.message.origin}의 1번 메시지가 아직 오지 않았습니다. 1번이 도착하면 셋을 순서대로 전달합니다.`,
+    }),
+    fillsGap: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `${facts.message.origin}의 바로 다음 메시지입니다. 이어서 보류 중이던 메시지도 전달합니다.`,
+    }),
+    answerFirst: (facts) => ({
+      ...askDelivery(facts),
+      explanation: `${facts.message.origin}의 바로 다음 메시지이고, FIFO 순서의 조건은 그것뿐입니다. 아직 받지 못한 메시지에 대한 답장일 수 있으므로, 인과(causal) 브로드캐스트라면 보류합니다.`,
+    }),
+    originTrusted: (facts) => ({
+      ...askRelay(facts),
+      explanation: `${josa(facts.message.origin, '을/를')} 의심하지 않으므로, 모두에게 보내는 일은 송신자에게 맡깁니다. 메시지는 보관했다가 나중에 의심하게 되면 중계합니다. eager 알고리즘이라면 지금 중계합니다.`,
+    }),
+    originSuspected: (facts) => ({
+      ...askRelay(facts),
+      explanation: `${josa(facts.message.origin, '이/가')} 모두에게 보내기 전에 다운되었을 수 있고, ${facts.relayedBy}도 다운될 수 있습니다. 내 노드가 다운되지 않는 한, 내가 전달한 메시지는 모든 정상 노드가 전달해야 합니다.`,
+    }),
+  },
+};

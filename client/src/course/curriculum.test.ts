@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import { listAssignments } from '@quorate/shared/assignments';
+import { describe, expect, it } from 'vitest';
+import { experimentStep } from '../activities/lesson/lesson.js';
+import { extractFunction } from '../activities/lesson/source-code.js';
+import { course, units } from './curriculum.js';
+
+it('gives every lesson its own id', () => {
+  expect(new Set(course.map(({ id }) => id)).size).toBe(course.length);
+});
+
+it('links every assignment except Bracha’s broadcast to a lesson, and refers to no unknown lesson or assignment', () => {
+  const linked = Object.values(units).flatMap(({ lessons, assignments = {} }) => {
+    expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(assignments)));
+    return Object.values(assignments);
+  });
+  // No lesson teaches that protocol. The editor lists it with the other assignments.
+  expect(new Set([...linked, 'bracha'])).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
+});
+
+it('runs at least 20 lessons on four tabs, and lets at least five switch a rule off', () => {
+  expect(course.filter(({ lesson }) => lesson.nodeCount <= 4).length).toBeGreaterThanOrEqual(20);
+  expect(course.filter(({ lesson }) => lesson.experiment.control === 'rule').length).toBeGreaterThanOrEqual(
+    5,
+  );
+});
+
+describe.each(course)('$id', ({ lesson }) => {
+  it('has at most seven steps, and asks a question in some step but not in the last', () => {
+    const steps = Object.values(lesson.steps);
+    expect(steps.length).toBeLessThanOrEqual(7);
+    expect(steps.some(({ answer }) => answer !== undefined)).toBe(true);
+    expect(steps.at(-1)?.answer).toBeUndefined();
+  });
+
+  it('has a step for its experiment, and a figure for every other step', () => {
+    const undrawn = Object.entries(lesson.steps).filter(([, { figure }]) => figure === undefined);
+    expect(undrawn.map(([name]) => name)).toEqual([experimentStep]);
+  });
+
+  it('links to a function that exists', async () => {
+    const { path, functionName, load } = lesson.code;
+    const source = (await load()).default;
+    expect(source).toBe(readFileSync(path, 'utf8'));
+    expect(extractFunction(source, functionName)).toMatch(new RegExp(`function ${functionName}\\b[^]*\\n}$`));
+  });
+});

@@ -1,0 +1,158 @@
+import { majority, type NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import type { Actor } from '../../../figure/parts/actor.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { voteCount } from '../../../figure/parts/details.js';
+import { type LogCell, logs } from '../../../figure/parts/logs.js';
+import { type Network, network } from '../../../figure/parts/network.js';
+import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { redact } from '../../../ui/redaction/redact.js';
+import { text } from './text.js';
+
+/** The number of writes in each of the lesson's two runs. */
+export const writeCount = 3;
+
+const places = {
+  clientA: { x: 0.12, y: 0.16, side: 'above' },
+  clientB: { x: 0.88, y: 0.16, side: 'above' },
+  left: { x: 0.12, y: 0.76 },
+  right: { x: 0.88, y: 0.76 },
+  middle: { x: 0.5, y: 0.46, side: 'above' },
+} as const;
+
+/** Draws two clients that send their writes straight to two replicas. Each value has its own colour. */
+export function drawDirectWrites(run: TracedRun): Figure {
+  const [clientA = '', left = '', right = '', clientB = ''] = run.voters;
+  const labels = text.value.figure;
+  const getTone = (origin: string, sequence: number) => (origin === clientA ? sequence : writeCount);
+  const listWrites = (node: NodeId): readonly LogCell[] =>
+    run
+      .eventsOf('delivery', node)
+      .filter(({ origin }) => origin === clientA || origin === clientB)
+      .map(({ origin, sequence, preview }) => ({
+        text: redact(preview),
+        tone: getTone(origin, sequence),
+        isCommitted: true,
+      }));
+  const replicas = [left, right];
+  const arrows = keepLatest(run.messages('Broadcast').filter(({ to }) => replicas.includes(to))).map(
+    (message) => {
+      const tone = getTone(message.from, Number(message.summary['sequence']));
+      return {
+        ...message,
+        tone,
+        label: labels.write(listWrites(message.from).find((cell) => cell.tone === tone)?.text ?? ''),
+      };
+    },
+  );
+  const [leftEnd, rightEnd] = replicas.map((node) => listWrites(node)[writeCount - 1]);
+  const hasDiverged = leftEnd && rightEnd && leftEnd.text !== rightEnd.text;
+  const describe = (node: NodeId): Actor => ({
+    ...describeReplica(run, node, listWrites(node)),
+    details: [hasDiverged ? { text: labels.differs, tone: 'fault', isBold: true } : labels.replica],
+  });
+  const actors = [
+    { id: clientA, name: labels.client('A'), isClient: true, ...places.clientA },
+    { id: clientB, name: labels.client('B'), isClient: true, ...places.clientB },
+    { ...describe(left), ...places.left },
+    { ...describe(right), ...places.right },
+  ];
+  const regions = hasDiverged ? [{ ids: replicas, label: '', tone: 'fault' as const }] : [];
+  return drawPanels(run, { actors, arrows, regions }, replicas, listWrites);
+}
+
+/** Draws both writes on their way through the leader, and the other replicas' replies. */
+export function drawAgreedWrites(run: TracedRun): Figure {
+  const order = listEntries(run, run.voters[0] ?? '').map((cell) => cell.text);
+  const appends = keepLatest(run.messages('AppendEntries').filter(({ entries }) => entries > 0));
+  const replies = run
+    .messages('AppendEntriesResponse')
+    .filter(({ summary }) => summary['matchIndex'] === writeCount - 1);
+  return drawConsensus(run, [
+    ...run.voters.slice(0, 2).flatMap((node, i) => describeWrite(run, node, i + 1).slice(0, 1)),
+    ...appends.map((append) => ({ ...append, label: order.join(' → ') })),
+    ...keepFirst(replies).map((reply) => ({ ...reply, label: text.value.figure.reply })),
+  ]);
+}
+
+/** Draws the last write, and the replies that the leader has received. */
+export function drawLastWrite(run: TracedRun): Figure {
+  const [leader = '', ...others] = run.voters;
+  const labels = text.value.figure;
+  const entry = listEntries(run, leader)[writeCount - 1];
+  if (entry === undefined) return drawConsensus(run, []);
+  const appends = run
+    .messages('AppendEntries')
+    .filter(({ entries, summary }) => entries > 0 && summary['prevLogIndex'] === writeCount - 1);
+  const replies = keepFirst(
+    run.messages('AppendEntriesResponse').filter(({ summary }) => summary['matchIndex'] === writeCount),
+  );
+  const silent = others.filter(
+    (node) => !replies.some(({ from, fate }) => from === node && fate === 'delivered'),
+  );
+  const { length } = run.voters;
+  return drawConsensus(
+    run,
+    [
+      ...describeWrite(run, leader, writeCount),
+      ...keepFirst(appends).map((append) => ({
+        ...append,
+        tone: entry.tone,
+        ...(run.isUp(append.to) ? { label: entry.text } : { fate: 'lost' as const }),
+      })),
+      ...replies.map((reply) => ({ ...reply, label: labels.reply })),
+    ],
+    [
+      voteCount(length - silent.length, length, majority(length)),
+      ...silent.map((node) => ({ text: labels.noReply(run.nameOf(node)), isBold: true })),
+    ],
+  );
+}
+
+/** Returns a Raft log in the colours of the first run, whose first value comes last here. */
+function listEntries(run: TracedRun, node: NodeId): readonly LogCell[] {
+  return run.log(node).cells.map((cell, i) => ({ ...cell, tone: ((i + 1) % writeCount) + 1 }));
+}
+
+function describeWrite(run: TracedRun, client: NodeId, index: number): readonly Arrow[] {
+  const entry = listEntries(run, run.voters[0] ?? '')[index - 1];
+  const request = { label: text.value.figure.write(entry?.text ?? ''), tone: entry?.tone };
+  return run
+    .getClientExchange(client)
+    .map((message, i) => (i === 0 ? { ...message, ...request } : { ...message, label: 'OK', tone: 'good' }));
+}
+
+function describeReplica(run: TracedRun, node: NodeId, writes: readonly LogCell[]): Actor {
+  const last = writes.findLast(({ isCommitted }) => isCommitted);
+  return { ...run.node(node), value: last?.text, tone: last?.tone };
+}
+
+function drawConsensus(run: TracedRun, arrows: readonly Arrow[], details: Actor['details'] = []): Figure {
+  const [leader = '', left = '', right = ''] = run.voters;
+  const { client } = text.value.figure;
+  const describe = (node: NodeId) => describeReplica(run, node, listEntries(run, node));
+  const actors = [
+    { ...run.client(leader, client('A')), ...places.clientA },
+    { ...run.client(left, client('B')), ...places.clientB },
+    { ...describe(left), ...places.left },
+    { ...describe(right), ...places.right },
+    { ...describe(leader), ...places.middle, details },
+  ];
+  return drawPanels(run, { actors, arrows }, [left, right, leader], (node) => listEntries(run, node));
+}
+
+function drawPanels(
+  run: TracedRun,
+  spec: Network,
+  replicas: readonly NodeId[],
+  listWrites: (node: NodeId) => readonly LogCell[],
+): Figure {
+  const rows = replicas.map((node) => ({ ...run.node(node), cells: listWrites(node) }));
+  const table = logs({ rows, columns: writeCount, heading: text.value.figure.order, legend: null });
+  // The table reserves the third replica's row, so that the network does not move.
+  return [
+    network({ ...spec, minSize: { width: 324, height: 270 } }),
+    { ...table, minSize: { ...table.minSize, height: 84 } },
+  ];
+}

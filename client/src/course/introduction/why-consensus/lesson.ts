@@ -1,0 +1,130 @@
+import type { NodeId } from '@quorate/shared/core';
+import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { type Nodes, takeNodes } from '../../../activities/stage/nodes.js';
+import type { Stage } from '../../../activities/stage/stage.js';
+import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { dataMessages, listDeliveries, startBroadcastRun } from '../../broadcast/set-up.js';
+import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../../raft/set-up.js';
+import { drawAgreedWrites, drawDirectWrites, drawLastWrite, writeCount } from './figures.js';
+import { type Delays, text } from './text.js';
+
+/**
+ * Replicas that apply writes as they arrive diverge. The first run is best-effort broadcast, in which two nodes
+ * act as clients. The second is Raft.
+ */
+export const whyConsensus = defineLesson({
+  text,
+  nodeCount: 4,
+  code: {
+    path: 'shared/src/protocols/raft/step.ts',
+    functionName: 'commitUpTo',
+    load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
+  },
+  steps: {
+    replicas: { figure: drawDirectWrites },
+    predict: { figure: drawDirectWrites, answer: 'swapped' },
+    diverged: { figure: drawDirectWrites },
+    explore: {},
+    consensus: { figure: drawAgreedWrites },
+    silence: { figure: drawLastWrite },
+    conclusion: { figure: drawLastWrite },
+  },
+  async *play(stage) {
+    const { pizza, tea, soup } = exampleValues.value;
+    const [, left, right] = await startReplicas(stage);
+    yield { step: 'replicas', facts: { left, right, pizza } };
+
+    await beginWrites(stage, 'far');
+    yield { step: 'predict', facts: { left, right, tea, soup } };
+
+    await finishWrites(stage);
+    yield { step: 'diverged', facts: { left, right, tea, soup } };
+    yield { step: 'explore', facts: {} };
+
+    const voters = await startRaft(stage, 3);
+    const [leader, crashed, slow] = voters;
+    await stage.setSpeed(watchingSpeed);
+    await stage.resume();
+    stage.beginSubmit(leader, tea);
+    await untilAppended(stage, tea);
+    await commit(stage, crashed, soup, voters);
+    yield { step: 'consensus', facts: { leader } };
+
+    await stage.crash(crashed);
+    const reply = await stage.hold({ event: 'send' }, [slow]);
+    await stage.setSpeed(closeUpSpeed);
+    await stage.resume();
+    stage.beginSubmit(leader, pizza);
+    await untilStored(stage, writeCount, [leader, slow]);
+    yield { step: 'silence', facts: { leader, crashed, slow } };
+
+    await reply.release();
+    await stage.setSpeed(watchingSpeed);
+    await stage.resume();
+    await untilApplied(stage, writeCount, [leader, slow]);
+    yield { step: 'conclusion', facts: { slow } };
+  },
+  experiment: {
+    control: 'target',
+    values: ['clientA', 'clientB', 'near', 'far'],
+    nodeCount: 4,
+    figure: drawDirectWrites,
+    async *run(stage, delays) {
+      const [, leftReplica, rightReplica] = await startReplicas(stage);
+      yield;
+
+      await beginWrites(stage, delays);
+      await finishWrites(stage);
+      const [left = '', right = ''] = [leftReplica, rightReplica].map((node) =>
+        listDeliveries(stage.events(), node).at(-1),
+      );
+      return { isViolation: left !== right, left, right };
+    },
+  },
+});
+
+/** Writes a first value, and returns client A, the two replicas and client B. */
+async function startReplicas(stage: Stage): Promise<Nodes<4>> {
+  const nodes = await startBroadcastRun(stage, 'best-effort', 4);
+  await stage.resume();
+  stage.beginSubmit(nodes[0], exampleValues.value.pizza);
+  await untilReceived(stage, 1);
+  await stage.pause();
+  return nodes;
+}
+
+/** Makes both clients write, and holds one of the two messages to each replica. */
+async function beginWrites(stage: Stage, delays: Delays): Promise<void> {
+  const [a, left, right, b] = takeNodes(4, stage.status.voters);
+  const delayedClients: Record<Delays, Nodes<2>> = {
+    clientA: [a, a],
+    clientB: [b, b],
+    near: [a, b],
+    far: [b, a],
+  };
+  const [toLeft, toRight] = delayedClients[delays];
+  await stage.hold({ ...dataMessages, to: [left] }, [toLeft]);
+  await stage.hold({ ...dataMessages, to: [right] }, [toRight]);
+  await stage.setSpeed(closeUpSpeed);
+  await stage.resume();
+  stage.beginSubmit(a, exampleValues.value.tea);
+  stage.beginSubmit(b, exampleValues.value.soup);
+  await untilReceived(stage, 2);
+}
+
+async function finishWrites(stage: Stage): Promise<void> {
+  await stage.releaseAll();
+  await stage.resume();
+  await untilReceived(stage, writeCount);
+}
+
+/** Waits until both replicas have received this many writes from the two clients. */
+function untilReceived(stage: Stage, count: number): Promise<void> {
+  const [a, left, right, b] = takeNodes(4, stage.status.voters);
+  const listWrites = (node: NodeId) =>
+    stage
+      .events()
+      .filter((event) => event.type === 'delivery' && event.node === node && [a, b].includes(event.origin));
+  return stage.untilEach([left, right], (node) => listWrites(node).length >= count);
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { labTimeoutMs, playRoomLab, startRoomLab } from '../../testing/labs/room-lab.js';
+import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
+import { labs } from './curriculum.js';
+
+/** Break PBFT needs four players, and has its own tests. */
+const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
+const expectedVerdicts: Record<string, readonly unknown[]> = {
+  'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived'],
+  'get-the-message-through': [
+    'partial',
+    'relayed',
+    expect.stringMatching(/spread|missed/),
+    'different',
+    'same',
+  ],
+};
+
+describe.each(ids)('%s in a simulated room', (id) => {
+  const verdicts = expectedVerdicts[id] ?? expect.fail(`Add ${id} to expectedVerdicts.`);
+
+  it.each([3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
+    const sim = createSimulatedRoom(size + 1, size);
+    await sim.waitFor(sim.host.quorate.groups.split(size));
+    expect(await playRoomLab(sim, id)).toEqual([verdicts]);
+  });
+
+  it('is finished by a group that discusses every step for 90 seconds', async () => {
+    const sim = createSimulatedRoom(4, 2);
+    await sim.waitFor(sim.host.quorate.groups.split(3));
+    const finishing = (await startRoomLab(sim, id)).map((group) => {
+      group.discussionMs = 90_000;
+      return group.finish();
+    });
+    expect(await sim.waitFor(Promise.all(finishing), 2 * labTimeoutMs)).toEqual([verdicts]);
+  });
+
+  it('is finished by one person who sees one tab at a time', async () => {
+    const sim = createSimulatedRoom(5, 3);
+    await sim.waitFor(sim.host.quorate.groups.split(4));
+    const groups = await startRoomLab(sim, id);
+    const showTab = (turn: number): void => {
+      const tabs = sim.openTabs.slice(1);
+      for (const [i, tab] of tabs.entries()) tab.setHidden(i !== turn % tabs.length);
+      sim.clock.after(10_000, () => showTab(turn + 1));
+    };
+    showTab(0);
+    const finishing = groups.map((group) => group.finish());
+    expect(await sim.waitFor(Promise.all(finishing), labTimeoutMs)).toEqual([verdicts]);
+  });
+
+  it('is finished by a study group whose host closes their tab too', async () => {
+    const sim = createSimulatedRoom(4, 1);
+    await sim.waitFor(sim.host.quorate.groups.split(4, { includesHost: true }));
+    expect(await playRoomLab(sim, id)).toEqual([verdicts]);
+  });
+});

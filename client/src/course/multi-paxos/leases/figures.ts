@@ -1,0 +1,168 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure, Panel } from '../../../figure/figure.js';
+import type { Actor } from '../../../figure/parts/actor.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { type BarRow, bars, type Span } from '../../../figure/parts/bars.js';
+import { clock, type Detail } from '../../../figure/parts/details.js';
+import { network } from '../../../figure/parts/network.js';
+import { figureText } from '../../../figure/text.js';
+import { keepLatest } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { text } from './text.js';
+import { grantMs, leaseMs } from './timing.js';
+
+/** Draws the old leader with a reader, the other two nodes with a writer, and the lease on a time axis. */
+export function drawLease(run: TracedRun): Figure {
+  const [leader = '', successor = '', third = ''] = run.voters;
+  const labels = text.value.figure;
+  const isPartitioned = run.isCut(leader, successor);
+  const renewal = keepLatest(
+    run
+      .messages('Heartbeat', 'HeartbeatAck')
+      .filter(({ from, to, fate }) => fate === 'delivered' && [from, to].every((end) => end !== third)),
+  );
+  const actors = [
+    { ...describeNode(run, leader, describeLeaseClock(run)), x: 0.22, y: 0.18 },
+    { ...describeNode(run, successor, describeGrantClock(run)), x: 0.72, y: 0.18 },
+    { ...describeNode(run, third), x: 0.92, y: 0.18 },
+    { ...run.client(leader, labels.reader), x: 0.22, y: 0.85 },
+    { ...run.client(successor, labels.writer), x: 0.72, y: 0.85 },
+  ];
+  const arrows = isPartitioned
+    ? [...describeWrite(run), ...describeRead(run)]
+    : renewal.map((message) => ({
+        ...message,
+        label: message.kind === 'Heartbeat' ? 'Heartbeat' : labels.grant,
+      }));
+  return [
+    network({
+      actors,
+      arrows,
+      isNumbered: true,
+      partitionAt: isPartitioned ? 0.48 : undefined,
+      minSize: { width: 360, height: 260 },
+    }),
+    drawTimeAxis(run),
+  ];
+}
+
+/** Compares the grants with the length of the lease on three clocks: accurate, at the bound, and beyond it. */
+export function drawDriftBound(): Figure {
+  const labels = text.value.figure;
+  const describe = (label: string, rate: number): BarRow => {
+    const endMs = Math.round(leaseMs / rate);
+    const spans: Span[] = [
+      { from: 0, to: Math.min(endMs, grantMs), tone: 1 },
+      { from: grantMs, to: endMs, tone: 'fault' },
+    ];
+    return { label, value: `${endMs} ms`, spans };
+  };
+  const rate = 0.5;
+  return [
+    bars({
+      range: [0, leaseMs / rate],
+      rows: [
+        describe(labels.accurate, 1),
+        describe(labels.atBound, leaseMs / grantMs),
+        describe(labels.slow(100 - 100 * rate), rate),
+      ],
+      marks: [{ from: grantMs, to: grantMs, tone: 'plain', label: labels.grantsExpire }],
+    }),
+  ];
+}
+
+function describeNode(run: TracedRun, id: NodeId, dial?: Detail): Actor {
+  const state = run.observe(id);
+  return {
+    ...run.node(id),
+    value: run.getAppliedCommand(id),
+    tone: state?.appliedIndex || undefined,
+    isLeader: state?.leader === id,
+    details: [dial],
+  };
+}
+
+/** Returns the old leader's last heartbeat that its successor received. */
+function findRenewal(run: TracedRun) {
+  const [leader, successor] = run.voters;
+  return run
+    .messages('Heartbeat')
+    .findLast(({ from, to, fate }) => from === leader && to === successor && fate === 'delivered')?.tracked;
+}
+
+function getLeaseEndMs(run: TracedRun): number {
+  return run.view.nodes.get(run.voters[0] ?? '')?.leases.held.at(-1)?.untilMs ?? 0;
+}
+
+function getClockRate({ faults }: TracedRun): number {
+  return faults.find((fault) => fault.kind === 'clock')?.rate ?? 1;
+}
+
+function describeLeaseClock(run: TracedRun): Detail {
+  return describeDial(
+    text.value.figure.ownLease,
+    leaseMs - (getLeaseEndMs(run) - run.nowMs) * getClockRate(run),
+    leaseMs,
+  );
+}
+
+function describeGrantClock(run: TracedRun): Detail {
+  return describeDial(text.value.figure.grant, run.nowMs - (findRenewal(run)?.endMs ?? 0), grantMs);
+}
+
+function describeDial(name: string, elapsedMs: number, totalMs: number): Detail {
+  const { expired, elapsed } = text.value.figure;
+  return clock(
+    elapsedMs / totalMs,
+    elapsedMs >= totalMs ? expired(name) : elapsed(name, Math.max(0, Math.round(elapsedMs)), totalMs),
+  );
+}
+
+function describeRead(run: TracedRun): readonly Arrow[] {
+  const [leader = ''] = run.voters;
+  const labels = text.value.figure;
+  const sinceClock = run.eventsOf('cuts', leader).at(-1)?.clock ?? Number.POSITIVE_INFINITY;
+  const value = run.getCommand(Number(run.notes('read-by-lease', leader).at(-1)?.data['index']));
+  return run
+    .getClientExchange(leader)
+    .filter((message) => message.clock >= sinceClock)
+    .map((message) =>
+      message.to === leader
+        ? { ...message, label: labels.read }
+        : { ...message, label: value && labels.stale(value), tone: 'fault' },
+    );
+}
+
+function describeWrite(run: TracedRun): readonly Arrow[] {
+  const [, successor = ''] = run.voters;
+  const label = text.value.figure.write(run.getCommand(2) ?? '');
+  return run.getClientExchange(successor).map((message) => ({
+    ...message,
+    tone: 2,
+    label: message.to === successor ? label : 'OK',
+  }));
+}
+
+function drawTimeAxis(run: TracedRun): Panel {
+  const [leader = '', successor = ''] = run.voters;
+  const labels = text.value.figure;
+  const from = findRenewal(run)?.sentMs ?? run.nowMs;
+  const elected = run.eventsOf('role', successor).find((event) => event.role === 'leading');
+  const leading = { from: elected === undefined ? run.nowMs : run.getTimeMs(elected), to: run.nowMs };
+  const overlap = { from: leading.from, to: Math.min(run.nowMs, getLeaseEndMs(run)) };
+  return bars({
+    range: [from, Math.max(from + 1.7 * grantMs, run.nowMs)],
+    rows: [
+      {
+        label: labels.lease(run.nameOf(leader), Math.round(100 - 100 * getClockRate(run))),
+        spans: [{ from, to: getLeaseEndMs(run), tone: 1 }],
+      },
+      { label: labels.leads(run.nameOf(successor)), spans: [{ ...leading, tone: 2 }] },
+    ],
+    marks: [
+      overlap.to > overlap.from && describeRead(run).length > 0
+        ? { ...overlap, tone: 'fault', label: labels.overlap }
+        : { from: run.nowMs, to: run.nowMs, tone: 'muted', label: figureText.value.now },
+    ],
+  });
+}

@@ -1,0 +1,97 @@
+import type { Figure, Panel } from '../../../figure/figure.js';
+import { bars } from '../../../figure/parts/bars.js';
+import { logs } from '../../../figure/parts/logs.js';
+import { type Band, type Row, sequence } from '../../../figure/parts/sequence.js';
+import { getClientId, keepFirst, type TracedMessage } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { text } from './text.js';
+
+/** One round trip. Its phase is also its colour. */
+type Round = { readonly phase: 1 | 2; readonly requests: Row; readonly replies: Row };
+
+const slotCount = 3;
+
+export function drawRounds(run: TracedRun): Figure {
+  return [drawSequence(run, ({ requests, replies }) => [requests, replies]), drawSlots(run)];
+}
+
+/** Draws one row for each round trip, and compares their number with plain Paxos. */
+export function drawCost(run: TracedRun): Figure {
+  const labels = text.value.figure;
+  const measured = listRounds(run).map(({ phase }) => phase);
+  const describeBar = (label: string, phases: readonly number[]) => ({
+    label,
+    value: labels.roundTrips(phases.length),
+    spans: phases.map((tone, i) => ({ from: i, to: i + 0.9, tone })),
+  });
+  const rows = [
+    describeBar(labels.plain, Array.from({ length: slotCount }, () => [1, 2]).flat()),
+    describeBar('Multi-Paxos', measured),
+  ];
+  const comparison = { ...bars({ range: [0, 2 * slotCount], rows }), minSize: drawSlots(run).minSize };
+  return [drawSequence(run, ({ requests }) => [requests]), comparison];
+}
+
+function drawSequence(run: TracedRun, getRows: (round: Round) => readonly Row[]): Panel {
+  const nodes = run.voters.map((id) => ({ ...run.node(id), isLeader: run.observe(id)?.role === 'leading' }));
+  const rows = listRounds(run).map(
+    (round): Band => ({
+      tone: round.phase,
+      label: text.value.figure.phase(round.phase),
+      rows: getRows(round),
+    }),
+  );
+  return sequence({
+    actors: [run.client(''), ...nodes],
+    rows,
+    rowCount: 8,
+    captionLines: 1,
+    gutterWidth: 46,
+  });
+}
+
+function drawSlots(run: TracedRun): Panel {
+  const { slot: heading, chosen: legend } = text.value.figure;
+  const rows = run.voters
+    .map((node) => run.log(node))
+    .map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, tone: 2 })) }));
+  return logs({ rows, columns: slotCount, heading, legend });
+}
+
+/** Maximum number of rounds to consider. A hostile node could report any number. */
+const maxRounds = 16;
+
+function listRounds(run: TracedRun): readonly Round[] {
+  const labels = text.value.figure;
+  const getKey = ({ epoch, summary }: TracedMessage): string => `${epoch} ${summary['slot']}`;
+  const [requests, replies] = [run.messages('Prepare', 'Accept'), run.messages('Promise', 'Accepted')];
+  return [...new Map(requests.map((each) => [getKey(each), each]))]
+    .slice(0, maxRounds)
+    .map(([key, { kind, from, epoch, summary }]) => {
+      const phase = kind === 'Prepare' ? 1 : 2;
+      const select = (messages: readonly TracedMessage[], label: string): Row =>
+        keepFirst(messages.filter((each) => getKey(each) === key)).map((each) => ({
+          ...each,
+          label,
+          tone: phase,
+        }));
+      if (phase === 1) {
+        const label = labels.prepare(epoch, Number(summary['after']) + 1);
+        return { phase, requests: select(requests, label), replies: select(replies, `Promise ${epoch}`) };
+      }
+      const slot = Number(summary['slot']);
+      const submission = {
+        id: key,
+        from: getClientId(''),
+        to: from,
+        fate: 'delivered',
+        label: run.getCommand(slot),
+        tone: 'plain',
+      } as const;
+      return {
+        phase,
+        requests: [submission, ...select(requests, labels.accept(epoch, slot))],
+        replies: select(replies, 'Accepted'),
+      };
+    });
+}

@@ -1,0 +1,77 @@
+import { majority } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
+import { voteCount } from '../../../figure/parts/details.js';
+import { network } from '../../../figure/parts/network.js';
+import type { TracedMessage } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { describeMessage, describeProposer, listRounds, placeAcceptors } from '../figure-parts.js';
+import { listChosenValues } from '../set-up.js';
+import { paxosFigureText } from '../text.js';
+
+const acceptorCount = 3;
+
+export function drawPhase1(run: TracedRun): Figure {
+  const promises = listRounds(run, 1, 'Promise').flat();
+  const prepares = listRounds(run, 1, 'Prepare')
+    .flat()
+    .filter(({ to }) => !promises.some(({ from }) => from === to));
+  return drawRoles(run, [...prepares, ...promises]);
+}
+
+/** Draws the Accept messages, and then the acceptances on their way to the learner. */
+export function drawPhase2(run: TracedRun): Figure {
+  const [, learner] = run.voters;
+  const acceptances = listRounds(run, 1, 'Accepted')
+    .flat()
+    .filter(({ to, fate }) => to === learner && fate !== 'held');
+  return drawRoles(run, acceptances.length > 0 ? acceptances : listRounds(run, 1, 'Accept').flat());
+}
+
+function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
+  const [proposer = '', learner = '', ...acceptors] = run.voters;
+  const text = paxosFigureText.value;
+  const countVotes = (kind: string, node: string) => {
+    const { length } = listRounds(run, 1, kind)
+      .flat()
+      .filter(({ to, fate }) => to === node && fate === 'delivered');
+    return (
+      length > 0 &&
+      messages.some((each) => each.kind === kind) &&
+      voteCount(length, acceptorCount, majority(acceptorCount))
+    );
+  };
+  const learned = run.observe(learner)?.detail['chosenValue']?.toString();
+  const proposing = describeProposer(run, proposer);
+  const actors = [
+    {
+      ...proposing,
+      details: [...(proposing.details ?? []), countVotes('Promise', proposer)],
+      x: 0.37,
+      y: 0.11,
+      side: 'left' as const,
+    },
+    {
+      ...run.node(learner),
+      value: learned,
+      tone: learned === undefined ? undefined : 1,
+      details: [text.learner, countVotes('Accepted', learner)],
+      x: 0.63,
+      y: 0.11,
+      side: 'right' as const,
+    },
+    ...placeAcceptors(run, acceptors),
+  ];
+  const ids = run.notes('accepted').map(({ node }) => node);
+  const regions = listChosenValues(run.events).map((value) => ({
+    ids,
+    label: text.chosen(value),
+    tone: 1,
+    isLabelBelow: true,
+  }));
+  const arrows = messages.map((message) => {
+    const arrow = describeMessage(run, message);
+    return message.kind === 'Accept' ? markIfNotSentYet(arrow) : arrow;
+  });
+  return [network({ actors, regions, arrows })];
+}

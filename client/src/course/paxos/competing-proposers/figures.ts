@@ -1,0 +1,85 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import type { Actor } from '../../../figure/parts/actor.js';
+import { type LocalEvent, type Sequence, sequence } from '../../../figure/parts/sequence.js';
+import { figureText } from '../../../figure/text.js';
+import type { TracedMessage } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { describeAcceptor, describeMessage } from '../figure-parts.js';
+import { listChosenValues } from '../set-up.js';
+import { paxosFigureText } from '../text.js';
+import { text } from './text.js';
+
+type Exchange = { readonly request: TracedMessage; readonly reply: TracedMessage | undefined };
+
+/** Draws the requests that one acceptor has handled with its replies, and then the pending ones. */
+export function drawExchanges(run: TracedRun): Figure {
+  const chosen = listChosenValues(run.events);
+  const rows = listExchanges(run).flatMap(({ request, reply }) => {
+    const value = run.notes('accepted').find(({ data }) => data['ballot'] === request.epoch)?.data['value'];
+    const position = reply?.kind === 'Accepted' ? chosen.indexOf(String(value)) : -1;
+    const choice: LocalEvent = {
+      at: request.to,
+      text: paxosFigureText.value.chosen(String(value)),
+      tone: position > 0 ? 'fault' : 'good',
+      isBold: true,
+    };
+    const outcome = position >= 0 ? choice : reply && describeMessage(run, reply);
+    const arrow = describeMessage(run, request);
+    // Rows are in order of arrival, and the script delays every Accept that is refused.
+    const isLate = request.kind === 'Accept' && reply?.kind === 'Refused';
+    return [
+      [isLate ? { ...arrow, label: figureText.value.late(arrow.label ?? '') } : arrow],
+      outcome === undefined ? [] : [outcome],
+    ];
+  });
+  return drawDuel(run, rows);
+}
+
+/** Draws only the requests, so that several rounds fit. */
+export function drawRequests(run: TracedRun): Figure {
+  const rows = listExchanges(run).map(({ request, reply }) => {
+    const label = text.value.figure.refused(`${request.kind} ${request.epoch}`);
+    return [{ ...describeMessage(run, request), ...(reply?.kind === 'Refused' && { label }) }];
+  });
+  return drawDuel(run, rows);
+}
+
+function drawDuel(run: TracedRun, rows: Sequence['rows']): Figure {
+  const [winner = '', loser = '', acceptor = ''] = run.voters;
+  const name = text.value.figure.oneOfThree(run.nameOf(acceptor));
+  const actors = [
+    describeRival(run, winner),
+    { ...describeAcceptor(run, acceptor), name },
+    describeRival(run, loser),
+  ];
+  return [sequence({ actors, rows, rowCount: 7 })];
+}
+
+/** Returns a proposer with the parts of its latest proposal number. */
+function describeRival(run: TracedRun, node: NodeId): Actor {
+  const [id, { length }] = [run.voters.indexOf(node) + 1, run.voters];
+  const ballot = Number(run.notes('ballot-begun', node).at(-1)?.data['ballot'] ?? id);
+  return {
+    ...run.node(node),
+    tone: id,
+    details: [`${ballot} = ${(ballot - id) / length}×${length} + id ${id}`],
+  };
+}
+
+function listExchanges(run: TracedRun): readonly Exchange[] {
+  const [, , acceptor] = run.voters;
+  const replies = run.messages('Promise', 'Accepted', 'Refused').filter(({ from }) => from === acceptor);
+  const requests = run.messages('Prepare', 'Accept').filter(({ to }) => to === acceptor);
+  const exchanges = requests.map((request) => ({
+    request,
+    reply: replies.find(
+      ({ to, epoch, kind }) =>
+        to === request.from && epoch === request.epoch && (request.kind === 'Prepare' || kind !== 'Promise'),
+    ),
+  }));
+  const answered = replies.flatMap((reply) => exchanges.find((each) => each.reply === reply) ?? []);
+  const pending = exchanges.filter(({ reply }) => reply === undefined);
+  const isHeld = ({ request }: Exchange): boolean => request.fate === 'held';
+  return [...answered, ...pending.filter((each) => !isHeld(each)), ...pending.filter(isHeld)];
+}

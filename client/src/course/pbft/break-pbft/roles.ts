@@ -1,0 +1,51 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Facts } from '../../../activities/lesson/lesson.js';
+import { type Nodes, takeNodes, without } from '../../../activities/stage/nodes.js';
+import { findRequest, type SlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
+
+export type PlayerCount = 1 | 2;
+
+/**
+ * The names of the facts that keep the roles of the latest attack by one replica and by two, and the number of
+ * correct replicas that voted for tea in the former.
+ */
+export const roleFacts = { 1: 'loneRoles', 2: 'collusionRoles', loneTeaVotes: 'loneTeaVotes' } as const;
+
+/** Returns the facts that list an attack's replicas: the Byzantine ones first, and any that voted for tea last. */
+export function recordRoles(history: SlotHistory, players: readonly NodeId[], count: PlayerCount) {
+  const [primary = ''] = history.replicas;
+  const correct = without(history.replicas, ...players);
+  const withTea = correct.filter((node) => findRequest(history, 'PrePrepare', primary, node) === 1);
+  return {
+    [roleFacts[count]]: [...players, ...without(correct, ...withTea), ...withTea],
+    ...(count === 1 && { [roleFacts.loneTeaVotes]: withTea.length }),
+  };
+}
+
+/** Returns the list that `recordRoles` made, or undefined if the group has not played that attack. */
+export function findPlayedRoles(facts: Facts, count: PlayerCount): Nodes<4> | undefined {
+  const roles = facts[roleFacts[count]];
+  return typeof roles === 'object' && roles.length === 4 ? takeNodes(4, roles) : undefined;
+}
+
+/**
+ * Chooses the replicas and the Byzantine players. The primary is a member who did not attack last time. A single
+ * player is the primary half of the time, because the primary can do the most. A Byzantine backup is sampled
+ * from all three, so that earlier attempts rule out nobody.
+ */
+export function dealRoles(members: readonly NodeId[], count: PlayerCount, kept: Facts) {
+  const previous =
+    findPlayedRoles(kept, count)?.slice(0, count) ?? findPlayedRoles(kept, 1)?.slice(0, 1) ?? [];
+  const replicas = takeNodes(4, [
+    ...without(members, ...previous),
+    ...members.filter((node) => previous.includes(node)),
+  ]);
+  const [primary, ...backups] = replicas;
+  const backup = backups[sampleIndex(backups.length)] ?? '';
+  return { replicas, players: count === 2 ? [primary, backup] : [sampleIndex(2) === 0 ? primary : backup] };
+}
+
+function sampleIndex(length: number): number {
+  const [sample = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return Math.floor((sample / 2 ** 32) * length);
+}

@@ -1,0 +1,92 @@
+import { manualPhases, type NodeId } from '@quorate/shared/core';
+import { isSecrecyHold } from '@quorate/shared/runtime';
+import { labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
+import type { LabStep, Round } from '../../../activities/lab/lab.js';
+import type { Stage } from '../../../activities/stage/stage.js';
+import { requireControl } from '../../../cluster/cluster.js';
+import { listKnownPlayers } from '../../../features/byzantine/manual/ChoiceForm.js';
+import { releasePhase } from '../../../features/byzantine/manual/phases.js';
+import { readSlotHistory, violatesAgreement } from '../../../features/byzantine/manual/slot-messages.js';
+import { startContestedSlot } from '../contested-slot.js';
+import { encodeHistory, getSlot, type SecretFacts } from './facts.js';
+import { dealRoles, type PlayerCount, recordRoles } from './roles.js';
+import { Briefing, createPhaseView, EmptyView, Reveal } from './SecretViews.js';
+
+/** How long the reveal waits for the trace and the role of a tab that does not respond. */
+const revealTimeoutMs = 15_000;
+
+/** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
+export function createSecretRound(
+  playerCount: PlayerCount,
+): Pick<Round<SecretFacts>, 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
+  return {
+    async setUp(stage, members, kept) {
+      const { replicas, players } = dealRoles(members, playerCount, kept);
+      const { sequence, digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
+      return { replicas, primary: replicas[0], playerCount, sequence, digests };
+    },
+    steps: {
+      briefing: { View: Briefing, isAnonymous: true },
+      prePrepare: createPhase(0, 30_000),
+      prepare: createPhase(1, 20_000),
+      commit: createPhase(2, 20_000),
+      accuse: createPhase(3, 20_000),
+      reveal,
+    },
+    Result: Reveal,
+    drawnVerdicts: ['held', 'violated', 'silent'],
+  };
+}
+
+/**
+ * Returns the step in which the messages of `sentCount` phases have been sent. In a group it lasts for
+ * `durationMs` whatever the players do, so that its length reveals nobody.
+ */
+function createPhase(sentCount: number, durationMs: number): LabStep<SecretFacts> {
+  return {
+    async enter({ stage }) {
+      for (const phase of manualPhases.slice(0, sentCount))
+        await stage.control(({ breakpoints }, run) => releasePhase(breakpoints, phase, run));
+    },
+    check({ stage, elapsedMs }) {
+      // A member who ends the secrecy from the console ends the attempt for everyone.
+      if (listSecrecyHolds(stage).length === 0) return { verdict: 'abandoned' };
+      const isSolo = requireControl(stage.cluster).setOwnNode !== null;
+      // The secrecy may have been ended and restored since the last check.
+      if (!isSolo && stage.cluster.byzantineNodes.value.some(({ revealed }) => revealed))
+        return { verdict: 'abandoned' };
+      return !isSolo && elapsedMs >= durationMs && {};
+    },
+    View: createPhaseView(sentCount, durationMs),
+  };
+}
+
+const reveal: LabStep<SecretFacts> = {
+  async enter({ stage }) {
+    for (const { id } of listSecrecyHolds(stage))
+      await stage.control(({ breakpoints }) => breakpoints.remove(id));
+    // Each replica traces the new speed. Once that event has arrived, so has everything that was withheld.
+    await stage.setSpeed(labSpeed);
+  },
+  check({ stage, facts, elapsedMs }) {
+    const events = stage.events();
+    const hasReported = (node: NodeId): boolean =>
+      events.some((event) => event.node === node && 'speed' in event && event.speed === labSpeed);
+    const players = facts.replicas.filter((node) => listKnownPlayers(stage.cluster).includes(node));
+    const arePlayersKnown = players.length === facts.playerCount;
+    if (!(arePlayersKnown && listUp(stage).every(hasReported)) && elapsedMs < revealTimeoutMs) return false;
+    if (!arePlayersKnown) return { verdict: 'abandoned' };
+    const history = readSlotHistory(events, facts.replicas, getSlot(facts));
+    const hasSent = history.messages.some(({ from, to }) => players.includes(from) && !players.includes(to));
+    if (!hasSent) return { verdict: 'silent', facts: encodeHistory(history, players) };
+    return {
+      verdict: violatesAgreement(history, players) ? 'violated' : 'held',
+      facts: { ...encodeHistory(history, players), ...recordRoles(history, players, facts.playerCount) },
+    };
+  },
+  View: EmptyView,
+};
+
+function listSecrecyHolds({ cluster }: Stage) {
+  return requireControl(cluster).breakpoints.list().filter(isSecrecyHold);
+}

@@ -1,0 +1,166 @@
+import { byzantineQuorumSize, type NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../figure/figure.js';
+import type { Actor } from '../../figure/parts/actor.js';
+import type { Arrow } from '../../figure/parts/arrow.js';
+import { network } from '../../figure/parts/network.js';
+import { type Badge, badgeHeight, type Phase, phases } from '../../figure/parts/phases.js';
+import { figureText } from '../../figure/text.js';
+import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
+import type { TracedRun } from '../../figure/traced-run.js';
+import { summarizeCommand } from '../../model/narration/command-entry.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { findSlot } from './queries.js';
+import { pbftFigureText } from './text.js';
+
+/** The colours of the two commands in every PBFT lesson. */
+export const tones = { pizza: 1, tea: 2 } as const;
+
+/** Returns the command with this digest. Pizza is the one to which the first primary's own log gives number 1. */
+export function describeRequest(
+  run: TracedRun,
+  digest: unknown,
+): { readonly text: string; readonly tone: number } {
+  const first = findSlot(run.observe(run.voters[0] ?? ''), 1)?.digest ?? digest;
+  const name = digest === first ? 'pizza' : 'tea';
+  const accepted = run.eventsOf('proposed').find((event) => event.digest === digest);
+  // The trace has a command's text only once some replica has accepted it.
+  if (accepted === undefined) return { text: run.getExample(name), tone: tones[name] };
+  const command = accepted.entries[0]?.[1] ?? figureText.value.internalEntries['no-op'];
+  return { text: redact(summarizeCommand(command)), tone: tones[name] };
+}
+
+export function describeReplica(run: TracedRun, id: NodeId, view = 0): Actor {
+  const isLeader = id === run.voters[view];
+  return { ...run.node(id), isLeader, details: [pbftFigureText.value[isLeader ? 'primary' : 'backup']] };
+}
+
+/** Returns the messages of one kind that have left their senders, without retransmissions. */
+export function listSent(
+  run: TracedRun,
+  kind: string,
+  matches: (message: TracedMessage) => boolean = () => true,
+): readonly TracedMessage[] {
+  return keepFirst(run.messages(kind).filter((message) => message.fate !== 'held' && matches(message)));
+}
+
+/** Returns the messages of one phase, in the colours of their requests. */
+export function listPhaseMessages(
+  run: TracedRun,
+  kind: string,
+  sequence = 1,
+  view = 0,
+): readonly (TracedMessage & Arrow)[] {
+  return listSent(run, kind, ({ summary, epoch }) => summary['sequence'] === sequence && epoch === view).map(
+    (message) => {
+      const { text, tone } = describeRequest(run, message.summary['digest']);
+      return { ...message, tone, label: `#${sequence} ${text}` };
+    },
+  );
+}
+
+/** Returns each correct replica's progress at a sequence number, with the request that it has accepted. */
+export function listProgress(run: TracedRun, sequence = 1, view = 0) {
+  return run.voters.flatMap((at) => {
+    const slot = findSlot(run.observe(at), sequence);
+    return slot?.epoch !== view || run.node(at).isByzantine
+      ? []
+      : { ...slot, ...describeRequest(run, slot.digest), at };
+  });
+}
+
+/** Returns the columns of the three phases, with each correct replica's request and its counts of votes. */
+export function describePhases(run: TracedRun, sequence = 1, view = 0): readonly [Phase, Phase, Phase] {
+  const progress = listProgress(run, sequence, view);
+  const quorum = byzantineQuorumSize(run.voters.length);
+  const describeVoting = (kind: string, count: 'prepares' | 'commits'): Phase => {
+    const arrows = listPhaseMessages(run, kind, sequence, view);
+    const badges = progress
+      .filter((slot) => slot[count] > 0 && (arrows.length > 0 || slot[count] >= quorum))
+      .map(
+        ({ at, tone, [count]: votes }): Badge => ({
+          at,
+          tone,
+          text: `${votes}`,
+          paint: votes >= quorum ? 'solid' : 'outline',
+        }),
+      );
+    return { title: kind.toLowerCase(), width: 66, arrows, badges, badgeWidth: badgeHeight };
+  };
+  const prePrepare: Phase = {
+    title: 'pre-prepare',
+    subtitle: `#${sequence}`,
+    width: 80,
+    arrows: listPhaseMessages(run, 'PrePrepare', sequence, view),
+    badges: progress.map(({ at, text, tone }) => ({ at, text, tone, paint: 'outline' })),
+    badgeWidth: 42,
+  };
+  return [prePrepare, describeVoting('Prepare', 'prepares'), describeVoting('Commit', 'commits')];
+}
+
+/** Draws the three phases of sequence number 1, and how far each correct replica has got. */
+export function drawContest(
+  run: TracedRun,
+  view = 0,
+  columns: readonly Phase[] = describePhases(run),
+): Figure {
+  const text = pbftFigureText.value;
+  const badges = listProgress(run, 1, view).map(({ at, tone, phase }): Badge => {
+    if (phase === 'executed') return { at, tone, text: text.executed, paint: 'solid' };
+    return phase === 'prepared' || phase === 'committed'
+      ? { at, tone, text: text.prepared, paint: 'outline' }
+      : { at, tone: 'muted', text: text.noQuorum, paint: 'dashed' };
+  });
+  return [
+    phases({
+      actors: run.voters.map((id) => describeReplica(run, id, view)),
+      columns: [...columns, { title: text.result, width: 84, badges, badgeWidth: 78 }],
+      note: text.voteNote(byzantineQuorumSize(run.voters.length)),
+    }),
+  ];
+}
+
+/** Draws two clients' requests to the primary, and the PRE-PREPARE that it has sent to each of three backups. */
+export function drawRivalRequests(run: TracedRun): Figure {
+  const [primary = '', ...backups] = run.voters;
+  const clients = run.voters.slice(-2);
+  const requests = (['pizza', 'tea'] as const).flatMap((name, i) =>
+    listSent(run, 'Request', ({ from, to }) => from === getClientId(clients[i] ?? '') && to === primary).map(
+      (request) => ({ ...request, label: run.getExample(name), tone: tones[name] }),
+    ),
+  );
+  const prePrepares = listPhaseMessages(run, 'PrePrepare');
+  const progress = listProgress(run);
+  const actors = [
+    ...clients.map((id, i) => ({ ...run.client(id), x: 0.07 + 0.86 * i, y: 0.15 })),
+    { ...describeReplica(run, primary), x: 0.5, y: 0.35, side: 'above' as const },
+    ...backups.map((id, i) => {
+      const slot = progress.find(({ at }) => at === id);
+      return { ...run.node(id), value: slot?.text, tone: slot?.tone, x: 0.1 + 0.4 * i, y: 0.77 };
+    }),
+  ];
+  return [network({ actors, arrows: [...requests, ...prePrepares] })];
+}
+
+/** Returns the columns of the last replica's client: its request for a sequence number, and the replies. */
+export function describeClientPhases(
+  run: TracedRun,
+  sequence: number,
+): readonly [request: Phase, reply: Phase] {
+  const text = pbftFigureText.value;
+  const client = getClientId(run.voters.at(-1) ?? '');
+  const numbers = new Set(
+    run.messages('Request').flatMap(({ from, summary }) => (from === client ? [summary['number']] : [])),
+  );
+  const number = [...numbers][sequence - 1];
+  const list = (kind: string, receiver: string | undefined) =>
+    listSent(
+      run,
+      kind,
+      ({ from, to, summary }) =>
+        summary['number'] === number && to === receiver && [from, to].includes(client),
+    ).map((message) => ({ ...message, tone: sequence === 1 ? tones.pizza : tones.tea }));
+  return [
+    { title: text.request, width: 52, arrows: list('Request', run.voters[0]) },
+    { title: text.reply, width: 36, arrows: list('Reply', client) },
+  ];
+}

@@ -1,0 +1,69 @@
+import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { takeNodes, without } from '../../../activities/stage/nodes.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { drawContest, drawRivalRequests } from '../figure-parts.js';
+import { listViolatedInvariants } from '../queries.js';
+import {
+  findDeceivedBackup,
+  runAttack,
+  sendRivalPrePrepares,
+  startWithRivalRequests,
+} from '../rival-requests.js';
+import { untilExecuted } from '../set-up.js';
+import { drawBound, drawQuorums, drawVotes } from './figures.js';
+import { text } from './text.js';
+
+/** Two quorums share f + 1 replicas, so agreement holds unless more than f are Byzantine (PBFT, section 4.2). */
+export const whyThreeFPlusOne = defineLesson({
+  text,
+  nodeCount: 4,
+  code: {
+    path: 'shared/src/core/quorum.ts',
+    functionName: 'byzantineQuorumSize',
+    load: () => import('../../../../../shared/src/core/quorum.ts?raw'),
+  },
+  steps: {
+    overlap: { figure: drawQuorums },
+    predict: { figure: drawRivalRequests, answer: 'tea' },
+    violated: { figure: (run, facts) => (facts === undefined ? drawContest(run) : drawVotes(run)) },
+    explore: {},
+    conclusion: { figure: drawBound },
+  },
+  async *play(stage) {
+    const { pizza, tea } = exampleValues.value;
+    const prePrepares = await startWithRivalRequests(stage, 4);
+    const [primary, partner, ...correct] = takeNodes(4, stage.status.voters);
+    const colluders = [primary, partner];
+    yield {
+      step: 'overlap',
+      facts: { primary, partner, pizza, tea },
+      task: { action: 'becomeByzantine', strategy: 'colluding', nodes: colluders },
+    };
+
+    const prepares = await sendRivalPrePrepares(stage, prePrepares, colluders);
+    const deceived = findDeceivedBackup(stage);
+    const [other] = takeNodes(1, without(correct, deceived));
+    yield { step: 'predict', facts: { primary, partner, deceived, pizza, tea } };
+
+    await prepares.release();
+    await stage.resume();
+    await untilExecuted(stage, correct, 1);
+    await stage.until(() => listViolatedInvariants(stage.cluster.safety()).includes('agreement'));
+    yield { step: 'violated', facts: { other, deceived, pizza, tea } };
+    yield { step: 'explore', facts: {} };
+    yield { step: 'conclusion', facts: {} };
+  },
+  experiment: {
+    control: 'target',
+    // Clusters of 3f and 3f + 1 replicas. At these sizes, the implementation's quorum is n − f.
+    values: [3, 4, 6, 7],
+    nodeCount: 7,
+    figure: (run, _, result) => (result === undefined ? drawContest(run) : drawVotes(run)),
+    async *run(stage, n) {
+      const f = Math.floor(n / 3);
+      const requests = Array.from({ length: n - f }, (_, i) => (i < (n - f) / 2 ? 0 : 1));
+      const executed = yield* runAttack(stage, f, requests);
+      return { isViolation: new Set(executed).size > 1 };
+    },
+  },
+});

@@ -1,0 +1,53 @@
+import type { Figure } from '../../../figure/figure.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { logs } from '../../../figure/parts/logs.js';
+import { network, triangle } from '../../../figure/parts/network.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { clientId, describeClient, describeLastCommand, flagConflicts, markEntries } from '../entry-parts.js';
+import { describeAppends, describeElection, describeNode } from '../figure-parts.js';
+
+const clientPlace = { x: 0.92, y: 0.18, side: 'above' } as const;
+
+export function drawReplication(run: TracedRun): Figure {
+  const [leader = ''] = run.voters;
+  const appends = describeAppends(run, leader).filter(({ to }) => !run.isCut(leader, to));
+  return drawCluster(run, run.isUp(leader) ? [...describeLastCommand(run, leader), ...appends] : []);
+}
+
+/** Draws the election of the node that is behind, and then the entries that it sends if it has won. */
+export function drawElection(run: TracedRun): Figure {
+  const [, successor = '', behind = ''] = run.voters;
+  const election = describeElection(run, behind, { showsLastEntry: true });
+  const votes = election.filter(({ to }) => to === behind);
+  const appends = describeAppends(run, behind);
+  if (appends.length > 0)
+    return drawCluster(run, [...votes, ...describeLastCommand(run, behind), ...appends]);
+  const isRefused = run.notes('vote-refused', successor).length > 0;
+  return drawCluster(run, election, isRefused ? [successor, behind] : []);
+}
+
+export function drawRepair(run: TracedRun): Figure {
+  const [, successor = ''] = run.voters;
+  const appends = describeAppends(run, successor);
+  return drawCluster(run, appends.length === 0 ? describeElection(run, successor) : appends);
+}
+
+/** Marks the last entry of each node in `compared`. */
+function drawCluster(run: TracedRun, arrows: readonly Arrow[], compared: readonly string[] = []): Figure {
+  const [leader = '', successor = '', behind = ''] = run.voters;
+  const actors = [
+    { ...describeNode(run, leader), ...triangle.top, side: 'left' as const },
+    { ...describeNode(run, successor), ...triangle.left },
+    { ...describeNode(run, behind), ...triangle.right },
+    ...(arrows.some(({ from }) => from === clientId) ? [{ ...describeClient(), ...clientPlace }] : []),
+  ];
+  const cuts = run.isUp(leader) && run.isCut(leader, behind) ? [[leader, behind] as const] : [];
+  const rows = markEntries(
+    run,
+    (node, index) => compared.includes(node) && index === run.observe(node)?.lastIndex,
+  );
+  return [
+    network({ actors, arrows, cuts, isNumbered: true }),
+    logs({ rows: flagConflicts(rows), columns: 2, hasHistory: true }),
+  ];
+}

@@ -1,0 +1,87 @@
+import { majority, type NodeId } from '@quorate/shared/core';
+import type { Actor } from '../../figure/parts/actor.js';
+import type { Arrow } from '../../figure/parts/arrow.js';
+import { voteCount } from '../../figure/parts/details.js';
+import type { LogRow } from '../../figure/parts/logs.js';
+import { keepLatest, type TracedMessage } from '../../figure/traced-messages.js';
+import type { TracedRun } from '../../figure/traced-run.js';
+import { raftFigureText } from './text.js';
+
+/** Returns a node in the colour of its term, with its applied value, its role and a candidate's votes. */
+export function describeNode(run: TracedRun, id: NodeId): Actor {
+  const [node, state] = [run.node(id), run.observe(id)];
+  if (state === undefined || node.isCrashed) return node;
+  const { role, epoch, votes } = state;
+  const granted = new Set([id, ...run.voters.filter((voter) => votes?.[voter] === 'yes')]);
+  const { length } = run.voters;
+  const value = run.getAppliedCommand(id);
+  const cell = run.log(id).cells[state.appliedIndex - 1];
+  // With a rule switched off, the log may no longer contain the command in the circle.
+  const isOverwritten = value !== undefined && cell?.overwritten === value && cell.text !== value;
+  return {
+    ...node,
+    value,
+    tone: epoch,
+    isLeader: role === 'leader',
+    details: [
+      raftFigureText.value.role(role, epoch),
+      votes && voteCount(granted.size, length, majority(length)),
+      isOverwritten && { text: raftFigureText.value.hadApplied(value), tone: 'fault' },
+    ],
+  };
+}
+
+/** Returns each voter's log, with the term before each command. */
+export function describeLogs(run: TracedRun): readonly LogRow[] {
+  return run.voters.map((node) => run.log(node, (command, term) => `t${term} ${command}`));
+}
+
+/** Returns the vote requests and responses of a candidate's latest election, between running nodes. */
+export function describeElection(
+  run: TracedRun,
+  candidate: NodeId,
+  { showsLastEntry = false } = {},
+): readonly Arrow[] {
+  const text = raftFigureText.value;
+  const requests = keepLatest(
+    run.messages('RequestVote').filter(({ from, to }) => from === candidate && run.isUp(to)),
+  );
+  const responses = run
+    .messages('RequestVoteResponse')
+    .filter(({ to, epoch }) => to === candidate && epoch === requests[0]?.epoch);
+  return [
+    ...requests.map((request) => {
+      const { lastLogIndex, lastLogTerm } = request.summary;
+      const lastEntry = text.lastEntry(Number(lastLogIndex), Number(lastLogTerm));
+      return {
+        ...request,
+        tone: request.epoch,
+        label: showsLastEntry ? `RequestVote\n${lastEntry}` : 'RequestVote',
+      };
+    }),
+    ...keepLatest(responses).map((response): Arrow => {
+      const isGranted = response.answer === 'yes';
+      return {
+        ...response,
+        tone: isGranted ? 'good' : 'plain',
+        label: isGranted ? text.granted : text.refused,
+      };
+    }),
+  ];
+}
+
+/** Returns the latest AppendEntries with entries that a leader has sent to each running follower. */
+export function describeAppends(run: TracedRun, leader: NodeId): readonly Arrow[] {
+  const appends = run
+    .messages('AppendEntries')
+    .filter(({ from, to, entries }) => from === leader && entries > 0 && run.isUp(to));
+  const { cells } = run.log(leader);
+  // A retransmission is omitted once the follower has the entries.
+  const isNeeded = ({ to, fate, epoch }: TracedMessage) =>
+    fate === 'delivered' || run.log(to).cells[cells.length - 1]?.tone !== epoch;
+  return keepLatest(appends.filter(isNeeded)).map((append) => {
+    const first = Number(append.summary['prevLogIndex']);
+    const commands = cells.slice(first, first + append.entries).map(({ text }) => text);
+    return { ...append, tone: append.epoch, label: `AppendEntries\n${commands.join(', ')}` };
+  });
+}

@@ -1,0 +1,118 @@
+import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
+import type { Nodes } from '../../../activities/stage/nodes.js';
+import type { Hold, Stage } from '../../../activities/stage/stage.js';
+import { watchingSpeed } from '../../../activities/stage/start.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { campaign } from '../elections.js';
+import { listExecutedCommands } from '../executed-commands.js';
+import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
+import { drawChecks, drawDivergence, drawIsolatedLeader, drawStates } from './figures.js';
+import { text } from './text.js';
+
+/** A leader backs up until the consistency check passes, and replaces what follows (Raft, section 5.3). */
+export const logRepair = defineLesson({
+  text,
+  nodeCount: 3,
+  code: {
+    path: 'shared/src/protocols/raft/follower.ts',
+    functionName: 'findConflict',
+    load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
+  },
+  steps: {
+    isolated: { figure: drawIsolatedLeader },
+    diverged: { figure: drawDivergence },
+    predict: { figure: drawChecks, answer: 'two' },
+    repaired: { figure: drawChecks },
+    explore: {},
+    conclusion: { figure: drawStates },
+  },
+  async *play(stage) {
+    const { tea, soup, rice } = exampleValues.value;
+    const nodes = await startWithUnreplicatedEntry(stage);
+    const [first, second, third] = nodes;
+    yield { step: 'isolated', facts: { first, tea }, task: { action: 'closeTab', nodes: [first] } };
+
+    await stage.setSpeed(watchingSpeed);
+    await commitWithoutFirst(stage, nodes);
+    yield {
+      step: 'diverged',
+      facts: { first, second, soup, rice },
+      task: { action: 'closeTab', nodes: [second] },
+    };
+
+    const heartbeats = await electThird(stage, nodes);
+    yield { step: 'predict', facts: { first, third } };
+
+    const lastIndex = await repair(stage, nodes);
+    yield { step: 'repaired', facts: { first, third, tea } };
+    yield { step: 'explore', facts: { first } };
+
+    await stage.restart(second);
+    await heartbeats.release();
+    await stage.resume();
+    await untilApplied(stage, lastIndex, nodes);
+    yield { step: 'conclusion', facts: { second } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 3,
+    figure: drawChecks,
+    async *run(stage, rule) {
+      const unsafeDisabledRules = rule === 'off' ? ['log-consistency-check'] : [];
+      const nodes = await startWithUnreplicatedEntry(stage, { unsafeDisabledRules });
+      const [first, second, third] = nodes;
+      await stage.crash(first);
+      await commitWithoutFirst(stage, nodes);
+      await stage.crash(second);
+      await electThird(stage, nodes);
+      yield;
+
+      await stage.setSpeed(watchingSpeed);
+      await repair(stage, nodes);
+      const getState = (node: string) => listExecutedCommands(stage.events(), node).join();
+      return { isViolation: getState(first) !== getState(third) };
+    },
+  },
+});
+
+/** Commits one entry, and leaves a second one only in the leader's log. Returns the nodes in the order in which they lead. */
+async function startWithUnreplicatedEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
+  const { pizza, tea } = exampleValues.value;
+  const nodes = await startRaft(stage, 3, options);
+  const [first] = nodes;
+  await commit(stage, first, pizza, nodes);
+  await stage.setFaults(stage.isolationFaults(first));
+  await stage.resume();
+  stage.beginSubmit(first, tea);
+  await untilStored(stage, await untilAppended(stage, tea), [first]);
+  await stage.pause();
+  return nodes;
+}
+
+async function commitWithoutFirst(stage: Stage, [, second, third]: Nodes<3>): Promise<void> {
+  const { soup, rice } = exampleValues.value;
+  await stage.setFaults([]);
+  await campaign(stage, second);
+  await commit(stage, second, soup, []);
+  await commit(stage, second, rice, [second, third]);
+}
+
+/** Stops before the new leader's first AppendEntries. Returns the hold on its heartbeats, which would repeat each check. */
+async function electThird(stage: Stage, [first, , third]: Nodes<3>): Promise<Hold> {
+  await stage.restart(first);
+  const heartbeats = await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [third]);
+  const appends = await stage.hold({ event: 'send', kind: 'AppendEntries' }, [third]);
+  await campaign(stage, third);
+  await appends.releaseOnResume();
+  return heartbeats;
+}
+
+/** Runs until the follower has acknowledged and applied the leader's last index, and returns that index. */
+async function repair(stage: Stage, [first, , third]: Nodes<3>): Promise<number> {
+  const { lastIndex } = await stage.until(() => stage.observe(third));
+  await stage.resume();
+  await stage.until(() => stage.observe(third)?.progress?.[first]?.match === lastIndex);
+  await untilApplied(stage, lastIndex, [first]);
+  return lastIndex;
+}

@@ -1,0 +1,116 @@
+import { majority, type NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import type { Actor } from '../../../figure/parts/actor.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { disk, voteCount } from '../../../figure/parts/details.js';
+import { logs } from '../../../figure/parts/logs.js';
+import { network } from '../../../figure/parts/network.js';
+import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { describeElection, describeLogs, describeNode } from '../figure-parts.js';
+import { text } from './text.js';
+
+/** The index of the entry that the lesson follows. */
+export const entryIndex = 2;
+
+/** Draws the latest write: the request, its replication and the reply. */
+export function drawWrite(run: TracedRun): Figure {
+  const [leader = ''] = run.voters;
+  const exchange = describeExchange(run, leader);
+  return drawCluster(run, exchange.toSpliced(1, 0, ...describeReplication(run)));
+}
+
+/** Draws the message from which a follower learns that the entry is committed. */
+export function drawCommitNotice(run: TracedRun): Figure {
+  const notices = run
+    .messages('AppendEntries')
+    .filter(({ to, summary }) => to === run.voters[1] && summary['leaderCommit'] === entryIndex);
+  const label = `AppendEntries\n${text.value.figure.commitIndex(entryIndex)}`;
+  return drawCluster(
+    run,
+    keepFirst(notices).map((notice) => ({ ...notice, label, tone: notice.epoch })),
+  );
+}
+
+export function drawCatchUp(run: TracedRun): Figure {
+  return drawCluster(
+    run,
+    describeReplication(run).filter(({ to }) => to === run.voters[2]),
+  );
+}
+
+/** Draws the write until the leader crashes, and then the successor's election and first write. */
+export function drawTrial(run: TracedRun): Figure {
+  const [leader = '', successor = ''] = run.voters;
+  if (run.isUp(leader)) return drawWrite(run);
+  const request = describeExchange(run, successor).slice(0, 1);
+  return drawCluster(run, request.length > 0 ? request : describeElection(run, successor), successor);
+}
+
+function describeExchange(run: TracedRun, leader: NodeId): readonly Arrow[] {
+  const request = text.value.figure.write(run.log(leader).cells.at(-1)?.text ?? '');
+  return run
+    .getClientExchange(leader)
+    .map((message, i) => ({ ...message, label: i === 0 ? request : 'OK', tone: i === 0 ? 'plain' : 'good' }));
+}
+
+/** Returns the messages that carry the entry to running followers, once one has left, and their acknowledgements. */
+function describeReplication(run: TracedRun): readonly Arrow[] {
+  const messages = run
+    .messages('AppendEntries', 'AppendEntriesResponse')
+    .filter(({ to, fate }) => run.isUp(to) && fate !== 'lost');
+  const appends = messages.filter(
+    ({ entries, summary }) => entries > 0 && summary['prevLogIndex'] === entryIndex - 1,
+  );
+  if (appends.every(({ fate }) => fate === 'held')) return [];
+  const acknowledgements = messages.filter(({ summary }) => summary['matchIndex'] === entryIndex);
+  const label = `AppendEntries\n${run.getCommand(entryIndex) ?? ''}`;
+  return [
+    ...keepLatest(appends).map((message) => ({
+      ...message,
+      tone: message.epoch,
+      ...(message.fate !== 'held' && { label }),
+    })),
+    ...keepFirst(acknowledgements).map((message) => ({ ...message, label: text.value.figure.stored })),
+  ];
+}
+
+/** Returns a node with the entry on its disk. A leader also shows how many copies it knows of. */
+function describeStorage(run: TracedRun, id: NodeId): Actor {
+  const [node, state, labels] = [describeNode(run, id), run.observe(id), text.value.figure];
+  const command = run.log(id).cells[entryIndex - 1]?.text;
+  if (
+    command === undefined ||
+    Number(state?.detail['durableIndex']) < entryIndex ||
+    state?.role === 'candidate'
+  )
+    return node;
+  const copies =
+    1 + run.voters.filter((other) => (state?.progress?.[other]?.match ?? 0) >= entryIndex).length;
+  const { length } = run.voters;
+  const count =
+    node.isLeader && state?.epoch === 1 && voteCount(copies, length, majority(length), labels.copies(copies));
+  return { ...node, details: [...(node.details ?? []), disk(labels.onDisk(command)), count] };
+}
+
+function drawCluster(run: TracedRun, arrows: readonly Arrow[], clientNode = run.voters[0] ?? ''): Figure {
+  const [leader = '', follower = '', lagging = ''] = run.voters;
+  const actors = [
+    { ...run.client(clientNode), x: 0.09, y: 0.16 },
+    { ...describeStorage(run, leader), x: 0.59, y: 0.16, side: 'right' as const },
+    { ...describeStorage(run, follower), x: 0.2, y: 0.69 },
+    { ...describeStorage(run, lagging), x: 0.85, y: 0.69 },
+  ];
+  const lastReceiver = arrows.findLast(({ to, fate }) => fate === 'delivered' && run.voters.includes(to))?.to;
+  const rows = describeLogs(run).map((row, i) => ({
+    ...row,
+    cells: row.cells.map((cell, at) => ({
+      ...cell,
+      isMarked: run.voters[i] === lastReceiver && at + 1 === entryIndex,
+    })),
+  }));
+  return [
+    network({ actors, arrows, isNumbered: true, minSize: { width: 324, height: 265 } }),
+    logs({ rows, columns: 3 }),
+  ];
+}

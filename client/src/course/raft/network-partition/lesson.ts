@@ -1,0 +1,91 @@
+import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { without } from '../../../activities/stage/nodes.js';
+import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
+import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { countdownSpeed, timeoutRange } from '../election-timers.js';
+import { campaign } from '../elections.js';
+import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
+import { drawElection, drawMajority, drawMinority, drawRepair, drawRetry, drawTrial } from './figures.js';
+import { text } from './text.js';
+
+/** Cluster time in which a write is committed and every reachable node learns of that. */
+const writeMs = 130;
+/** Cluster time for the longest timeout and one round of votes. */
+const electionMs = timeoutRange.maxMs + 50;
+
+/** A leader in a minority commits nothing, and the next leader overwrites its entry (Raft, section 5.3). */
+export const networkPartition = defineLesson({
+  text,
+  nodeCount: 3,
+  code: {
+    path: 'shared/src/protocols/raft/follower.ts',
+    functionName: 'storeEntries',
+    load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
+  },
+  steps: {
+    partition: { figure: drawMinority },
+    minority: { figure: drawMinority },
+    twoLeaders: { figure: drawElection },
+    predict: { figure: drawMajority, answer: 'newer' },
+    overwritten: { figure: drawRepair },
+    explore: {},
+    conclusion: { figure: drawRetry },
+  },
+  async *play(stage) {
+    const { tea, soup } = exampleValues.value;
+    const voters = await startRaft(stage, 3);
+    const [oldLeader, newLeader, follower] = voters;
+    const facts = { oldLeader, newLeader, tea, soup };
+    await stage.setFaults(createLinkCutFaults([oldLeader], [newLeader, follower]));
+    yield { step: 'partition', facts };
+
+    await stage.setSpeed(watchingSpeed);
+    await stage.resume();
+    stage.beginSubmit(oldLeader, tea);
+    await untilStored(stage, 1, [oldLeader]);
+    yield { step: 'minority', facts };
+
+    const term = await campaign(stage, newLeader);
+    yield { step: 'twoLeaders', facts: { oldLeader, newLeader, term } };
+
+    // The client retries as soon as the new leader reaches its node, so the entry must arrive at that moment.
+    const toOldLeader = await stage.hold({ event: 'send', to: [oldLeader] }, [newLeader]);
+    await commit(stage, newLeader, soup, [newLeader, follower]);
+    yield { step: 'predict', facts };
+
+    await stage.setSpeed(closeUpSpeed);
+    await stage.setFaults([]);
+    await toOldLeader.release();
+    await stage.runTo({ event: 'commit' }, [oldLeader]);
+    yield { step: 'overwritten', facts };
+    yield { step: 'explore', facts: { tea, soup } };
+
+    await stage.setSpeed(watchingSpeed);
+    await stage.resume();
+    await untilApplied(stage, 2, voters);
+    yield { step: 'conclusion', facts };
+  },
+  experiment: {
+    control: 'target',
+    values: [0, 1, 2, 'all'],
+    nodeCount: 3,
+    figure: drawTrial,
+    async *run(stage, target) {
+      const { tea, soup } = exampleValues.value;
+      const voters = await startRaft(stage, 3);
+      yield;
+
+      for (const node of voters.filter((_, i) => target === 'all' || target === i))
+        await stage.addFaults(createLinkCutFaults([node], without(voters, node)));
+      await stage.setSpeed(countdownSpeed);
+      await stage.releaseAll();
+      await stage.runFor(electionMs);
+      stage.beginSubmit(voters[0], tea);
+      stage.beginSubmit(voters[1], soup);
+      await stage.runFor(writeMs);
+      const applied = stage.events().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
+      return { isViolation: false, committed: [...new Set(applied)] };
+    },
+  },
+});

@@ -1,0 +1,46 @@
+import type { Figure, Panel } from '../../../figure/figure.js';
+import { type BarRow, bars } from '../../../figure/parts/bars.js';
+import { logs } from '../../../figure/parts/logs.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import { drawVotes, findVote } from '../election-panels.js';
+import { sampleSize } from './sample-elections.js';
+import { type Sample, text } from './text.js';
+
+/** The terms after the first leader's. */
+const terms = [2, 3, 4];
+
+export function drawElections(run: TracedRun): Figure {
+  return [drawVotes(run, 1), drawVoteTable(run)];
+}
+
+/** Draws one run, and a histogram of the split votes in many. */
+export function drawTrial(run: TracedRun, _maxMs: number, sample: Sample | undefined): Figure {
+  const labels = text.value.figure;
+  const rows = labels.splitVotes.map((label, splitVotes): BarRow => {
+    const count = sample?.splitVotes.filter((each) => each === splitVotes).length ?? 0;
+    const tone = splitVotes === 0 ? 'good' : 'muted';
+    return { label, value: sample && labels.runs(count, sampleSize), spans: [{ from: 0, to: count, tone }] };
+  });
+  return [drawVotes(run, 1), bars({ range: [0, sampleSize], rows })];
+}
+
+/** Draws each follower's vote in each term, and the winner once the result is known. */
+function drawVoteTable(run: TracedRun): Panel {
+  const labels = text.value.figure;
+  const followers = run.voters.slice(1);
+  const votes = followers.map((node) => ({
+    name: run.nameOf(node),
+    cells: terms.map((term) => {
+      const vote = findVote(run, node, term);
+      return { text: vote && run.nameOf(vote), tone: term };
+    }),
+  }));
+  const winners = terms.map((term) => {
+    const winner = run.eventsOf('role').find(({ role, epoch }) => role === 'leader' && epoch === term);
+    if (winner !== undefined) return { text: run.nameOf(winner.node), tone: term, isCommitted: true };
+    const refusals = run.notes('vote-refused').filter(({ data }) => data['term'] === term);
+    return refusals.length < 2 ? {} : { text: labels.nobody, tone: 'fault' as const, isCommitted: true };
+  });
+  const rows = [...votes, { name: labels.winner, cells: winners }];
+  return logs({ rows, columns: terms.map(labels.term), heading: labels.voter, legend: null });
+}

@@ -1,0 +1,107 @@
+import type { Figure } from '../../../figure/figure.js';
+import { disk } from '../../../figure/parts/details.js';
+import { network } from '../../../figure/parts/network.js';
+import type { Sequence } from '../../../figure/parts/sequence.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import {
+  countAcks,
+  describeClientExchange,
+  describeMessages,
+  describeNode,
+  describeWrites,
+  drawExchange,
+  drawHistories,
+  hasStored,
+  listNodes,
+  listTransactions,
+  showAsReady,
+  type Transaction,
+} from '../figure-parts.js';
+import { text } from './text.js';
+import { znodeTrees } from './znode-trees.js';
+
+const transactionCount = 3;
+
+export function drawFirstWrite(run: TracedRun): Figure {
+  const [[leader = ''], [first]] = [listNodes(run), listTransactions(run)];
+  if (first === undefined) return drawRows(run, []);
+  const { request, reply } = describeClientExchange(run, leader, first);
+  return drawRows(run, [
+    request,
+    describeMessages(run, 'Propose', first),
+    { tone: 'muted', rows: [describeWrites(run, [first]), describeMessages(run, 'Ack', first)] },
+    describeMessages(run, 'Commit', first),
+    reply,
+  ]);
+}
+
+export function drawTrees(run: TracedRun): Figure {
+  const nodes = listNodes(run);
+  return [znodeTrees(run, nodes), drawHistories(run, nodes, transactionCount)];
+}
+
+/** Draws the two transactions that the leader proposes while one link is slow. */
+export function drawPipeline(run: TracedRun): Figure {
+  const [leader = ''] = listNodes(run);
+  const transactions = listTransactions(run).slice(1, transactionCount);
+  const getExchange = (transaction: Transaction) => describeClientExchange(run, leader, transaction);
+  const acks = transactions.map((each) => describeMessages(run, 'Ack', each).map(showAsReady));
+  const received = acks.findLast((row) => row.some(({ fate }) => fate === 'delivered'));
+  return drawRows(run, [
+    ...transactions.map((each) => [...getExchange(each).request, ...describeMessages(run, 'Propose', each)]),
+    describeWrites(run, transactions),
+    ...acks,
+    { tone: 'good', rows: received === undefined ? [] : [[{ ...countAcks(run, received), at: leader }]] },
+    ...transactions.map((each) => [...getExchange(each).reply, ...describeMessages(run, 'Commit', each)]),
+  ]);
+}
+
+/** Draws the delayed messages, numbered in the order in which the slow follower receives them. */
+export function drawCatchUp(run: TracedRun): Figure {
+  const [, , slow = ''] = listNodes(run);
+  const transactions = listTransactions(run).slice(1, transactionCount);
+  const applied = transactions.filter(({ index }) => index <= (run.observe(slow)?.appliedIndex ?? 0));
+  const rows = (['Propose', 'Commit'] as const)
+    .flatMap((kind) => transactions.flatMap((each) => describeMessages(run, kind, each)))
+    .filter(({ to }) => to === slow)
+    .map((arrow, i) => [{ ...arrow, label: `${i + 1}. ${arrow.label}` }]);
+  return drawRows(run, [
+    { tone: 'muted', label: 'FIFO', rows },
+    ...applied.map(({ command }) => [{ at: slow, text: text.value.figure.applies(command) }]),
+  ]);
+}
+
+/** Draws a leader with the ACK that each follower has sent, or else the proposal that it awaits. */
+export function drawQuorum(run: TracedRun): Figure {
+  const [leader = '', ...followers] = listNodes(run);
+  const transactions = listTransactions(run);
+  const listMessages = (kind: 'Propose' | 'Ack') =>
+    transactions.flatMap((each) => describeMessages(run, kind, each));
+  const listStored = (node: string) =>
+    transactions.map((each) => hasStored(run, node, each) && disk(each.command));
+  const acks = listMessages('Ack');
+  const details = [...listStored(leader), transactions.length > 0 && countAcks(run, acks)];
+  const actors = [
+    { ...run.client(''), x: 0.08, y: 0.32 },
+    { ...describeNode(run, leader), details, x: 0.5, y: 0.32, side: 'above' as const },
+    ...followers.map((node, i) => ({
+      ...describeNode(run, node),
+      details: listStored(node),
+      x: (i + 0.5) / followers.length,
+      y: 0.76,
+    })),
+  ];
+  const arrows = [
+    ...transactions.flatMap((each) => Object.values(describeClientExchange(run, leader, each)).flat()),
+    ...acks.map((ack) => ({ ...ack, label: 'ACK' })),
+    ...listMessages('Propose')
+      .filter(({ to }) => acks.every(({ from }) => from !== to))
+      .map((proposal) => ({ ...proposal, label: 'PROPOSAL' })),
+  ];
+  return [network({ actors, arrows, radius: 18 })];
+}
+
+function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
+  const nodes = listNodes(run);
+  return drawExchange(run, nodes, rows, drawHistories(run, nodes, transactionCount));
+}

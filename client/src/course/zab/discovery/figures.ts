@@ -1,0 +1,151 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import { disk } from '../../../figure/parts/details.js';
+import type { Row, Sequence } from '../../../figure/parts/sequence.js';
+import { figureText } from '../../../figure/text.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import {
+  countAcks,
+  describeClientExchange,
+  describeMessages,
+  describeWrites,
+  drawExchange,
+  drawHistories,
+  labelMessages,
+  listNodes,
+  listTransactions,
+} from '../figure-parts.js';
+import { zabFigureText } from '../text.js';
+import { text } from './text.js';
+
+/** Draws the old leader's proposal, and any discovery that has overtaken it. */
+export function drawProposal(run: TracedRun): Figure {
+  const [{ former, elected, follower }, [, late]] = [getRoles(run), listTransactions(run)];
+  if (late === undefined) return drawRows(run, []);
+  const { request, reply } = describeClientExchange(run, former, late);
+  const [proposals, acks] = [describeMessages(run, 'Propose', late), describeMessages(run, 'Ack', late)];
+  const outcomes = proposals.flatMap(({ to, fate }): Row => {
+    const state = run.observe(to);
+    const writes = describeWrites(run, [late], [to]);
+    if (fate !== 'delivered' || state === undefined) return [];
+    if (writes.length > 0 || state.lastIndex >= late.index) return markAsFault(writes);
+    // Switching the rule off affects only followers.
+    if (to === elected && describeWrites(run, [late], [follower]).length > 0)
+      return [{ at: to, text: text.value.figure.notFollower }];
+    return [{ at: to, text: text.value.figure.rejected(late.epoch, state.epoch), isBold: true }];
+  });
+  const label = `PROPOSAL ${late.zxid} ${late.command}`;
+  const isArrived = outcomes.length > 0;
+  const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
+  return drawRows(run, [
+    request,
+    describeNewEpoch(run),
+    describePromises(run),
+    {
+      tone: 'muted',
+      rows: [
+        proposals.map((arrow) => ({
+          ...arrow,
+          label: arrow.fate === 'held' ? label : figureText.value.late(label),
+        })),
+        outcomes,
+      ],
+    },
+    acks,
+    isArrived ? [{ ...countAcks(run, acks), at: former }] : [],
+    markAsFault(reply),
+    markAsFault(labelMessages(truncations, ({ summary }) => `TRUNC ${summary['keep']}`)),
+  ]);
+}
+
+/** Draws discovery, from the election to the comparison of the two histories. */
+export function drawDiscovery(run: TracedRun): Figure {
+  const { former, elected } = getRoles(run);
+  const labels = { ...zabFigureText.value, ...text.value.figure };
+  const listReceived = (kind: string) =>
+    run.messages(kind).filter(({ to, fate }) => to === elected && fate !== 'held');
+  const reports = listReceived('AckEpoch');
+  const report = reports.find(({ fate }) => fate === 'delivered')?.summary;
+  const own = run.history(elected).find(({ role }) => role === 'prospective-leader')?.detail;
+  const comparisons =
+    own && report
+      ? [
+          labels.currentEpochs(`${report['currentEpoch']}`, `${own['currentEpoch']}`),
+          labels.lastZxids(`${report['last']}`, `${own['lastZxid']}`),
+        ]
+      : [];
+  return drawRows(run, [
+    [
+      ...(run.isCut(former, elected) ? [{ at: former, text: labels.isolated, tone: 'fault' as const }] : []),
+      ...(own === undefined ? [] : [{ at: elected, text: labels.elected }]),
+    ],
+    labelMessages(listReceived('FollowerInfo'), ({ epoch }) => `CEPOCH ${epoch}`),
+    describeNewEpoch(run),
+    describePromises(run),
+    {
+      tone: 'muted',
+      rows: [
+        labelMessages(reports, ({ summary }) => `ACK-E ${summary['currentEpoch']}, ${summary['last']}`),
+        ...comparisons.map((comparison) => [{ at: elected, text: comparison }]),
+      ],
+    },
+  ]);
+}
+
+/** Draws the late ACK that makes the old leader offer its epoch to a follower that has accepted a higher one. */
+export function drawLowerEpoch(run: TracedRun): Figure {
+  const { former, elected, follower } = getRoles(run);
+  const promisedAt = run.notes('epoch-promised', follower).at(-1)?.clock ?? 0;
+  const offers = run
+    .messages('LeaderInfo')
+    .filter(({ from, to, clock }) => from === former && to === follower && clock > promisedAt);
+  const lateAcks = listTransactions(run)
+    .slice(0, 1)
+    .flatMap((first) => describeMessages(run, 'Ack', first))
+    .filter(({ from, fate }) => from === follower && fate !== 'held')
+    .map((ack) => ({ ...ack, label: text.value.figure.sentEarlier(ack.label ?? '') }));
+  const refusals = run.notes('epoch-refused', follower).map(({ data }) => ({
+    at: follower,
+    text: text.value.figure.rejected(Number(data['epoch']), Number(data['accepted'])),
+    isBold: true,
+  }));
+  return drawRows(run, [
+    describeNewEpoch(run),
+    describePromises(run),
+    run.isCut(elected, follower) ? [{ at: elected, text: zabFigureText.value.isolated, tone: 'fault' }] : [],
+    lateAcks,
+    {
+      tone: 'muted',
+      rows: [labelMessages(offers, ({ epoch }) => `NEWEPOCH ${epoch}`), refusals.slice(0, 1)],
+    },
+  ]);
+}
+
+function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', NodeId> {
+  const [former = '', elected = '', follower = ''] = listNodes(run);
+  return { former, elected, follower };
+}
+
+function describeNewEpoch(run: TracedRun): Row {
+  const { elected } = getRoles(run);
+  const messages = run.messages('LeaderInfo').filter(({ from }) => from === elected);
+  return labelMessages(messages, ({ epoch }) => `NEWEPOCH ${epoch}`);
+}
+
+function describePromises(run: TracedRun): Row {
+  const { elected } = getRoles(run);
+  return run.notes('epoch-promised').flatMap(({ node, data }) => {
+    const epoch = Number(data['term']);
+    return data['to'] === elected ? { ...disk(zabFigureText.value.accepted(epoch), epoch), at: node } : [];
+  });
+}
+
+function markAsFault(row: Row): Row {
+  return row.map((item) => ({ ...item, tone: 'fault' }));
+}
+
+function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
+  const { former, elected, follower } = getRoles(run);
+  const nodes = [former, follower, elected];
+  return drawExchange(run, nodes, rows, drawHistories(run, nodes, 2));
+}

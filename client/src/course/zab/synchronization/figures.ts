@@ -1,0 +1,193 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+import { disk } from '../../../figure/parts/details.js';
+import { logs } from '../../../figure/parts/logs.js';
+import type { Row, Sequence } from '../../../figure/parts/sequence.js';
+import type { TracedMessage } from '../../../figure/traced-messages.js';
+import type { TracedRun } from '../../../figure/traced-run.js';
+import {
+  countAcks,
+  describeClientExchange,
+  describeMessages,
+  describeWrites,
+  drawExchange,
+  drawHistories,
+  labelMessages,
+  listNodes,
+  listTransactions,
+  showAsReady,
+  type Transaction,
+} from '../figure-parts.js';
+import { zabFigureText } from '../text.js';
+import { text } from './text.js';
+
+export function drawDivergence(run: TracedRun): Figure {
+  const [former] = getLanes(run);
+  return drawRows(
+    run,
+    listTransactions(run)
+      .slice(0, 2)
+      .flatMap((each) => describeBroadcast(run, former, each)),
+  );
+}
+
+/** Draws the synchronization of whichever survivor has lost the election. */
+export function drawElection(run: TracedRun): Figure {
+  const [former, ahead, behind] = getLanes(run);
+  const leader = run.notes('prospective-leader-elected').find(({ node }) => node !== former)?.node;
+  if (leader === undefined) return drawDivergence(run);
+  return drawRows(run, [
+    [{ at: leader, text: zabFigureText.value.elected }],
+    ...describeRepair(run, leader, leader === ahead ? behind : ahead),
+  ]);
+}
+
+/** Draws the end of synchronization, and the first transaction of the new epoch. */
+export function drawNewLeader(run: TracedRun): Figure {
+  const [, leader, behind] = getLanes(run);
+  const announcements = listSent(run, leader, behind, 'NewLeader');
+  const replies = listSent(run, behind, leader, 'Ack').filter(({ summary }) => summary['follows']);
+  const acks = labelMessages(replies, () => 'ACK');
+  const count = acks.length === 0 ? [] : [{ ...countAcks(run, acks), at: leader }];
+  return drawRows(run, [
+    { tone: 'muted', rows: [labelMessages(announcements, ({ epoch }) => `NEWLEADER ${epoch}`), acks, count] },
+    ...listTransactions(run)
+      .slice(2, 3)
+      .flatMap((each) => describeBroadcast(run, leader, each)),
+  ]);
+}
+
+export function drawRejoin(run: TracedRun): Figure {
+  const [former, leader] = getLanes(run);
+  return drawRows(run, [
+    run.isUp(former) ? [{ at: former, text: text.value.figure.restarted }] : [],
+    labelMessages(listSent(run, leader, former, 'LeaderInfo'), ({ epoch }) => `NEWEPOCH ${epoch}`),
+    ...describeRepair(run, leader, former),
+  ]);
+}
+
+/** Draws the return of a follower that has missed a transaction which the leader has since compacted. */
+export function drawSnapshot(run: TracedRun): Figure {
+  const nodes = getLanes(run);
+  const [, leader, behind] = nodes;
+  const labels = text.value.figure;
+  const [first, , ...later] = listTransactions(run);
+  const [kept, missed] = [[first, ...later], later[1]];
+  const hasSnapshot = (node: NodeId): boolean => Number(run.observe(node)?.detail['snapshotIndex']) > 0;
+  const describeSnapshot = (at: NodeId): Row =>
+    missed && hasSnapshot(at) ? [{ ...disk(labels.snapshotUpTo(missed.zxid)), at }] : [];
+  const reports = listSent(run, behind, leader, 'AckEpoch').filter(
+    ({ summary }) => summary['last'] === later[0]?.zxid,
+  );
+  // The transfer of a snapshot is not traced as a message.
+  const fate = hasSnapshot(behind) ? 'delivered' : 'inFlight';
+  const transfers: Row = run
+    .notes('synchronizes', leader)
+    .filter(({ data }) => data['mode'] === 'SNAP')
+    .map(({ data }) => ({
+      id: 'snap',
+      from: leader,
+      to: behind,
+      fate,
+      label: `SNAP ${data['keep']}`,
+      tone: missed?.epoch,
+    }));
+  const request = missed === undefined ? [] : describeClientExchange(run, leader, missed).request;
+  const broadcast = (['Propose', 'Ack', 'Commit'] as const).map((kind) =>
+    missed === undefined
+      ? []
+      : describeMessages(run, kind, missed).filter(({ from, to }) => from !== behind && to !== behind),
+  );
+  const rows: Sequence['rows'] = [
+    [...request, { at: behind, text: zabFigureText.value.isolated, tone: 'fault' }],
+    ...broadcast,
+    [
+      ...describeSnapshot(leader),
+      ...(reports.length === 0 ? [] : [{ at: behind, text: labels.reconnected }]),
+    ],
+    describeReport(reports),
+    {
+      tone: 'muted',
+      rows: [transfers.slice(0, 1), describeSnapshot(behind)],
+    },
+  ];
+  const applied = logs({
+    heading: 'zxid',
+    columns: [0, 1, 2].map((i) => kept[i]?.zxid ?? ''),
+    rows: nodes.map((node) => ({
+      ...run.node(node),
+      cells: kept.slice(0, run.observe(node)?.appliedIndex ?? 0).map((each) => ({
+        text: each?.command,
+        tone: hasSnapshot(node) ? 'muted' : each?.epoch,
+        isCommitted: true,
+      })),
+    })),
+    ...(nodes.some(hasSnapshot) ? { legend: labels.compacted } : {}),
+  });
+  return drawExchange(run, nodes, rows, applied);
+}
+
+function getLanes(run: TracedRun): readonly [former: NodeId, ahead: NodeId, behind: NodeId] {
+  const [former = '', behind = '', ahead = ''] = listNodes(run);
+  return [former, ahead, behind];
+}
+
+function listSent(
+  run: TracedRun,
+  from: NodeId,
+  to: NodeId,
+  ...kinds: readonly string[]
+): readonly TracedMessage[] {
+  return run.messages(...kinds).filter((message) => message.from === from && message.to === to);
+}
+
+function describeBroadcast(run: TracedRun, leader: NodeId, transaction: Transaction): readonly Row[] {
+  const { request, reply } = describeClientExchange(run, leader, transaction);
+  // A crash discards the held proposals. They keep their appearance, so that the figure stays the same.
+  const proposals = describeMessages(run, 'Propose', transaction).map((arrow) =>
+    arrow.fate === 'unsent' ? { ...arrow, fate: 'held' as const } : arrow,
+  );
+  const acks = describeMessages(run, 'Ack', transaction);
+  const commits = describeMessages(run, 'Commit', transaction).filter(({ to }) =>
+    acks.some(({ from }) => from === to),
+  );
+  return [request, proposals, acks, [...reply, ...commits]];
+}
+
+function describeReport(reports: readonly TracedMessage[]): Row {
+  return labelMessages(reports, ({ summary }) => text.value.figure.report(`${summary['last']}`)).map(
+    showAsReady,
+  );
+}
+
+/** Returns a follower's report, the leader's DIFF or TRUNC, and the transactions that follow it. */
+function describeRepair(run: TracedRun, leader: NodeId, follower: NodeId): Sequence['rows'] {
+  const labels = text.value.figure;
+  const transactions = listTransactions(run);
+  const findByZxid = (zxid: unknown) => transactions.filter((each) => each.zxid === zxid);
+  const repairs = listSent(run, leader, follower, 'Diff', 'Trunc').slice(0, 1);
+  const proposals = listSent(run, leader, follower, 'Propose');
+  const sent = findByZxid(proposals[0]?.summary['zxid']);
+  const deleted = findByZxid(run.notes('history-truncated', follower)[0]?.data['last']);
+  return [
+    describeReport(listSent(run, follower, leader, 'AckEpoch')),
+    {
+      tone: 'muted',
+      rows: [
+        repairs.flatMap(({ kind, summary }) =>
+          kind === 'Trunc' ? { at: leader, text: labels.lacks(`${summary['of']}`) } : [],
+        ),
+        labelMessages(repairs, ({ kind, summary }) =>
+          kind === 'Diff' ? 'DIFF' : `TRUNC ${summary['keep']}`,
+        ),
+        deleted.map(({ command }) => ({ ...disk(command, 'fault'), isStruck: true, at: follower })),
+      ],
+    },
+    sent.flatMap(({ zxid, command }) => labelMessages(proposals, () => `${zxid} ${command}`)),
+    describeWrites(run, sent, [follower]),
+  ];
+}
+
+function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
+  return drawExchange(run, getLanes(run), rows, drawHistories(run, getLanes(run), 3));
+}

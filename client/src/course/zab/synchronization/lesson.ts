@@ -1,0 +1,148 @@
+import type { NodeId } from '@quorate/shared/core';
+import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
+import type { Nodes } from '../../../activities/stage/nodes.js';
+import type { Hold, Stage } from '../../../activities/stage/stage.js';
+import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
+import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import {
+  commit,
+  createExamplePutCommand,
+  getEpoch,
+  propose,
+  rankVoters,
+  startZab,
+  untilApplied,
+  untilEstablished,
+  untilStored,
+} from '../set-up.js';
+import { drawDivergence, drawElection, drawNewLeader, drawRejoin, drawSnapshot } from './figures.js';
+import { text } from './text.js';
+
+/** A node replaces its whole history with a snapshot when it applies the lesson's last transaction. */
+const earlySnapshot = { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 0 };
+
+/** A new leader makes every follower's history equal to its own, with DIFF or TRUNC (Zab, phase 2). */
+export const zabSynchronization = defineLesson({
+  text,
+  nodeCount: 3,
+  rankVoters,
+  code: {
+    path: 'shared/src/protocols/zab/replication.ts',
+    functionName: 'synchronizeFollower',
+    load: () => import('../../../../../shared/src/protocols/zab/replication.ts?raw'),
+  },
+  steps: {
+    crash: { figure: drawDivergence },
+    diff: { figure: drawElection },
+    established: { figure: drawNewLeader },
+    predict: { figure: drawRejoin, answer: 'newer' },
+    trunc: { figure: drawRejoin },
+    explore: {},
+    conclusion: { figure: drawSnapshot },
+  },
+  async *play(stage) {
+    const { pizza, tea, soup, kimbap } = exampleValues.value;
+    const nodes = await startZab(stage, 3, earlySnapshot);
+    const [former, behind, leader] = nodes;
+    await stage.setSpeed(watchingSpeed);
+    await makeHistoriesDiffer(stage, nodes);
+    const firstReport = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+    const newLeader = await stage.hold({ event: 'send', kind: 'NewLeader' });
+    yield {
+      step: 'crash',
+      facts: { former, behind, pizza, tea },
+      task: { action: 'closeTab', nodes: [former] },
+    };
+
+    await skipToReport(stage, firstReport);
+    await firstReport.release();
+    await untilStored(stage, [behind], 1);
+    yield { step: 'diff', facts: { leader, behind, pizza } };
+
+    await stage.setSpeed(watchingSpeed);
+    await newLeader.release();
+    await stage.resume();
+    await untilEstablished(stage, [leader, behind]);
+    await commit(stage, leader, createExamplePutCommand('dinner', soup), [leader, behind]);
+    const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+    const epoch = getEpoch(stage, leader);
+    yield {
+      step: 'established',
+      facts: { leader, former, soup },
+      task: { action: 'reopenTab', nodes: [former] },
+    };
+
+    await skipToReport(stage, report);
+    await stage.untilEach([former], () => getEpoch(stage, former) === epoch);
+    yield { step: 'predict', facts: { leader, former, epoch, tea, soup } };
+
+    await report.release();
+    await stage.resume();
+    await stage.until(() => stage.observe(leader)?.progress?.[former]?.match === 2);
+    yield { step: 'trunc', facts: { leader, former, tea, soup } };
+    yield { step: 'explore', facts: { pizza } };
+
+    await stage.setSpeed(watchingSpeed);
+    await missSnapshot(stage, leader, former, behind);
+    yield { step: 'conclusion', facts: { leader, behind, kimbap } };
+  },
+  experiment: {
+    control: 'rule',
+    values: ruleValues,
+    nodeCount: 3,
+    figure: drawElection,
+    async *run(stage, rule) {
+      const nodes = await startZab(stage, 3, {
+        unsafeDisabledRules: rule === 'off' ? ['most-recent-history'] : [],
+      });
+      const [former, ...survivors] = nodes;
+      await makeHistoriesDiffer(stage, nodes);
+      const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+      await stage.pause();
+      await stage.crash(former);
+      yield;
+
+      await skipToReport(stage, report, watchingSpeed);
+      await report.release();
+      await untilEstablished(stage, survivors);
+      const isViolation = survivors.every((node) => stage.observe(node)?.lastIndex === 0);
+      return { isViolation, pizza: exampleValues.value.pizza };
+    },
+  },
+});
+
+/** Commits a transaction that the second node misses, and then proposes one that only the leader stores. */
+async function makeHistoriesDiffer(stage: Stage, [leader, behind, ahead]: Nodes<3>): Promise<void> {
+  const { pizza, tea } = exampleValues.value;
+  // ZAB's channels are FIFO, so a COMMIT must not overtake its proposal.
+  for (const kind of ['Propose', 'Commit']) await stage.hold({ event: 'send', kind, to: [behind] }, [leader]);
+  await commit(stage, leader, createExamplePutCommand('lunch', pizza), [leader, ahead]);
+  await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
+  await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]);
+}
+
+/** Runs at full speed until a follower's ACK-E is held, and then slows down. */
+async function skipToReport(stage: Stage, report: Hold, speed = closeUpSpeed): Promise<void> {
+  await stage.setSpeed(1);
+  await stage.resume();
+  await stage.until(report.hasMatched);
+  await stage.setSpeed(speed);
+}
+
+/** Isolates a follower while the leader commits a transaction and compacts its history, and lets it catch up. */
+async function missSnapshot(stage: Stage, leader: NodeId, other: NodeId, behind: NodeId): Promise<void> {
+  const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
+  await stage.setFaults(createLinkCutFaults([behind], [leader, other]));
+  const index = await commit(stage, leader, createExamplePutCommand('lunch', exampleValues.value.kimbap), [
+    leader,
+    other,
+  ]);
+  await stage.until(
+    () => stage.observe(leader)?.firstIndex === index + 1 && stage.observe(behind)?.role === 'looking',
+  );
+  await stage.setFaults([]);
+  await skipToReport(stage, report, watchingSpeed);
+  await report.release();
+  await untilApplied(stage, [behind], index);
+}

@@ -1,0 +1,88 @@
+import { redact } from '../../ui/redaction/redact.js';
+import {
+  type Box,
+  drawBox,
+  drawCircle,
+  drawCross,
+  drawLine,
+  drawPath,
+  drawText,
+  estimateWidth,
+  getDirection,
+  interpolate,
+  lineHeight,
+  type Point,
+  type Shape,
+  type Size,
+  type Tone,
+} from '../shapes.js';
+import { figureText } from '../text.js';
+import type { TracedMessage } from '../traced-messages.js';
+
+/** A message between two actors. A label may have several lines, separated by `\n`. */
+export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked'> & {
+  readonly label?: string | undefined;
+  readonly tone?: Tone | undefined;
+};
+
+/** How far along its link a message gets that does not arrive. */
+const lossFraction = 0.75;
+/** Distance from the sender to the cross on a message that was never sent. */
+const unsentDistance = 9;
+
+/**
+ * Draws a message: solid once delivered, and dashed on its way. A lost message ends in a cross. One that was
+ * never sent has a cross at its sender, and no arrowhead.
+ */
+export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: Point): readonly Shape[] {
+  if (fate === 'lost') {
+    const end = interpolate(from, to, lossFraction);
+    return [drawLine(from, end, 'dashed-line', tone), drawCross(end)];
+  }
+  const { x, y } = getDirection(from, to);
+  if (fate === 'unsent')
+    return [
+      drawLine(from, to, 'dashed-line', 'muted'),
+      drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }),
+    ];
+  const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
+  if (fate === 'delivered') return [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];
+  return [
+    drawLine(from, to, 'dashed-line', tone),
+    drawPath(head, 'outline', tone),
+    fate === 'inFlight' ? { type: 'marker', key: id, from, to, tone } : drawCircle(from, 4, 'solid', tone),
+  ];
+}
+
+/** Labels a waiting message as not sent yet. Use it where the sender may crash before the message leaves. */
+export function markIfNotSentYet(arrow: Arrow): Arrow {
+  if (arrow.fate !== 'held' && arrow.fate !== 'ready') return arrow;
+  return { ...arrow, fate: 'ready', label: `${arrow.label ?? ''}\n${figureText.value.notSentYet}` };
+}
+
+/** Returns the lines of a message's label. The last one says so if the message was lost or delayed. */
+export function listLabelLines({ label, fate }: Arrow): readonly string[] {
+  if (label === undefined) return [];
+  const isOrdinary = fate === 'delivered' || fate === 'inFlight' || fate === 'ready';
+  return [...label.split('\n'), ...(isOrdinary ? [] : [`(${figureText.value.fates[fate]})`])];
+}
+
+export function measureLabel(lines: readonly string[]): Size {
+  return { width: Math.max(...lines.map(estimateWidth)) + 14, height: lines.length * lineHeight + 4 };
+}
+
+/** Draws a message's label in a rounded box, which opens the message in the inspector. */
+export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
+  const { tone = 'muted', tracked } = arrow;
+  const lines = listLabelLines(arrow);
+  const x = box.x + box.width / 2;
+  return [
+    drawBox(box, 'outline', tone, 10),
+    ...lines.map((line, i) =>
+      drawText(line, { x, y: box.y + 2 + (i + 0.5) * lineHeight }, { tone, isBold: i === 0 }),
+    ),
+    ...(tracked === undefined
+      ? []
+      : [{ type: 'target', box, label: redact(lines.join(' ')), subject: { message: tracked } } as const]),
+  ];
+}

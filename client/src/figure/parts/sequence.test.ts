@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { findFigureProblems } from '../../../testing/lessons/check-figure.js';
+import { drawFigure, minCanvases } from '../figure.js';
+import { drawCross } from '../shapes.js';
+import { type Arrow, drawArrow } from './arrow.js';
+import { type Sequence, sequence } from './sequence.js';
+
+const actors = ['a', 'b', 'c'].map((id) => ({ id, name: id }));
+
+function send(from: string, to: string, label: string, fate: Arrow['fate'] = 'delivered'): Arrow {
+  return { id: from + to, from, to, label, fate };
+}
+
+function listLabels(rows: Sequence['rows']): readonly string[] {
+  return drawFigure([sequence({ actors, rows, rowCount: 2, captionLines: 0 })], minCanvases.tall).flatMap(
+    (shape) => (shape.type === 'text' ? shape.text : []),
+  );
+}
+
+it('labels a broadcast once, and marks the copy that is held', () => {
+  expect(listLabels([[send('a', 'b', 'Accept'), send('a', 'c', 'Accept', 'held')]])).toEqual([
+    'delayed',
+    'Accept',
+  ]);
+});
+
+it('does not write a delay where a longer arrow would cross it', () => {
+  const row = ['b', 'c'].map((to) => send('a', to, 'Accept', 'held'));
+  expect(listLabels([row])).toEqual(['delayed', 'Accept']);
+});
+
+it('moves long labels apart', () => {
+  const row = [send('b', 'a', 'PROPOSAL (1, 2) bulgogi'), send('b', 'c', 'PROPOSAL (1, 3) kimbap')];
+  expect(findFigureProblems([sequence({ actors, rows: [row], rowCount: 8 })])).toEqual([]);
+});
+
+it('omits a band together with its rows, and says so', () => {
+  const bands = [1, 2, 3].map((i) => ({
+    label: `phase ${i}`,
+    tone: i,
+    rows: [[send('a', 'b', `${i}`)], []],
+  }));
+  expect(listLabels(bands)).toEqual(['phase 2', 'phase 3', '⋯ earlier events omitted ⋯', '2', '3']);
+  expect(listLabels(bands.slice(1))).toEqual(['phase 2', 'phase 3', '2', '3']);
+});
+
+it('distinguishes a lost message from one that was never sent without its label', () => {
+  const draw = (fate: Arrow['fate']) => drawArrow(send('a', 'b', '', fate), { x: 0, y: 0 }, { x: 100, y: 0 });
+  const [atSender, onTheWay] = [9, 75].map((x) => drawCross({ x, y: 0 }));
+  expect(draw('unsent')).toEqual([expect.anything(), atSender]);
+  expect(draw('lost')).toEqual([expect.anything(), onTheWay]);
+});

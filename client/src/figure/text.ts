@@ -1,0 +1,30 @@
+import { defineText } from '../ui/text/language.js';
+
+export const figureText = defineText('figure', {
+  failed: 'This figure cannot be drawn from what the nodes have reported.',
+  client: 'Client',
+  crashed: 'crashed',
+  byzantine: 'Byzantine',
+  healed: 'partition healed',
+  partition: 'partition',
+  count: (count: number, total: number) => `${count} of ${total}`,
+  index: 'index',
+  knownCommitted: 'filled: known committed',
+  /** Replaces `knownCommitted` while a crashed node has filled cells, because the commit index is volatile. */
+  wasKnownCommitted: 'filled: was known committed',
+  skipped: 'skipped',
+  omitted: '⋯ earlier events omitted ⋯',
+  now: 'now',
+  tree: {
+    round: 'round',
+    first: (count: number) => `first copies: ${count}`,
+    duplicate: (count: number) => `duplicates: ${count}`,
+    waiting: (count: number) => `not reached yet: ${count}`,
+    missed: (count: number) => `missed: ${count}`,
+    repaired: (count: number, total: number) => `repaired: ${count} of ${total}`,
+  },
+  internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config' },
+  late: (label: string) => `${label} (late)`,
+  notSentYet: '(not sent yet)',
+  fates: { held: 'delayed', lost: 'lost', unsent: 'never sent' },
+});

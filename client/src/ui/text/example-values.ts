@@ -1,0 +1,30 @@
+import { computed, signal } from '@preact/signals';
+import { koreanValues } from './example-values.ko.js';
+import { type LanguageCode, language } from './language.js';
+
+const englishValues = {
+  pizza: 'pizza',
+  tea: 'tea',
+  soup: 'soup',
+  rice: 'rice',
+  bulgogi: 'bulgogi',
+  kimbap: 'kimbap',
+  hello: 'hello',
+  lunch: 'lunch?',
+  red: 'red',
+};
+export type ExampleValues = typeof englishValues;
+
+/** Every language is bundled, because a page may need another page's values before its translations have loaded. */
+const valuesByLanguage: { readonly [Code in LanguageCode]: ExampleValues } = {
+  en: englishValues,
+  ko: koreanValues,
+};
+
+/** The language of the example values in the room's lesson, or undefined if this page shows none. */
+export const lessonLanguage = signal<LanguageCode | undefined>(undefined);
+
+export const exampleLanguage = computed(() => lessonLanguage.value ?? language.value);
+
+/** The commands and messages that lessons and labs submit. */
+export const exampleValues = computed(() => valuesByLanguage[exampleLanguage.value]);
