@@ -5,10 +5,10 @@ import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
 import { ClusterView } from '../../screens/cluster/ClusterView.js';
+import { runControlsText } from '../../screens/cluster/text.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
-import { topBarText } from '../../screens/frame/text.js';
 import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
@@ -55,7 +55,7 @@ export function RecordedPage({ runs }: Props) {
             <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
             <span>
               {getRunProtocol(stores.cluster).describeRoles?.(recorded.voters, recorded.options) ??
-                topBarText.value.voters(recorded.voters.length)}
+                runControlsText.value.voters(recorded.voters.length)}
             </span>
           </span>
         )}

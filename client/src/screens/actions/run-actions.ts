@@ -5,8 +5,8 @@ import type { Stores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { safetyText } from '../cluster/safety/text.js';
+import { runControlsText } from '../cluster/text.js';
 import { commandFieldId } from '../commands/TextLineInput.js';
-import { topBarText } from '../frame/text.js';
 import type { Action } from './action.js';
 import { controlRun } from './action.js';
 import { shortcutText } from './text.js';
@@ -93,9 +93,9 @@ export const runActions: readonly Action[] = [focusCommandInput, selectAdjacentN
 
 // This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
 export const clearFaults: Action = {
-  label: () => topBarText.value.clearFaults,
+  label: () => runControlsText.value.clearFaults,
   title: ({ cluster, roster }) => {
-    const text = topBarText.value;
+    const text = runControlsText.value;
     const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
     return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
   },

@@ -5,7 +5,7 @@ import {
   speedSteps,
   speedToSliderPosition,
 } from '../../model/timeline/speed.js';
-import { topBarText } from './text.js';
+import { runControlsText } from '../cluster/text.js';
 import './bar.css';
 
 /**
@@ -20,7 +20,7 @@ type Props = {
 
 /** A slider that sets the run's speed in preset steps, from real time to a thousand times slower. */
 export function SpeedSlider(props: Props) {
-  const text = topBarText.value;
+  const text = runControlsText.value;
   const { speed } = props;
   const [requested, setRequested] = useState<number | null>(null);
   const isOn = requested !== null && speedToSliderPosition(speed) === requested;
@@ -58,5 +58,5 @@ export function SpeedSlider(props: Props) {
 /** Formats a speed for display, such as `real time` or `20× slower`. */
 export function formatSpeed(speed: number): string {
   const times = slowdownFactor(speed);
-  return times === 1 ? topBarText.value.realTime : topBarText.value.slower(times);
+  return times === 1 ? runControlsText.value.realTime : runControlsText.value.slower(times);
 }

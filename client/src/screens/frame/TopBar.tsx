@@ -30,6 +30,7 @@ import {
   toggleRoomCode,
   toggleShortcutHelp,
 } from '../actions/page-actions.js';
+import { runControlsText } from '../cluster/text.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInviteQuery } from '../lobby/invite/invite.js';
 import { openMembersDialog } from '../lobby/members/MembersDialog.js';
@@ -89,8 +90,8 @@ export function TopBar() {
 
 /** Opens the projector view in a new window, which can be moved to a second display. */
 const openProjector: Action = {
-  label: () => `${topBarText.value.projector} ↗`,
-  title: () => topBarText.value.projectorTitle,
+  label: () => `${runControlsText.value.projector} ↗`,
+  title: () => runControlsText.value.projectorTitle,
   isAvailable: ({ room }) => canManageRoom(room),
   perform: ({ room, commands }) => {
     const page = window.open(`?${getInviteQuery(room)}&watch=1`, 'quorate-projector');
@@ -117,7 +118,7 @@ function RunChip() {
       <RunSummary
         parts={[
           describeRunSize(cluster, others),
-          hasClients && topBarText.value.clients(others),
+          hasClients && runControlsText.value.clients(others),
           !canControl(cluster) && formatSpeed(speed),
         ]}
       />
@@ -131,7 +132,7 @@ function RunChip() {
  */
 function describeRunSize(cluster: Cluster, nonVoters: number): string {
   const { voters, options } = cluster.status.value;
-  const text = topBarText.value;
+  const text = runControlsText.value;
   if (getProtocolKind(cluster) === 'broadcast') return text.nodes(voters.length + nonVoters);
   return getRunProtocol(cluster).describeRoles?.(voters, options) ?? text.voters(voters.length);
 }
@@ -187,7 +188,7 @@ function PauseButton({ isIconOnly }: { readonly isIconOnly: boolean }) {
     <ActionButton action={togglePause}>
       {stores.cluster.status.value.paused ? <PlayIcon /> : <PauseIcon />}
       <span class={isIconOnly ? 'visually-hidden' : undefined}>{togglePause.label(stores)}</span>
-      <kbd>{topBarText.value.space}</kbd>
+      <kbd>{runControlsText.value.space}</kbd>
     </ActionButton>
   );
 }

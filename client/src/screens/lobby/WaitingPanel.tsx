@@ -5,7 +5,7 @@ import { getHostName } from '../../stores/room.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
 import { ActionButton } from '../actions/action.js';
 import { leaveRoom } from '../actions/page-actions.js';
-import { topBarText } from '../frame/text.js';
+import { runControlsText } from '../cluster/text.js';
 import { joiningText } from '../home/text.js';
 import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
@@ -31,7 +31,9 @@ export function WaitingPanel() {
 
 export function LeaveButton() {
   return (
-    <ActionButton action={{ ...leaveRoom, kind: () => 'quiet', title: () => topBarText.value.leaveTitle }} />
+    <ActionButton
+      action={{ ...leaveRoom, kind: () => 'quiet', title: () => runControlsText.value.leaveTitle }}
+    />
   );
 }
 

@@ -14,11 +14,11 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { ActionButton } from '../../actions/action.js';
-import { topBarText } from '../../frame/text.js';
 import { formatBrowserName } from '../../lobby/browser-name.js';
 import { linkText } from '../../lobby/text.js';
 import type { ClusterMember } from '../../members.js';
 import { describeMemberState, useClusterMembers } from '../../members.js';
+import { runControlsText } from '../text.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
 import { NodeFaultControls } from './NodeFaultControls.js';
 import { removeFaults, submitFromNode } from './node-actions.js';
@@ -138,7 +138,7 @@ function ActiveFaults() {
           </li>
         ))}
       </ul>
-      {closed.length > 0 && <p class="hint">{topBarText.value.offlineHint(closed.join(', '))}</p>}
+      {closed.length > 0 && <p class="hint">{runControlsText.value.offlineHint(closed.join(', '))}</p>}
       {lines.length > shown && <p class="hint">{inspectorText.value.more(lines.length - shown)}</p>}
     </div>
   );

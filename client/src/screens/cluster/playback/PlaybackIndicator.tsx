@@ -6,8 +6,8 @@ import { useStores } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
 import { PauseIcon } from '../../../ui/icons.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
-import { topBarText } from '../../frame/text.js';
 import { narrationText } from '../headline/text.js';
+import { runControlsText } from '../text.js';
 import { describePauseCondition } from './PauseConditionSelect.js';
 import { stepText } from './text.js';
 import './playback.css';
@@ -50,7 +50,7 @@ function describePauseReason({ cluster }: Stores<'cluster'>, stoppedAt: ClusterS
   const text = stepText.value;
   switch (stoppedAt) {
     case null:
-      return topBarText.value.paused;
+      return runControlsText.value.paused;
     case 'commands':
       return text.pausedForCommands;
     default:
