@@ -26,7 +26,7 @@ test('the offline page opens from a file, and a lesson advances by one step', as
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(file);
   await page.getByRole('link', { name: /^\d The election restriction/ }).click();
-  await page.getByRole('button', { name: 'Next' }).click();
+  await page.getByRole('button', { name: 'Crash Ada' }).click();
   await expect(page.getByLabel('Step 2 of')).toBeVisible();
   await expect(page).toHaveURL(/step=2/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);

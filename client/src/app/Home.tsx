@@ -8,10 +8,7 @@ import { useConnection } from '../stores/index.js';
 import { completeTranslations } from '../ui/text/language.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
-const loadContents = async () => {
-  const { TableOfContents } = await import('./contents/TableOfContents.js');
-  return () => <TableOfContents base="playground/" />;
-};
+const loadContents = async () => (await import('./contents/TableOfContents.js')).TableOfContents;
 const loadSaveButton = async () => {
   const { savePollResults } = await import('../classroom/polls/poll-results.js');
   const { saveParticipation } = await import('../classroom/polls/participation.js');

@@ -16,6 +16,7 @@ import { isSpectator, showsLessonOrLab } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
+import { formatRoute, parseRoute } from '../ui/platform/routes.js';
 import { formatDateTime } from '../ui/text/format-time.js';
 import { followStoredLanguage, language } from '../ui/text/language.js';
 import { loadRunScreens } from './load-run-screens.js';
@@ -148,7 +149,7 @@ function LoadingPage() {
 function Joining() {
   const { obstacle, progress } = requireConnection(useConnection());
   const text = joiningText.value;
-  const name = new URLSearchParams(location.search).get('name');
+  const route = parseRoute();
   const waiting = obstacle.value && text.obstacles[obstacle.value];
   return (
     <main class="home">
@@ -159,10 +160,10 @@ function Joining() {
       <div>
         <ActionButton action={leaveRoom}>{text.leave}</ActionButton>
       </div>
-      {obstacle.value === 'host-away' && name !== null && (
+      {obstacle.value === 'host-away' && 'name' in route && (
         <p class="muted">
           {text.lostHostKey}{' '}
-          <a href={`?${new URLSearchParams({ host: '1', name })}`}>{errorPageText.value.openNew}</a>
+          <a href={formatRoute('host', { name: route.name })}>{errorPageText.value.openNew}</a>
         </p>
       )}
     </main>
@@ -173,11 +174,12 @@ function ProblemPage() {
   const connection = useConnection();
   const text = errorPageText.value;
   const problem = requireConnection(connection).problem.value;
+  const route = parseRoute();
   // The URL still holds the room code, so the home page can offer it for correction.
-  const asked = problem?.code === 'unknown-room' ? new URLSearchParams(location.search).get('room') : null;
+  const asked = problem?.code === 'unknown-room' && 'room' in route ? route.room : null;
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
-  const name = isOver ? new URLSearchParams(location.search).get('name') : null;
+  const name = isOver && 'name' in route ? route.name : null;
   const isRemoved = problem?.code === 'removed';
   return (
     <main class="home">
@@ -192,18 +194,18 @@ function ProblemPage() {
       )}
       <div class="buttons">
         {name !== null && (
-          <a class="button main" href={`?${new URLSearchParams({ host: '1', name })}`}>
+          <a class="button main" href={formatRoute('host', { name })}>
             {text.openNew}
           </a>
         )}
         {isRemoved && (
-          <a class="button main" href={`./${location.search}`}>
+          <a class="button main" href={formatRoute(route.page, route)}>
             {text.retry}
           </a>
         )}
         <a
           class={name === null && !isRemoved ? 'button main' : 'button'}
-          href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
+          href={formatRoute('home', { room: asked })}
         >
           {text.home}
         </a>

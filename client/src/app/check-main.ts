@@ -1,6 +1,8 @@
 import { mountNetworkCheck } from '../features/network-check/views/mount.js';
+import { parseRoute, setCurrentFolder } from '../ui/platform/routes.js';
 import { openNetworkCheck } from './open-network-check.js';
 
+setCurrentFolder('check/');
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');
-mountNetworkCheck(await openNetworkCheck(window.location.search), place);
+mountNetworkCheck(await openNetworkCheck(parseRoute()), place);

@@ -1,8 +1,8 @@
 import { LiveCluster } from '../cluster/live-cluster.js';
 import { createConsoleApi } from '../room/index.js';
+import { parseRoute } from '../ui/platform/routes.js';
 import { BrowserConnection } from './connection/browser-connection.js';
 import { reloadOnHistoryNavigation } from './connection/history-navigation.js';
-import { parseRoute } from './connection/page-route.js';
 import { mountRoomPage } from './mount-room.js';
 
 const connection = new BrowserConnection();
@@ -15,10 +15,10 @@ reloadOnHistoryNavigation(connection, room);
 
 /** Enters the room that the URL requests. The page itself displays any error. */
 async function enter(): Promise<void> {
-  const address = parseRoute(window.location.search);
-  if (address.page === 'host') await connection.host(address.name);
-  else if (address.page === 'join') await connection.join(address.room, address.name, address.key);
-  else if (address.page === 'watch') await connection.watch(address.room, address.key);
+  const route = parseRoute();
+  if (route.page === 'host') await connection.host(route.name);
+  else if (route.page === 'join') await connection.join(route.room, route.name, route.key);
+  else if (route.page === 'watch') await connection.watch(route.room, route.key);
 }
 
 enter().catch((error: unknown) => console.warn(error));

@@ -16,23 +16,19 @@ import { signTicket } from '../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../room/browser/signatures.js';
 import { createRoomDocument } from '../room/document/document.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/keep-awake.js';
+import type { Route } from '../ui/platform/routes.js';
 import { describeBrowser } from './connection/browser-name.js';
 import { createHost, signNewRoom } from './connection/hosting.js';
 import { ServerLocator } from './connection/server/server-locator.js';
 
 const deviceKey = 'quorate.check-device';
 
-/**
- * Opens the page that tests whether a classroom's devices can connect to each other. `?host=1` starts a test
- * and `?room=CODE` joins one. Any other URL offers both.
- */
-export async function openNetworkCheck(search: string): Promise<NetworkCheckPage> {
-  const params = new URLSearchParams(search);
-  const code = params.get('room');
-  if (code === null && params.get('host') !== '1') return { page: 'start' };
+/** Opens the page that tests whether a classroom's devices can connect to each other. */
+export async function openNetworkCheck(route: Route): Promise<NetworkCheckPage> {
+  if (route.page !== 'checkHost' && route.page !== 'checkPhone') return { page: 'start' };
   const signaling = new SignalingClient();
   const screen = keepScreenOn();
-  if (code === null)
+  if (route.page === 'checkHost')
     return {
       page: 'host',
       check: new HostNetworkCheck(signaling, () => openCheckRoom(signaling), findAddresses(signaling)),
@@ -44,7 +40,7 @@ export async function openNetworkCheck(search: string): Promise<NetworkCheckPage
   const phone = { nodeId: visitor.nodeId, device, browser: describeBrowser(navigator.userAgent), screen };
   return {
     page: 'phone',
-    check: new PhoneNetworkCheck(signaling, normaliseRoomCode(code), phone, findAddresses(signaling)),
+    check: new PhoneNetworkCheck(signaling, normaliseRoomCode(route.room), phone, findAddresses(signaling)),
   };
 }
 

@@ -1,30 +1,25 @@
-import type { AnyProtocol } from '@quorate/shared/core';
+import { type AnyProtocol, quorateVersion } from '@quorate/shared/core';
 import { h } from 'preact';
-import {
-  parseLessonPosition,
-  parsePlaygroundRoute,
-  parseQuizRoute,
-  type QuizRoute,
-} from '../activities/routes.js';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { findLab, findLesson, findQuiz } from '../course/curriculum.js';
 import { Playground } from '../features/playground/playground.js';
-import {
-  defaultTabCount,
-  hasRunSavedFromClass,
-  isIncompatibleLink,
-} from '../features/playground/playground-url.js';
+import { hasRunSavedFromClass, hasUnsupportedRun } from '../features/playground/playground-url.js';
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
 import { branchesText } from '../features/playground/text.js';
-import { findMismatchedVersionParam } from '../features/playground/url-version.js';
 import { homeText } from '../screens/home/text.js';
 import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
 import { startRunAndShowCluster } from '../screens/lobby/StartPanel.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
-import { formatEditorUrl } from '../ui/platform/page-urls.js';
+import {
+  defaultTabCount,
+  formatRoute,
+  parseRoute,
+  type Route,
+  setCurrentFolder,
+} from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { ContentsPage } from './contents/ContentsPage.js';
 import { NextLink } from './contents/NextLink.js';
@@ -41,47 +36,39 @@ import { openLessonInPlayground, startLesson } from './start-lesson.js';
 const root = document.getElementById('app');
 if (root === null) throw new Error('the page has no #app element');
 root.replaceChildren();
-const params = new URLSearchParams(location.search);
+setCurrentFolder('playground/');
 
-async function startPlaygroundOrShowContents(element: Element): Promise<void> {
+/** Shows the table of contents. `unknownId` is the lesson, lab or quiz that the URL names, if it does not exist. */
+function showContents(route: Route, element: Element, unknownId: string | null = null): void {
   handleDroppedFiles(element);
-  if (hasRunSavedFromClass(location.hash)) {
-    await restoreLanguage();
-    element.before(notice(branchesText.peek().savedFromClass));
-  }
-  const address = parsePlaygroundRoute(location.search);
-  if (address === null) return showContents(element);
-  // The user has edited the fragment, for example by pasting the complete version of a truncated link.
-  addEventListener('hashchange', () => location.reload());
-  return startPlayground(address.tabs, element);
-}
-
-function showContents(element: Element): void {
-  // A lesson or lab that exists would have been opened instead.
-  const unknownId = params.get('lesson') || params.get('lab') || params.get('quiz') || null;
   loadFonts();
   mountPage(
-    h(ContentsPage, { unknownId, isChallengeLink: params.has('challenge') || params.has('grade') }),
+    h(ContentsPage, { unknownId: unknownId || null, isChallengeLink: route.page === 'challenge' }),
     element,
   );
 }
 
-async function startPlayground(nodeCount: number, element: Element): Promise<void> {
-  await restoreLanguage();
+async function startPlayground(
+  { tabs, play: assignment }: Route<'playground'>,
+  element: Element,
+): Promise<void> {
+  handleDroppedFiles(element);
+  // The user has edited the fragment, for example by pasting the complete version of a truncated link.
+  addEventListener('hashchange', () => location.reload());
   // Show a notice first, because replaying a long run takes a while.
   const textContent = homeText.peek().working;
   element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
-  const assignment = params.get('play');
   let customProtocol: AnyProtocol | undefined;
   if (assignment !== null) {
     // A link carries no code, and cannot start a draft for which the user has not pressed Play.
     const script = readPlaygroundScript(assignment);
-    if (script === null) return location.replace(formatEditorUrl({ assignment }));
+    if (script === null) return location.replace(formatRoute('editor', { assignment }));
     customProtocol = await chooseDraft(assignment, script);
   }
   let unmount = (): void => element.replaceChildren();
   const playground: Playground = new Playground({
-    nodeCount,
+    nodeCount: tabs,
+    assignment,
     customProtocol,
     onProgress: createReplayProgressBar(document.body),
     show: (stores, cluster) => {
@@ -105,12 +92,12 @@ async function chooseDraft(assignment: string, script: string) {
   return loadDraftProtocol(assignment, script);
 }
 
-async function showFigure(element: Element): Promise<void> {
+async function showFigure(route: Route<'figure'>, element: Element): Promise<void> {
   try {
-    const assignment = params.get('play') ?? '';
+    const assignment = route.play ?? '';
     const script = assignment === '' ? null : readPlaygroundScript(assignment);
     const { startFigure } = await import('./start-figure.js');
-    await startFigure(element, script === null ? undefined : await chooseDraft(assignment, script));
+    await startFigure(route, element, script === null ? undefined : await chooseDraft(assignment, script));
   } catch (error) {
     // The export dialog may be waiting for an image.
     parent.postMessage('failed', '*');
@@ -118,9 +105,9 @@ async function showFigure(element: Element): Promise<void> {
   }
 }
 
-async function startQuiz(first: QuizRoute, element: Element): Promise<void> {
+async function startQuiz(first: Route<'quiz'>, element: Element): Promise<void> {
   const found = findQuiz(first.quiz);
-  if (found === undefined) return showContents(element);
+  if (found === undefined) return showContents(first, element, first.quiz);
   const { QuizPage } = await import('../activities/quiz/views/QuizPage.js');
   loadFonts();
   mountPage(
@@ -132,7 +119,7 @@ async function startQuiz(first: QuizRoute, element: Element): Promise<void> {
 async function showRecorded(element: Element): Promise<void> {
   const runs = await recordedRuns();
   mountRecordingViewer(runs, element);
-  await runs.enter(params);
+  await runs.enter(new URLSearchParams(location.search));
 }
 
 /**
@@ -176,33 +163,47 @@ function handleDroppedFiles(element: Element): void {
   });
 }
 
-const quizRoute = parseQuizRoute(location.search);
-const isRecorded = quizRoute === null && ['seed', 'recording'].some((name) => params.has(name));
-
-async function show(element: Element): Promise<void> {
+/** Shows the page for a route, with a notice if the link is from another version. */
+async function show(route: Route, element: Element): Promise<void> {
   // In other builds, the editor is a page of its own, and the bundler removes this branch.
-  if (import.meta.env.MODE === 'file' && params.has('assignment'))
-    return (await import('../features/editor/mount.js')).mountEditor(element);
-  if (params.has('figure')) return showFigure(element);
-  if (isIncompatibleLink(location.search, location.hash)) {
-    await restoreLanguage();
-    element.before(notice(branchesText.peek().otherFormat));
-    history.replaceState(null, '', `?tabs=${defaultTabCount}`);
-    return startPlaygroundOrShowContents(element);
+  if (import.meta.env.MODE === 'file' && route.page === 'editor')
+    return (await import('../features/editor/mount.js')).mountEditor(route, element);
+  if (route.page === 'figure') return showFigure(route, element);
+  await restoreLanguage();
+  const text = branchesText.peek();
+  if (route.page === 'unsupported' || hasUnsupportedRun(location.hash)) {
+    element.before(notice(text.otherFormat));
+    history.replaceState(null, '', formatRoute('playground', { tabs: defaultTabCount }));
+    return show(parseRoute(), element);
   }
-  const other = isRecorded ? null : findMismatchedVersionParam(location.search);
-  if (other !== null) {
-    await restoreLanguage();
-    element.before(notice(branchesText.peek().otherVersion(other)));
-  }
-  const labId = params.get('lab');
-  const lab = findLab(labId);
-  if (labId !== null && lab !== undefined) return startLab(labId, lab, Number(params.get('round')), element);
-  const lesson = findLesson(params.get('lesson'));
-  if (lesson !== undefined && params.get('open') === 'playground') return openLessonInPlayground(lesson);
-  if (lesson !== undefined) return startLesson(lesson, parseLessonPosition(location.search), element);
-  if (quizRoute !== null) return startQuiz(quizRoute, element);
-  return isRecorded ? showRecorded(element) : startPlaygroundOrShowContents(element);
+  if ('v' in route && route.v !== null && route.v !== quorateVersion)
+    element.before(notice(text.otherVersion(route.v)));
+  if (hasRunSavedFromClass(location.hash)) element.before(notice(text.savedFromClass));
+  return showPage(route, element);
 }
 
-show(root).catch(showFailure);
+async function showPage(route: Route, element: Element): Promise<void> {
+  switch (route.page) {
+    case 'lab': {
+      const lab = findLab(route.lab);
+      if (lab === undefined) return showContents(route, element, route.lab);
+      return startLab(route.lab, lab, route.round, element);
+    }
+    case 'lesson':
+    case 'lessonRun': {
+      const entry = findLesson(route.lesson);
+      if (entry === undefined) return showContents(route, element, route.lesson);
+      return route.page === 'lesson' ? startLesson(entry, route, element) : openLessonInPlayground(entry);
+    }
+    case 'quiz':
+      return startQuiz(route, element);
+    case 'recording':
+      return showRecorded(element);
+    case 'playground':
+      return startPlayground(route, element);
+    default:
+      return showContents(route, element);
+  }
+}
+
+show(parseRoute(), root).catch(showFailure);

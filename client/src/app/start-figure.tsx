@@ -8,7 +8,6 @@ import { useSnapshot } from '../activities/lesson/use-snapshot.js';
 import { SceneView } from '../activities/lesson/views/SceneView.js';
 import { useStepText } from '../activities/lesson/views/StepView.js';
 import { RehearsedWording } from '../activities/lesson/wording.js';
-import { parseLessonPosition, parsePlaygroundRoute } from '../activities/routes.js';
 import { withoutControl } from '../cluster/cluster.js';
 import { findLesson } from '../course/curriculum.js';
 import { Playground, type PlaygroundOptions } from '../features/playground/playground.js';
@@ -20,6 +19,7 @@ import { createStores, type Stores, StoresProvider, useStores } from '../stores/
 import { loadedReducers } from '../stores/view-store.js';
 import { fontFamily } from '../ui/font.js';
 import { mountPage } from '../ui/mount-page.js';
+import type { Route } from '../ui/platform/routes.js';
 import { overrideLanguage } from '../ui/text/language.js';
 import { stripMarkup } from '../ui/text/sentence.js';
 import { applyTheme } from '../ui/theme.js';
@@ -38,21 +38,21 @@ type Replayed = { readonly stores: Stores; readonly content: JSX.Element };
  * of the figure to the parent window. Rejects if the URL describes no such state.
  */
 export async function startFigure(
+  route: Route<'figure'>,
   element: Element,
   customProtocol: PlaygroundOptions['customProtocol'],
 ): Promise<void> {
-  const params = new URLSearchParams(location.search);
   document.documentElement.classList.add('projected');
-  applyTheme(params.get('theme') === 'dark' ? 'dark' : 'light');
+  applyTheme(route.theme === 'dark' ? 'dark' : 'light');
   // The frame is scaled, so canvases must not use the screen's resolution.
   Object.assign(window, { devicePixelRatio: pngScale });
-  await Promise.all([overrideLanguage(params.get('lang') ?? 'en'), import('../ui/fonts.js')]);
+  await Promise.all([overrideLanguage(route.lang ?? 'en'), import('../ui/fonts.js')]);
   // Labels are measured only once.
   await document.fonts.load(`1rem ${fontFamily}`);
   loadedReducers.value = reducers;
   features.value = allFeatures;
-  const entry = findLesson(params.get('lesson'));
-  const replayed = await (entry ? replayStep(entry, params) : replayRun(params, customProtocol));
+  const entry = findLesson(route.lesson);
+  const replayed = await (entry ? replayStep(entry, route) : replayRun(route, customProtocol));
   if (replayed === null) throw new Error(figureExportText.peek().invalid);
   replayed.stores.navigation.isProjectorMode.value = true;
   mountPage(
@@ -61,7 +61,7 @@ export async function startFigure(
     </StoresProvider>,
     element,
   );
-  if (params.get('figure') !== 'png') return;
+  if (route.figure !== 'png') return;
   const [{ domToBlob }, fonts] = await Promise.all([
     import('modern-screenshot'),
     inlineFonts(),
@@ -78,14 +78,15 @@ export async function startFigure(
   parent.postMessage(image, location.protocol === 'file:' ? '*' : location.origin);
 }
 
-async function replayStep(entry: CourseEntry, params: URLSearchParams): Promise<Replayed | null> {
-  const [trial, headline] = [params.get('trial'), params.get('headline')];
+async function replayStep(
+  entry: CourseEntry,
+  { step, trial, headline }: Route<'figure'>,
+): Promise<Replayed | null> {
   const { lesson } = entry;
   const session = new LessonSession(entry);
   const stores = createStores({ cluster: withoutControl(session.cluster), room: null, connection: null });
-  const position = parseLessonPosition(location.search);
-  await session.replayTo(position);
-  const scene = session.scenes.peek()[position.step - 1];
+  await session.replayTo({ step, choices: {} });
+  const scene = session.scenes.peek()[step - 1];
   const experiment = scene?.step === experimentStep ? new ExperimentSession(lesson, stores) : null;
   const value = experiment?.definition.values.find((each) => String(each) === trial);
   if (scene === undefined || (trial !== null && value === undefined)) return null;
@@ -118,17 +119,15 @@ function StepFigure(props: {
 }
 
 async function replayRun(
-  params: URLSearchParams,
+  route: Route<'figure'>,
   customProtocol: PlaygroundOptions['customProtocol'],
 ): Promise<Replayed | null> {
-  const route = parsePlaygroundRoute(location.search);
-  if (route === null || !('tabs' in route)) return null;
   const playground = new Playground({ nodeCount: route.tabs, customProtocol, show: () => undefined });
   if (!(await playground.enterPaused())) return null;
   const content = (
     <>
       <HeadlineBar hasTimeline={false} />
-      <ProjectorPanes panel={{ name: params.get('panel') ?? '', data: params.get('data') }} />
+      <ProjectorPanes panel={{ name: route.panel ?? '', data: null }} />
     </>
   );
   return { stores: playground.stores, content };

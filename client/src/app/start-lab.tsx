@@ -3,12 +3,12 @@ import type { Lab } from '../activities/lab/lab.js';
 import { startSoloLab } from '../activities/lab/solo.js';
 import { LabPage } from '../activities/lab/views/LabPage.js';
 import { markCompleted } from '../activities/progress.js';
-import { formatLabQuery } from '../activities/routes.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
 import { ContentsLink } from '../screens/frame/ContentsLink.js';
 import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
 import { createStores } from '../stores/index.js';
+import { formatRoute } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';
 
@@ -36,7 +36,7 @@ export async function startLab(id: string, lab: Lab, first: number, element: Ele
   Object.assign(window, { quorate: createSimulationApi(cluster) });
   effect(() => {
     const { round, phase } = driver.progress;
-    history.replaceState(null, '', formatLabQuery(id, round));
+    history.replaceState(null, '', formatRoute('lab', { lab: id, round }));
     if (phase === 'finished') markCompleted(`lab:${id}`);
   });
 }

@@ -6,10 +6,10 @@ import { playerText } from '../activities/lesson/text.js';
 import { LessonPage } from '../activities/lesson/views/LessonPage.js';
 import { RehearsedWording } from '../activities/lesson/wording.js';
 import { saveBookmark } from '../activities/progress.js';
-import { formatLessonQuery } from '../activities/routes.js';
-import { findRehearsal } from '../classroom/plans/plan.js';
+import { findPlannedWording } from '../classroom/plans/plan.js';
 import { withoutControl } from '../cluster/cluster.js';
 import { createStores } from '../stores/index.js';
+import { formatRoute, type RouteParams } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
@@ -25,12 +25,12 @@ export async function openLessonInPlayground(entry: CourseEntry): Promise<void> 
 /** Shows a lesson in a simulated cluster, and keeps the learner's position in the URL and in a bookmark. */
 export async function startLesson(
   entry: CourseEntry,
-  first: LessonPosition,
+  first: LessonPosition & Pick<RouteParams<'lesson'>, 'plan'>,
   element: Element,
 ): Promise<void> {
   // The lesson's example commands depend on the language.
   await restoreLanguage();
-  const rehearsal = findRehearsal(entry.id, location.search);
+  const wording = findPlannedWording(entry.id, first.plan);
   let close = (): void => undefined;
   const open = async (position: LessonPosition): Promise<void> => {
     const session = new LessonSession(entry);
@@ -45,16 +45,12 @@ export async function startLesson(
       page: {
         name: 'lesson',
         content: (
-          <RehearsedWording.Provider value={rehearsal?.wording}>
+          <RehearsedWording.Provider value={wording}>
             <LessonPage
               session={session}
               actions={actions}
               nextLink={
-                rehearsal?.wording === undefined ? (
-                  <NextLink after={`lesson:${entry.id}`} />
-                ) : (
-                  <BackToPlanLink />
-                )
+                wording === undefined ? <NextLink after={`lesson:${entry.id}`} /> : <BackToPlanLink />
               }
             />
           </RehearsedWording.Provider>
@@ -66,7 +62,7 @@ export async function startLesson(
       history.replaceState(
         null,
         '',
-        formatLessonQuery(entry.id, session.position) + (rehearsal?.suffix ?? ''),
+        formatRoute('lesson', { lesson: entry.id, ...session.position, plan: first.plan }),
       );
       // Merely opening a lesson at its first step must not discard the step that the learner reached earlier.
       if (session.position.step > 1 || position !== first)
@@ -82,7 +78,7 @@ export async function startLesson(
 
 function BackToPlanLink() {
   return (
-    <a class="button main" href="?">
+    <a class="button main" href={formatRoute('contents', {})}>
       {playerText.value.backToPlan}
     </a>
   );

@@ -10,7 +10,7 @@ import { homeText } from './home/text.js';
 import type { ClusterMember } from './members.js';
 
 /** The places in the screens that features can fill, with the props that each place passes. */
-export type SlotProps = {
+type SlotProps = {
   topBar: NoProps;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;

@@ -1,6 +1,7 @@
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
+import { setCurrentFolder } from '../../src/ui/platform/routes.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
 import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
@@ -34,6 +35,7 @@ async function enter(): Promise<void> {
   const solo = findLesson(query.get('solo') ?? '');
   if (solo !== undefined) {
     const { startLesson } = await import('../../src/app/start-lesson.js');
+    setCurrentFolder('playground/');
     return startLesson(solo, { step: 1, choices: {} }, place);
   }
   if (lesson !== null) {

@@ -1,6 +1,5 @@
 import type { LessonWording } from '../../api/types.js';
 import type { ExportedFigure } from '../../screens/figure-export/figure-url.js';
-import { formatLessonQuery } from '../routes.js';
 import type { CourseEntry, ExperimentValue } from './lesson.js';
 
 /** Returns the figure of a step, counted from 1. `trial` is the chosen value, if the step is an experiment. */
@@ -14,7 +13,6 @@ export function describeStepFigure(
   return {
     title: lesson.text.value.title,
     name: [id, step, trial ?? []].flat().join('-'),
-    link: formatLessonQuery(id, { step, choices: {} }),
-    params: { ...(trial !== undefined && { trial: String(trial) }), ...(headline && { headline }) },
+    params: { lesson: id, step, trial: trial?.toString() ?? null, headline: headline || null },
   };
 }

@@ -1,8 +1,8 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { paxosQuiz } from '../../course/paxos/quiz/quiz.js';
 import { pbftQuiz } from '../../course/pbft/quiz/quiz.js';
+import { formatRoute, parseRoute, setCurrentFolder } from '../../ui/platform/routes.js';
 import { setLanguage } from '../../ui/text/language.js';
-import { formatQuizQuery, parseQuizRoute } from '../routes.js';
 
 afterEach(() => setLanguage('en'));
 
@@ -18,5 +18,7 @@ it('asks the same questions for a seed in every language, with translated values
 it('keeps the answers to the longest quiz in its URL', async () => {
   const answers = (await pbftQuiz.generate(1)).map(({ answer }) => answer);
   const route = { quiz: 'pbft', seed: 1, answers } as const;
-  expect(parseQuizRoute(formatQuizQuery(route))).toEqual(route);
+  setCurrentFolder('playground/');
+  onTestFinished(() => setCurrentFolder(''));
+  expect(parseRoute(formatRoute('quiz', route))).toMatchObject(route);
 });

@@ -27,11 +27,11 @@ import { RoomSignals } from '../../room/room-signals.js';
 import { joiningText } from '../../screens/home/text.js';
 import type { JoinObstacle, RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';
 import { errorsText } from '../../stores/text.js';
+import { formatRoute, parseRoute } from '../../ui/platform/routes.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { createBrowserRoom, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
-import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './page-route.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/server-locator.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
@@ -70,7 +70,7 @@ export class BrowserConnection implements RoomConnection {
    * Whether to check for a newer build before entering a room. The home page may have been open since before
    * a server upgrade.
    */
-  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'home';
+  readonly #mayBeOutdated = parseRoute().page === 'home';
   #claimed: IdentityClaim | null = null;
   #room: Room | null = null;
 
@@ -143,12 +143,12 @@ export class BrowserConnection implements RoomConnection {
   async openNew(): Promise<void> {
     const name = this.#claimed?.identity.name ?? '';
     await this.#leaveRoom();
-    window.location.assign(`?${new URLSearchParams({ host: '1', name })}`);
+    window.location.assign(formatRoute('host', { name }));
   }
 
   async leave(): Promise<void> {
     await this.#leaveRoom();
-    window.location.assign('./');
+    window.location.assign(formatRoute('home', {}));
   }
 
   async joinAsNewNode(): Promise<void> {
@@ -331,7 +331,8 @@ export class BrowserConnection implements RoomConnection {
     const storedKey =
       stored.version === null || !stored.byLink ? null : getHostFingerprint(stored.version.document.host);
     const hostKey = linkKey ?? storedKey;
-    const maxFullMeshSize = parseFullMeshLimit(window.location.search);
+    const route = parseRoute();
+    const maxFullMeshSize = 'mesh' in route ? route.mesh : undefined;
     const room = createBrowserRoom(member, stored, this.#signaling, {
       admission,
       hostKey,
@@ -363,10 +364,8 @@ export class BrowserConnection implements RoomConnection {
     const isAlone = members.length === 1;
     if (stored.savedAtMs !== null && stored.version !== null && isAlone)
       this.reopened.value = stored.savedAtMs;
-    const search = formatRoomQuery(
-      { page: watching ? 'watch' : 'join', room: code, name, key: hostKey },
-      maxFullMeshSize,
-    );
+    const params = { room: code, name, key: hostKey, mesh: maxFullMeshSize };
+    const search = formatRoute(watching ? 'watch' : 'join', params);
     history.replaceState(null, '', `${search}${window.location.hash}`);
   }
 
@@ -419,7 +418,7 @@ export class BrowserConnection implements RoomConnection {
  * invitation link.
  */
 function readInvitation(): RoomConnection['invitedTo'] {
-  const address = parseRoute(window.location.search);
-  if (address.page === 'host' || address.room === null) return null;
-  return { room: address.room, key: address.key };
+  const route = parseRoute();
+  if (!('key' in route) || route.page === 'host' || route.room === null) return null;
+  return { room: route.room, key: route.key };
 }

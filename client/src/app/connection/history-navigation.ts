@@ -1,6 +1,6 @@
 import type { RoomSignals } from '../../room/index.js';
 import type { RoomConnection } from '../../stores/connection.js';
-import { parseRoute } from './page-route.js';
+import { parseRoute } from '../../ui/platform/routes.js';
 
 /**
  * Reloads the page when the Back or Forward button moves between the home page and a room, or between two
@@ -17,9 +17,9 @@ export function reloadOnHistoryNavigation(connection: RoomConnection, room: Room
  * only selects a screen.
  */
 function isDifferentPage(connection: RoomConnection, { info }: RoomSignals): boolean {
-  const address = parseRoute(window.location.search);
+  const route = parseRoute();
   const isAtHome = connection.page.peek() === 'home';
-  if (isAtHome !== (address.page === 'home')) return true;
+  if (isAtHome !== (route.page === 'home')) return true;
   const room = info.peek();
-  return room !== null && address.page !== 'home' && address.page !== 'host' && address.room !== room.code;
+  return room !== null && (route.page === 'join' || route.page === 'watch') && route.room !== room.code;
 }

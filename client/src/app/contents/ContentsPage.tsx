@@ -1,6 +1,6 @@
 import { LanguageAndThemeButtons } from '../../screens/frame/PreferenceButtons.js';
 import { homeText } from '../../screens/home/text.js';
-import { isOfflineFile } from '../../ui/platform/page-urls.js';
+import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';
@@ -20,7 +20,7 @@ export function ContentsPage({ unknownId, isChallengeLink }: Props) {
       <header class="bar">
         <span class="brand">Quorate</span>
         {!isOfflineFile && (
-          <a class="button quiet" href="../">
+          <a class="button quiet" href={formatRoute('home', {})}>
             <span aria-hidden="true">←</span> {text.home}
           </a>
         )}
@@ -42,7 +42,7 @@ export function ContentsPage({ unknownId, isChallengeLink }: Props) {
             <a href={`../${homeText.value.urls.docs}`}>{homeText.value.docs}</a>
           </p>
         )}
-        <TableOfContents base="" />
+        <TableOfContents />
       </main>
     </>
   );

@@ -1,15 +1,16 @@
 import type { CourseItem } from '../../activities/progress.js';
 import { topBarText } from '../../screens/frame/text.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { findNextItem } from './course-items.js';
 
 /** The link to the next lesson or quiz. At the end of the course, it leads to the table of contents. */
 export function NextLink({ after }: { readonly after: CourseItem }) {
-  const { query, label } = findNextItem(after) ?? {
-    query: '?',
+  const { url, label } = findNextItem(after) ?? {
+    url: formatRoute('contents', {}),
     label: topBarText.value.allLessons,
   };
   return (
-    <a class="button main" href={query}>
+    <a class="button main" href={url}>
       {label}
     </a>
   );

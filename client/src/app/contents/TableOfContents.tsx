@@ -2,17 +2,15 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
 import { type CourseItem, isCompleted, listBookmarks, listCompleted } from '../../activities/progress.js';
-import { formatLabQuery, formatLessonQuery } from '../../activities/routes.js';
 import { setCurriculum } from '../../classroom/curriculum.js';
 import { currentPlan } from '../../classroom/plans/plan.js';
 import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
 import { plansText } from '../../classroom/plans/text.js';
 import { course, curriculum, labs, type UnitName, unitNames } from '../../course/curriculum.js';
 import { unitsText } from '../../course/text.js';
-import { defaultTabCount } from '../../features/playground/playground-url.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
-import { formatEditorUrl, isOfflineFile } from '../../ui/platform/page-urls.js';
+import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';
 import { ResetProgress } from './ResetProgress.js';
 import { contentsText } from './text.js';
@@ -21,18 +19,13 @@ import './contents.css';
 // The home page loads this module without the features, and the class plan needs the course.
 setCurriculum(curriculum);
 
-type Props = {
-  /** The URL of the standalone page, relative to this page. */
-  readonly base: string;
-};
-
 const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);
 
 /** Lists the units of the course with their lessons and quizzes, and marks the completed ones. */
-export function TableOfContents({ base }: Props) {
+export function TableOfContents() {
   const text = contentsText.value;
   const [showsPlan, setShowsPlan] = useState(currentPlan.peek() !== null);
-  const playgroundUrl = `${base}?tabs=${defaultTabCount}`;
+  const playgroundUrl = formatRoute('playground', { tabs: defaultTabCount });
   return (
     <section class="contents" aria-label={text.title}>
       <header class="contents-header">
@@ -41,10 +34,10 @@ export function TableOfContents({ base }: Props) {
         <a class="button" href={playgroundUrl}>
           {text.openPlayground}
         </a>
-        <a class="button" href={base + formatEditorUrl()}>
+        <a class="button" href={formatRoute('editor', {})}>
           {topBarText.value.writeProtocol}
         </a>
-        <SuggestedLessonLink base={base} />
+        <SuggestedLessonLink />
       </header>
       <div class="contents-tools">
         <nav class="buttons" aria-label={text.units}>
@@ -66,10 +59,10 @@ export function TableOfContents({ base }: Props) {
           </button>
         </div>
       </div>
-      {showsPlan && <Rehearsal base={base} />}
-      <LabsSection base={base} />
+      {showsPlan && <Rehearsal />}
+      <LabsSection />
       {unitNames.map((unit) => (
-        <UnitSection key={unit} unit={unit} base={base} />
+        <UnitSection key={unit} unit={unit} />
       ))}
       <section class="contents-unit">
         <div class="unit-heading">
@@ -79,13 +72,13 @@ export function TableOfContents({ base }: Props) {
           <a class="panel contents-card" href={playgroundUrl}>
             <CardText {...text.playground} />
           </a>
-          <a class="panel contents-card" href={base + formatEditorUrl()}>
+          <a class="panel contents-card" href={formatRoute('editor', {})}>
             <CardText title={topBarText.value.writeProtocol} summary={text.editorSummary} />
           </a>
           {!isOfflineFile && (
             <a
               class="panel contents-card"
-              href={`${base}../file/playground/index.html`}
+              href={`${formatRoute('contents', {})}../file/playground/index.html`}
               download="quorate-playground.html"
             >
               <CardText {...text.offline} />
@@ -97,14 +90,14 @@ export function TableOfContents({ base }: Props) {
   );
 }
 
-function SuggestedLessonLink({ base }: Props) {
+function SuggestedLessonLink() {
   const text = contentsText.value;
   const entry = suggestLesson(listCompleted(), listBookmarks());
   if (entry === undefined) return null;
   const { title } = entry.lesson.text.value;
   const position = findResumePosition(entry, listBookmarks());
   return (
-    <a class="button main" href={base + formatLessonQuery(entry.id, position)}>
+    <a class="button main" href={formatRoute('lesson', { lesson: entry.id, ...position })}>
       {position === undefined
         ? text[course.some(isLessonCompleted) ? 'continue' : 'start'](title)
         : text.resume(title, position.step)}
@@ -112,7 +105,7 @@ function SuggestedLessonLink({ base }: Props) {
   );
 }
 
-function LabsSection({ base }: Props) {
+function LabsSection() {
   const { title, summary } = contentsText.value.labs;
   return (
     <section id="labs" class="contents-unit" aria-label={title}>
@@ -122,7 +115,7 @@ function LabsSection({ base }: Props) {
       </div>
       <div class="unit-lessons">
         {Object.entries(labs).map(([id, lab], i) => (
-          <a key={id} class="panel contents-card" href={base + formatLabQuery(id)}>
+          <a key={id} class="panel contents-card" href={formatRoute('lab', { lab: id })}>
             <ProgressMark item={`lab:${id}`} number={i + 1} />
             <CardText {...lab.text.value} />
           </a>
@@ -132,7 +125,7 @@ function LabsSection({ base }: Props) {
   );
 }
 
-function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
+function UnitSection({ unit }: { readonly unit: UnitName }) {
   const text = contentsText.value;
   const { title, summary } = unitsText.value[unit];
   const lessons = course.filter((entry) => entry.unit.id === unit);
@@ -142,17 +135,17 @@ function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
         <h3>{title}</h3>
         <p class="muted">{summary}</p>
         <p class="hint">{text.progress(lessons.filter(isLessonCompleted).length, lessons.length)}</p>
-        <KeyTermIndex unit={unit} base={base} />
+        <KeyTermIndex unit={unit} />
       </div>
       <ol class="unit-lessons">
         {lessons.map((entry) => (
-          <LessonCard key={entry.id} entry={entry} base={base} />
+          <LessonCard key={entry.id} entry={entry} />
         ))}
       </ol>
       <ul class="buttons unit-quizzes">
-        {listQuizzes(unit).map(({ item, query, title }) => (
+        {listQuizzes(unit).map(({ item, url, title }) => (
           <li key={item}>
-            <a class="button quiet" href={base + query}>
+            <a class="button quiet" href={url}>
               <ProgressMark item={item} />
               <span>
                 <span class="muted">{text.quiz}</span> {title}
@@ -166,14 +159,14 @@ function UnitSection({ unit, base }: Props & { readonly unit: UnitName }) {
 }
 
 /** A lesson's card. If the learner left the lesson partway, it resumes there and has a second link that starts over. */
-function LessonCard({ entry, base }: Props & { readonly entry: CourseEntry }) {
+function LessonCard({ entry }: { readonly entry: CourseEntry }) {
   const text = contentsText.value;
   const { id, lesson, number } = entry;
   const { title, summary } = lesson.text.value;
   const position = findResumePosition(entry, listBookmarks());
   return (
     <li class="lesson-card">
-      <a class="panel contents-card" href={base + formatLessonQuery(id, position)}>
+      <a class="panel contents-card" href={formatRoute('lesson', { lesson: id, ...position })}>
         <ProgressMark item={`lesson:${id}`} number={number} />
         <CardText title={title} summary={summary}>
           {position !== undefined && (
@@ -184,7 +177,7 @@ function LessonCard({ entry, base }: Props & { readonly entry: CourseEntry }) {
       {position !== undefined && (
         <a
           class="card-start-over"
-          href={base + formatLessonQuery(id)}
+          href={formatRoute('lesson', { lesson: id })}
           aria-label={`${text.startOver}: ${title}`}
         >
           {text.startOver}
@@ -195,14 +188,14 @@ function LessonCard({ entry, base }: Props & { readonly entry: CourseEntry }) {
 }
 
 /** A folded list of a unit's key terms. Each links to the step that shows it. */
-function KeyTermIndex({ unit, base }: Props & { readonly unit: UnitName }) {
+function KeyTermIndex({ unit }: { readonly unit: UnitName }) {
   return (
     <details class="unit-terms">
       <summary>{contentsText.value.keyTerms}</summary>
       <ul>
-        {listKeyTerms(unit).map(({ term, query }) => (
+        {listKeyTerms(unit).map(({ term, url }) => (
           <li key={term}>
-            <a href={base + query}>{term}</a>
+            <a href={url}>{term}</a>
           </li>
         ))}
       </ul>

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { findNextItem, listKeyTerms, suggestLesson } from './course-items.js';
 
 it.each([
-  ['lesson:why-consensus', 'Next unit: Broadcast', '?lesson=best-effort'],
-  ['lesson:best-effort', 'Next lesson', '?lesson=failure-detection'],
-  ['lesson:atomic-broadcast', 'Take the quiz', '?quiz=broadcast&seed=1'],
-  ['quiz:broadcast', 'Next unit: Raft', '?lesson=leader-election'],
-  ['lesson:leases', 'Next unit: ZAB', '?lesson=zab-broadcast'],
-] as const)('leads from %s to "%s"', (item, label, query) => {
-  expect(findNextItem(item)).toEqual({ label, query });
+  ['lesson:why-consensus', 'Next unit: Broadcast', 'playground/?lesson=best-effort'],
+  ['lesson:best-effort', 'Next lesson', 'playground/?lesson=failure-detection'],
+  ['lesson:atomic-broadcast', 'Take the quiz', 'playground/?quiz=broadcast'],
+  ['quiz:broadcast', 'Next unit: Raft', 'playground/?lesson=leader-election'],
+  ['lesson:leases', 'Next unit: ZAB', 'playground/?lesson=zab-broadcast'],
+] as const)('leads from %s to "%s"', (item, label, url) => {
+  expect(findNextItem(item)).toEqual({ label, url });
 });
 
 it('finds nothing after the last quiz', () => {
@@ -17,9 +17,9 @@ it('finds nothing after the last quiz', () => {
 
 it('links a key term to the step that shows it', () => {
   expect(listKeyTerms('multiPaxos').slice(0, 3)).toEqual([
-    { term: 'Slot', query: '?lesson=stable-leader' },
-    { term: 'Skipping phase 1', query: '?lesson=stable-leader&step=4' },
-    { term: 'Lease renewal', query: '?lesson=leases' },
+    { term: 'Slot', url: 'playground/?lesson=stable-leader' },
+    { term: 'Skipping phase 1', url: 'playground/?lesson=stable-leader&step=4' },
+    { term: 'Lease renewal', url: 'playground/?lesson=leases' },
   ]);
 });
 

@@ -1,31 +1,31 @@
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
 import type { Bookmark, CourseItem } from '../../activities/progress.js';
-import { formatLessonQuery, formatQuizQuery } from '../../activities/routes.js';
 import { course, type UnitName, unitNames, units } from '../../course/curriculum.js';
 import { unitsText } from '../../course/text.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { contentsText } from './text.js';
 
-/** A lesson or quiz, with the query string that opens it. */
+/** A lesson or quiz, with the URL that opens it. */
 type CourseLink = {
   readonly item: CourseItem;
   readonly kind: 'lesson' | 'quiz';
   readonly unit: UnitName;
   readonly title: string;
-  readonly query: string;
+  readonly url: string;
 };
 
 export function listQuizzes(unit: UnitName): readonly CourseLink[] {
   if (units[unit].quiz === undefined) return [];
-  const query = formatQuizQuery({ quiz: unit, seed: 1, answers: [] });
-  return [{ item: `quiz:${unit}`, kind: 'quiz', unit, title: contentsText.value.quizTitle, query }];
+  const url = formatRoute('quiz', { quiz: unit });
+  return [{ item: `quiz:${unit}`, kind: 'quiz', unit, title: contentsText.value.quizTitle, url }];
 }
 
-/** Returns a unit's key terms in the order of the course, each with the query string of the step that shows it. */
-export function listKeyTerms(unit: UnitName): readonly { readonly term: string; readonly query: string }[] {
+/** Returns a unit's key terms in the order of the course, each with the URL of the step that shows it. */
+export function listKeyTerms(unit: UnitName): readonly { readonly term: string; readonly url: string }[] {
   return Object.entries(units[unit].lessons).flatMap(([id, { steps, text }]) =>
     Object.keys(steps).flatMap((step, i) => {
-      const query = formatLessonQuery(id, { step: i + 1, choices: {} });
-      return (text.value.keyTerms[step] ?? []).map((term) => ({ term, query }));
+      const url = formatRoute('lesson', { lesson: id, step: i + 1 });
+      return (text.value.keyTerms[step] ?? []).map((term) => ({ term, url }));
     }),
   );
 }
@@ -36,19 +36,19 @@ function listLessons(unit: UnitName): readonly CourseLink[] {
     kind: 'lesson',
     unit,
     title: lesson.text.value.title,
-    query: formatLessonQuery(id),
+    url: formatRoute('lesson', { lesson: id }),
   }));
 }
 
 /** Returns the link to what follows an item in the course, and its label. Returns null after the last item. */
-export function findNextItem(item: CourseItem): { readonly query: string; readonly label: string } | null {
+export function findNextItem(item: CourseItem): { readonly url: string; readonly label: string } | null {
   const all = unitNames.flatMap((unit) => [...listLessons(unit), ...listQuizzes(unit)]);
   const at = all.findIndex((each) => each.item === item);
   const next = all[at + 1];
   if (next === undefined) return null;
   const text = contentsText.value.next;
   const label = next.unit === all[at]?.unit ? text[next.kind] : text.unit(unitsText.value[next.unit].title);
-  return { query: next.query, label };
+  return { url: next.url, label };
 }
 
 /** Returns a lesson's bookmark if it is between the first and the last step. */

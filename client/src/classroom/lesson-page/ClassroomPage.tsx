@@ -16,6 +16,7 @@ import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js'
 import { useStores } from '../../stores/index.js';
 import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { languageCodes } from '../../ui/text/language.js';
 import { createExperimentControls, leaveLessonAction } from '../lesson/actions.js';
@@ -190,12 +191,7 @@ function ConclusionFooter({ lesson: { entry } }: Props) {
     <>
       <p class="muted">{entry.lesson.text.value.source}</p>
       {/* The link opens a new tab, so that this one stays in the room. */}
-      <a
-        class="button"
-        href={`playground/?lesson=${entry.id}&open=playground`}
-        target="_blank"
-        rel="noopener"
-      >
+      <a class="button" href={formatRoute('lessonRun', { lesson: entry.id })} target="_blank" rel="noopener">
         {playerText.value.tryIt}
       </a>
     </>

@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
 import { ChoiceReply, StepQuestion } from '../../activities/lesson/views/StepView.js';
-import { formatLabQuery, formatLessonQuery } from '../../activities/routes.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { pollsText } from '../polls/text.js';
 import { ItemLabel, PlanPanel } from './PlanPanel.js';
-import { formatRehearsalSuffix, type PlanItem, type PlannedPoll } from './plan.js';
+import type { PlanItem, PlannedPoll } from './plan.js';
 import { plansText } from './text.js';
 import './plans.css';
 
-/** The plan in the table of contents, where each item runs without a room. `base` is the standalone page's URL. */
-export function Rehearsal({ base }: { readonly base: string }) {
+/** The plan in the table of contents, where each item runs without a room. */
+export function Rehearsal() {
   const renderItem = (item: PlanItem, index: number) => {
     const label = <ItemLabel item={item} index={index} />;
     if (item.kind === 'poll')
@@ -18,12 +18,12 @@ export function Rehearsal({ base }: { readonly base: string }) {
           <RehearsedPoll poll={item} />
         </details>
       );
-    const query =
+    const url =
       item.kind === 'lab'
-        ? formatLabQuery(item.id)
-        : formatLessonQuery(item.id) + formatRehearsalSuffix(index);
+        ? formatRoute('lab', { lab: item.id })
+        : formatRoute('lesson', { lesson: item.id, plan: index + 1 });
     return (
-      <a class="button" href={base + query}>
+      <a class="button" href={url}>
         {label}
       </a>
     );

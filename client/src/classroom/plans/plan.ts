@@ -90,15 +90,8 @@ export function getItemTitle(item: PlanItem): string {
   );
 }
 
-/** Returns the end of a lesson's query string that selects the wording of the plan's item at `index`. */
-export function formatRehearsalSuffix(index: number): string {
-  return `&plan=${index + 1}`;
-}
-
-/** Returns the wording that a lesson's query string selects, or null if the plan has no such item. */
-export function findRehearsal(lesson: string, search: string) {
-  const index = Number(new URLSearchParams(search).get('plan')) - 1;
-  const item = currentPlan.value?.items[index];
-  if (item === undefined || !('wording' in item) || item.id !== lesson) return null;
-  return { wording: item.wording, suffix: formatRehearsalSuffix(index) };
+/** Returns the wording of the plan's item with this number, counted from 1, if that item is the given lesson. */
+export function findPlannedWording(lesson: string, number: number | undefined) {
+  const item = number === undefined ? undefined : currentPlan.value?.items[number - 1];
+  return item !== undefined && 'wording' in item && item.id === lesson ? item.wording : undefined;
 }

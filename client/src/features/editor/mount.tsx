@@ -1,5 +1,6 @@
 import { loadFonts, mountPage } from '../../ui/mount-page.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
+import type { Route } from '../../ui/platform/routes.js';
 import { language, restoreLanguage } from '../../ui/text/language.js';
 import { loadCourse } from './course.js';
 import { EditorPage } from './views/EditorPage.js';
@@ -8,10 +9,10 @@ import { Workspace } from './workspace.js';
 /**
  * Renders the editor for the page's URL. Switching to another assignment, stage or replay reloads the page.
  */
-export async function mountEditor(element: Element): Promise<void> {
+export async function mountEditor(route: Route<'editor'>, element: Element): Promise<void> {
   addEventListener('hashchange', () => location.reload());
   await restoreLanguage();
-  const workspace = new Workspace(new URL(location.href), await loadCourse(location.hash));
+  const workspace = new Workspace(route, location.hash, await loadCourse(location.hash));
   const { draft, testRun } = workspace;
   for (const event of ['storage', 'pageshow']) addEventListener(event, () => draft.reload());
   addEventListener('beforeunload', (event) => {

@@ -17,7 +17,7 @@ import {
 } from '@quorate/shared/assignments';
 import { programLimits } from '@quorate/shared/sdk';
 import { writePlaygroundScript } from '../../browser/drafts.js';
-import { type EditorRoute, formatEditorUrl, standalonePageUrl } from '../../ui/platform/page-urls.js';
+import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../../ui/platform/routes.js';
 import { readSolution } from '../../ui/platform/solutions.js';
 import { language } from '../../ui/text/language.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
@@ -57,12 +57,12 @@ export class Workspace {
   readonly requestedLine = signal<{ readonly line: number } | null>(null);
   readonly #link: Replay | null;
 
-  constructor({ searchParams, hash }: URL, { course, error }: LoadedCourse) {
+  constructor(route: Route<'editor'>, hash: string, { course, error }: LoadedCourse) {
     this.course = course;
     this.courseError = error;
     const hasLink = hash.startsWith(replayFragmentPrefix);
     const decoded = hasLink ? decodeReplayFragment(hash) : null;
-    const id = course?.key ?? decoded?.assignment ?? searchParams.get('assignment');
+    const id = course?.key ?? decoded?.assignment ?? route.assignment;
     this.assignment = computed(() =>
       course === null
         ? findOrFirst(assignments.value, id)
@@ -71,12 +71,12 @@ export class Workspace {
     const assignment = this.assignment.value;
     const stages = listStages(assignment);
     this.solution = readSolution(assignment.id);
-    const showsSolution = searchParams.get('view') === 'reference' && this.solution !== null;
+    const showsSolution = route.view === 'reference' && this.solution !== null;
     // The last stage has every test that a link or the reference solution may need.
     const unfinished = stages.find(
       (stage) => !hasLink && !showsSolution && !hasPassed(assignment.id, stage.id),
     );
-    const stageId = searchParams.get('stage') ?? (unfinished ?? stages.at(-1))?.id ?? null;
+    const stageId = route.stage ?? (unfinished ?? stages.at(-1))?.id ?? null;
     this.stage = computed(() => findOrFirst(listStages(this.assignment.value), stageId));
     this.draft = new DraftFile(assignment.id, course?.definition.starter ?? readStarter(assignment.id));
     this.earlierDrafts = listEarlierDrafts(assignment.id).filter(
@@ -102,10 +102,10 @@ export class Workspace {
   }
 
   /** Returns a URL of the editor for this assignment. */
-  formatUrl(route: EditorRoute = {}): string {
+  formatUrl(route: RouteParams<'editor'> = {}): string {
     return this.course === null
-      ? formatEditorUrl({ assignment: this.assignment.value.id, ...route })
-      : formatEditorUrl(route) + this.course.fragment;
+      ? formatRoute('editor', { assignment: this.assignment.value.id, ...route })
+      : formatRoute('editor', route) + this.course.fragment;
   }
 
   /** The assignment's id as the user knows it, which names an exported file. */
@@ -166,7 +166,7 @@ export class Workspace {
     // Unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
     if (script !== null && this.draft.isSaved.value && writePlaygroundScript(assignment, script))
-      location.assign(`${standalonePageUrl}?tabs=5&play=${assignment}`);
+      location.assign(formatRoute('playground', { tabs: defaultTabCount, play: assignment }));
     else this.notice.value = 'notPlayable';
   }
 
@@ -191,7 +191,7 @@ export class Workspace {
       if (source.length > programLimits.sourceLength || source.includes('\0'))
         this.notice.value = 'notSource';
       else if (isAssignment || looksLikeAssignment(source))
-        location.assign(formatEditorUrl() + encodeCourseFragment(source));
+        location.assign(formatRoute('editor', {}) + encodeCourseFragment(source));
       else if (this.#isNamedForOtherAssignment(file)) this.notice.value = 'otherAssignment';
       else this.replaceDraft(source);
     } catch (cause) {

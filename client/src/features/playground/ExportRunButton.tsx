@@ -14,20 +14,16 @@ export function ExportRunButton() {
   const { cluster } = stores;
   if (playground === null || !cluster.rewind?.branches.value.length) return null;
   const open = async (): Promise<void> => {
-    const link = playground.formatLink();
-    if (link === null) throw new Error(branchesText.value.replaying);
+    const hash = playground.formatHash();
+    if (hash === null) throw new Error(branchesText.value.replaying);
     const { protocol } = cluster.status.value;
-    const panel = describeSelectedPanel(stores);
-    const play = protocol === 'custom' && new URLSearchParams(location.search).get('play');
-    const params = {
-      ...(panel && { panel: panel.name }),
-      ...(panel?.data && { data: panel.data }),
-      ...(play && { play }),
-    };
+    const { tabs, play = null } = playground.routeParams;
+    const panel = describeSelectedPanel(stores)?.name ?? null;
+    const params = { tabs, panel, play: protocol === 'custom' ? play : null };
     openExportDialog(stores, {
       title: getRunProtocolText(cluster).name,
       name: protocol ?? 'run',
-      link,
+      hash,
       params,
     });
   };

@@ -4,8 +4,8 @@ import { getLobbyText } from '../../screens/lobby/protocol-choice.js';
 import { StartPanel } from '../../screens/lobby/StartPanel.js';
 import { chooseVoters, getVoterChoice, toggleVoter } from '../../screens/lobby/voter-choice.js';
 import { useCluster, useStores } from '../../stores/index.js';
+import { formatRoute, maxTabCount } from '../../ui/platform/routes.js';
 import { useFocusAfterRemount, usePlayground } from './context.js';
-import { maxTabCount } from './playground-url.js';
 import { playgroundSetupText } from './text.js';
 import '../../ui/styles/select.css';
 import '../../screens/lobby/participants/participants.css';
@@ -86,7 +86,7 @@ function NodeCountSelect() {
 
 export function RecordingViewerLink() {
   return (
-    <a class="button" href="?recording">
+    <a class="button" href={formatRoute('recording', {})}>
       {playgroundSetupText.value.openRecording}
     </a>
   );

@@ -2,6 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { createContext, type RefObject } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Stores } from '../../stores/index.js';
+import type { RouteParams } from '../../ui/platform/routes.js';
 
 /** The state of the playground page that is shared by all of its branches. */
 export interface PlaygroundState {
@@ -12,8 +13,9 @@ export interface PlaygroundState {
   readonly isTooLong: ReadonlySignal<boolean>;
   /** The UI state of the displayed branch. Showing another branch replaces it. */
   readonly stores: Stores;
-  /** Returns a link to the displayed instant, or null without a run. The page's own URL can be two seconds older. */
-  formatLink(): string | null;
+  readonly routeParams: RouteParams<'playground'>;
+  /** Returns a URL fragment for the displayed instant, or null without a run. The page's own URL can be two seconds older. */
+  formatHash(): string | null;
   /** Discards the run and its branches, and shows the setup of a cluster with this many nodes. */
   setNodeCount(count: number): void;
   /** Returns true on the first call after the page is remounted. The caller should then restore keyboard focus. */

@@ -1,3 +1,4 @@
+import { quorateVersion } from '@quorate/shared/core';
 import * as v from 'valibot';
 import { type BranchTree, createFirstBranch } from '../../cluster/simulated/branching-simulation.js';
 import {
@@ -10,11 +11,8 @@ import {
   truncateBranch,
 } from '../../cluster/simulated/saved-run.js';
 import type { RunSetup } from '../../cluster/simulated/simulated-run.js';
+import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
 import { playgroundSetupText } from './text.js';
-import { addVersionParam } from './url-version.js';
-
-export const defaultTabCount = 5;
-export const maxTabCount = 40;
 
 /** The character that separates the screen name from the encoded run in the URL fragment. */
 const runSeparator = '~';
@@ -71,15 +69,8 @@ export function parsePlaygroundHash(
   return { setup: saved.setup, tree, past: Number(position) >= 0 ? Number(position) : null, ownNode };
 }
 
-/** Query parameters that appear only in links of the old, unsupported format (version 1). */
-const formerParams = ['exercise', 'free', 'node', 'recorded'];
-
-/** Whether a link was made by a version of Quorate whose links this version cannot open. */
-export function isIncompatibleLink(search: string, hash: string): boolean {
-  const params = new URLSearchParams(search);
-  // Outside a quiz, `answers` used to open the grading view.
-  if (params.has('answers') && !params.has('quiz')) return true;
-  if (formerParams.some((name) => params.has(name))) return true;
+/** Whether a fragment has a run in a format that this version of Quorate cannot open. */
+export function hasUnsupportedRun(hash: string): boolean {
   const [, runPart = ''] = hash.split(runSeparator);
   return isUnsupportedFormat(runPart.replace(pastPositionPattern, ''));
 }
@@ -93,7 +84,10 @@ export function hasRunSavedFromClass(hash: string): boolean {
  * Writes the displayed branch to the URL. The other branches and the user's own node go into `history.state`,
  * so they survive a reload but are not part of a shared link.
  */
-export function savePlaygroundToUrl({ setup, tree, past, ownNode }: PlaygroundUrlState): void {
+export function savePlaygroundToUrl(
+  params: RouteParams<'playground'>,
+  { setup, tree, past, ownNode }: PlaygroundUrlState,
+): void {
   const encoded = encodeSavedRun({ setup, branch: tree.shown.branch });
   const [shown, ...others] = [tree.shown, ...tree.others].map((each) => ({
     ...each,
@@ -101,7 +95,7 @@ export function savePlaygroundToUrl({ setup, tree, past, ownNode }: PlaygroundUr
   }));
   const [screen = ''] = location.hash.split(runSeparator);
   const hash = `${screen || '#'}${runSeparator}${formatPastPosition(past)}${encoded}`;
-  const url = `${location.pathname}${addVersionParam(location.search)}${hash}`;
+  const url = formatRoute('playground', { ...params, v: quorateVersion }) + hash;
   history.replaceState({ encoded, shown, others, ownNode }, '', url);
 }
 
@@ -109,9 +103,14 @@ function formatPastPosition(past: number | null): string {
   return past === null ? '' : `${Number(past.toFixed(5))}@`;
 }
 
-/** Returns a link, relative to the standalone page, that opens a run in the playground. */
-export function formatPlaygroundLink(nodeCount: number, run: SavedRun, past: number | null = null): string {
-  return `${addVersionParam(`?tabs=${nodeCount}`)}#cluster${runSeparator}${formatPastPosition(past)}${encodeSavedRun(run)}`;
+/** Returns the fragment that shows a run, optionally at a past position of its timeline. */
+export function formatPlaygroundHash(run: SavedRun, past: number | null = null): string {
+  return `#cluster${runSeparator}${formatPastPosition(past)}${encodeSavedRun(run)}`;
+}
+
+/** Returns a link that opens a run in the playground. */
+export function formatPlaygroundLink(tabs: number, run: SavedRun): string {
+  return formatRoute('playground', { tabs, v: quorateVersion }) + formatPlaygroundHash(run);
 }
 
 /**

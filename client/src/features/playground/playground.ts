@@ -12,10 +12,11 @@ import { reduceWholeTrace } from '../../model/view-state/whole-trace.js';
 import { browserScheduler } from '../../net/index.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import { createStores, type Stores } from '../../stores/index.js';
+import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
 import type { PlaygroundState } from './context.js';
 import { createExampleNodes } from './example-nodes.js';
 import {
-  formatPlaygroundLink,
+  formatPlaygroundHash,
   type PlaygroundUrlState,
   parsePlaygroundHash,
   savePlaygroundToUrl,
@@ -33,6 +34,8 @@ export type PlaygroundOptions = {
   readonly nodeCount: number;
   /** The protocol that runs the user's draft, if the editor has opened one. */
   readonly customProtocol?: AnyProtocol | undefined;
+  /** The assignment of that draft. */
+  readonly assignment?: string | null;
   /** Renders a branch. It is called whenever another branch is shown. */
   readonly show: (stores: Stores, cluster: SimulatedCluster) => void;
   readonly onProgress?: ReplayProgressListener;
@@ -90,19 +93,21 @@ export class Playground implements PlaygroundState {
     return true;
   }
 
-  formatLink(): string | null {
+  get routeParams(): RouteParams<'playground'> {
+    return { tabs: this.#simulation.cluster.nodes.peek().length, play: this.#options.assignment ?? null };
+  }
+
+  formatHash(): string | null {
     const saved = this.#simulation.save();
     if (saved === null) return null;
-    const { cluster, viewStore } = this.stores;
     const run = { setup: saved.setup, branch: saved.tree.shown.branch };
-    return formatPlaygroundLink(cluster.nodes.peek().length, run, getViewedTimelinePosition(viewStore));
+    return formatPlaygroundHash(run, getViewedTimelinePosition(this.stores.viewStore));
   }
 
   setNodeCount(count: number): void {
-    const play = new URLSearchParams(location.search).get('play');
-    history.replaceState(null, '', `?tabs=${count}${play === null ? '' : `&play=${play}`}`);
     this.isTooLong.value = false;
     this.#simulation = this.#createSimulation(count);
+    history.replaceState(null, '', formatRoute('playground', this.routeParams));
     this.#show(this.#simulation.cluster);
   }
 
@@ -168,7 +173,7 @@ export class Playground implements PlaygroundState {
     const atMs = browserScheduler.now();
     if (key === this.#lastUrlUpdate.key && atMs - this.#lastUrlUpdate.atMs < idleUrlUpdateIntervalMs) return;
     this.#lastUrlUpdate = { key, atMs };
-    savePlaygroundToUrl({ ...saved, past, ownNode });
+    savePlaygroundToUrl(this.routeParams, { ...saved, past, ownNode });
     this.isTooLong.value = branch.nowMs > maxSavedDurationMs;
   }
 }

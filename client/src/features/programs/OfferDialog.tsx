@@ -4,6 +4,7 @@ import { type Action, ActionButton, controlRoom } from '../../screens/actions/ac
 import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';
@@ -45,7 +46,7 @@ export function OfferDialog() {
         {drafted.map(({ id, title }) => (
           <ActionButton key={id} action={offer(id, title)} />
         ))}
-        <a class="button quiet" href="editor/" target="_blank" rel="noopener">
+        <a class="button quiet" href={formatRoute('editor', {})} target="_blank" rel="noopener">
           {text.openEditor}
         </a>
       </div>

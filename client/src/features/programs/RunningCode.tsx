@@ -1,5 +1,6 @@
 import { customManifest } from '@quorate/shared/protocols/custom';
 import { useStores } from '../../stores/index.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';
@@ -12,7 +13,6 @@ export function RunningCode() {
   const { assignment, source } = customManifest.parseOptions(options);
   const title = useAssignments().find(({ id }) => id === assignment)?.title;
   const runsOwnDraft = source === null && voters.some((id) => id === roster.self?.id);
-  const query = new URLSearchParams({ assignment });
   return (
     <div class="running-code">
       <p>
@@ -22,7 +22,7 @@ export function RunningCode() {
         </span>
       </p>
       {runsOwnDraft && (
-        <a class="button" href={`editor/?${query}`} target="_blank" rel="noopener">
+        <a class="button" href={formatRoute('editor', { assignment })} target="_blank" rel="noopener">
           {text.edit}
         </a>
       )}

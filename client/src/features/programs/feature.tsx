@@ -1,7 +1,7 @@
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
-import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';
@@ -32,7 +32,7 @@ export const programs: Feature = {
 
 function EditLink({ assignment }: { readonly assignment: string }) {
   return (
-    <a class="button" href={formatEditorUrl({ assignment })}>
+    <a class="button" href={formatRoute('editor', { assignment })}>
       {programsText.value.edit}
     </a>
   );

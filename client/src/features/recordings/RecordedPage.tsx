@@ -13,6 +13,7 @@ import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.j
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
+import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
 import { replayFailure, showFailure } from './failure.js';
 import { recordingsText } from './text.js';
 import '../../ui/styles/chip.css';
@@ -61,7 +62,7 @@ export function RecordedPage({ runs }: Props) {
         )}
         <span class="space" />
         {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
-        <a class="button" href="?tabs">
+        <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
           {text.toPlayground}
         </a>
         <PreferenceButtons />

@@ -10,6 +10,7 @@ import {
 import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { showFailure } from './failure.js';
 import { buildFinishedRun } from './finished-run.js';
 import type { RecordingLoader } from './RecordedPage.js';
@@ -45,7 +46,11 @@ export class LocalRecordingLoader implements RecordingLoader {
     // A URL cannot refer to a local file, so store the contents in a new history entry. Back returns to the
     // previous view.
     if (isOpen)
-      history.pushState({ file: source.length <= maxStoredFileLength ? source : null }, '', '?recording');
+      history.pushState(
+        { file: source.length <= maxStoredFileLength ? source : null },
+        '',
+        formatRoute('recording', {}),
+      );
     return isOpen;
   }
 

@@ -4,7 +4,7 @@ import { type Stores, useCommands } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
 import { copyText } from '../../ui/platform/copy-text.js';
-import { isOfflineFile } from '../../ui/platform/page-urls.js';
+import { isOfflineFile } from '../../ui/platform/routes.js';
 import { saveFile } from '../../ui/platform/save.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type ExportedFigure, formatEmbedCode } from './figure-url.js';
@@ -77,7 +77,7 @@ function EmbedCode({ figure }: Props) {
   const text = figureExportText.value;
   const [isCopied, setCopied] = useState<boolean | null>(null);
   if (isOfflineFile) return <p class="hint">{text.needsSite}</p>;
-  if ('play' in figure.params) return <p class="hint">{text.hasCode}</p>;
+  if (figure.params.play != null) return <p class="hint">{text.hasCode}</p>;
   const code = formatEmbedCode(figure);
   return (
     <>

@@ -1,3 +1,4 @@
+import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
 import { language } from '../../ui/text/language.js';
 import { theme } from '../../ui/theme.js';
 
@@ -9,35 +10,24 @@ export type ExportedFigure = {
   readonly title: string;
   /** The file name, without a prefix or an extension. */
   readonly name: string;
-  /** The query string and fragment that reproduce the state on the standalone page. */
-  readonly link: string;
-  /** What `link` omits, such as the selected panel. */
-  readonly params: { readonly [name: string]: string };
+  readonly params: Omit<RouteParams<'figure'>, 'figure'>;
+  /** The URL fragment with the playground's run. */
+  readonly hash?: string;
   /** Set if the figure is exported from a room. It then shows a simulation instead of the room's own run. */
   readonly isFromRoom?: boolean;
 };
 
-/** Returns the URL of the standalone page, which draws the figure. */
-export function getStandalonePage({ isFromRoom }: ExportedFigure): string {
-  return isFromRoom === true ? new URL('playground/', location.href).href : location.href;
-}
-
-/** Returns the URL of a figure on `page`, in the current theme and language. */
-export function formatFigureUrl(
-  { link, params }: ExportedFigure,
-  use: 'png' | 'embed',
-  page: string,
-): string {
-  const url = new URL(link, page);
-  const added = { ...params, figure: use, theme: theme.value, lang: language.value };
-  for (const [name, value] of Object.entries(added)) url.searchParams.set(name, value);
-  return url.href;
+/** Returns the URL of a figure, in the current theme and language. */
+export function getFigureUrl({ params, hash = '' }: ExportedFigure, use: 'png' | 'embed'): URL {
+  const link = formatRoute('figure', { ...params, figure: use, theme: theme.value, lang: language.value });
+  return new URL(link + hash, location.href);
 }
 
 /** Returns the HTML that embeds a figure. The frame takes no input, so a slide show keeps its keys and gestures. */
 export function formatEmbedCode(figure: ExportedFigure): string {
+  const url = getFigureUrl(figure, 'embed');
   const attributes = {
-    src: formatFigureUrl(figure, 'embed', new URL('../embed.html', getStandalonePage(figure)).href),
+    src: new URL(`../embed.html${url.search}${url.hash}`, url).href,
     title: figure.title,
     // With its own origin, the figure needs no CORS headers and can use the browser's cache.
     sandbox: 'allow-scripts allow-same-origin',

@@ -1,4 +1,4 @@
-import { type ExportedFigure, figureSize, formatFigureUrl, getStandalonePage } from './figure-url.js';
+import { type ExportedFigure, figureSize, getFigureUrl } from './figure-url.js';
 import { figureExportText } from './text.js';
 
 /** Time limit for drawing a figure, which includes replaying up to an hour of a run. */
@@ -6,7 +6,7 @@ const timeoutMs = 180_000;
 
 /** Draws a figure in an invisible frame. Rejects if that fails or if `signal` is aborted. */
 export function renderPng(figure: ExportedFigure, signal: AbortSignal): Promise<Blob> {
-  const src = formatFigureUrl(figure, 'png', getStandalonePage(figure));
+  const src = getFigureUrl(figure, 'png').href;
   const frame = Object.assign(document.createElement('iframe'), figureSize, { src, inert: true });
   // A frame that is hidden or outside the window gets no animation frames.
   frame.style.cssText = 'position:fixed;top:0;left:0;border:0;opacity:0;scale:0.1;transform-origin:0 0';

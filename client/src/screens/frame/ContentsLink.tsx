@@ -1,10 +1,10 @@
-import { formatEditorUrl } from '../../ui/platform/page-urls.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { topBarText } from './text.js';
 
 /** The link from every screen of the standalone page back to its table of contents. */
 export function ContentsLink() {
   return (
-    <a class="button quiet" href="?">
+    <a class="button quiet" href={formatRoute('contents', {})}>
       <span aria-hidden="true">←</span> {topBarText.value.allLessons}
     </a>
   );
@@ -13,7 +13,7 @@ export function ContentsLink() {
 /** The link from the standalone page to the editor. */
 export function EditorLink() {
   return (
-    <a class="button quiet" href={formatEditorUrl()}>
+    <a class="button quiet" href={formatRoute('editor', {})}>
       {topBarText.value.writeProtocol}
     </a>
   );

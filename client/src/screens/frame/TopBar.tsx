@@ -21,6 +21,7 @@ import {
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { type Action, ActionButton } from '../actions/action.js';
 import {
@@ -32,7 +33,7 @@ import {
 } from '../actions/page-actions.js';
 import { runControlsText } from '../cluster/text.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
-import { getInviteQuery } from '../lobby/invite/invite.js';
+import { getInvitation } from '../lobby/invite/invite.js';
 import { openMembersDialog } from '../lobby/members/MembersDialog.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
@@ -94,7 +95,7 @@ const openProjector: Action = {
   title: () => runControlsText.value.projectorTitle,
   isAvailable: ({ room }) => canManageRoom(room),
   perform: ({ room, commands }) => {
-    const page = window.open(`?${getInviteQuery(room)}&watch=1`, 'quorate-projector');
+    const page = window.open(formatRoute('watch', getInvitation(room)), 'quorate-projector');
     if (page === null) commands.actionError.value = lobbyText.peek().blocked;
   },
 };

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';
@@ -34,7 +35,7 @@ export function HomePage({ demo, contents, saveButton }: Props) {
       <div class="panel landing-demo">{demo}</div>
       <p class="landing-links">
         <span>{text.forTeachers}</span>
-        {!isStaticSite && <a href="check/?host=1">{text.check}</a>}
+        {!isStaticSite && <a href={formatRoute('checkHost', {})}>{text.check}</a>}
         <a href={text.urls.docs}>{text.docs}</a>
         {saveButton}
       </p>
@@ -60,7 +61,7 @@ function RoomEntry() {
           {text.hostButton}
         </Button>
         <Button onClick={() => setStudyGroup(true)}>{text.studyGroup}</Button>
-        <a class="button" href="playground/">
+        <a class="button" href={formatRoute('contents', {})}>
           {text.learnAlone}
         </a>
       </div>
@@ -78,7 +79,7 @@ function StaticSiteEntry() {
         <a class="button" href={text.urls.hosting}>
           {text.hostButton}
         </a>
-        <a class="button main" href="playground/">
+        <a class="button main" href={formatRoute('contents', {})}>
           {text.learnAlone}
         </a>
       </div>
@@ -97,7 +98,7 @@ export function InvitationPage() {
         <JoinForm />
       </div>
       <p class="landing-links">
-        <a href="./">{homeText.value.about}</a>
+        <a href={formatRoute('home', {})}>{homeText.value.about}</a>
       </p>
     </main>
   );

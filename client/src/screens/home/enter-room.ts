@@ -2,6 +2,7 @@ import { maxGroupMembers } from '../../api/seating.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { saveParticipantName } from './saved-names.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
@@ -19,7 +20,11 @@ export function enterRoom(
   entry: RoomEntryRequest,
 ): void {
   if ('name' in entry) saveParticipantName(entry.name);
-  history.pushState(null, '', searchOf(entry));
+  const url =
+    'host' in entry
+      ? formatRoute('host', { name: entry.host })
+      : formatRoute('watch' in entry ? 'watch' : 'join', entry);
+  history.pushState(null, '', url);
   commands.act(() => {
     if ('host' in entry)
       return entry.isStudyGroup
@@ -39,11 +44,4 @@ async function hostStudyGroup(
   saveParticipantName(name);
   await requireConnection(connection).host(name);
   await requireRoom(room).api.groups.split(maxGroupMembers, { includesHost: true });
-}
-
-function searchOf(entry: RoomEntryRequest): string {
-  if ('host' in entry) return `?${new URLSearchParams({ host: '1', name: entry.host })}`;
-  const asked = 'watch' in entry ? { watch: '1' } : { name: entry.name };
-  const key = entry.key === null ? {} : { key: entry.key };
-  return `?${new URLSearchParams({ room: entry.room, ...asked, ...key })}`;
 }

@@ -1,8 +1,9 @@
 import { isTabResponding } from '../../api/availability.js';
 import { listExampleNames } from '../../model/membership/example-names.js';
 import { openExtraTab } from '../../ui/platform/extra-tabs.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import type { Action } from '../actions/action.js';
-import { getInviteQuery } from './invite/invite.js';
+import { getInvitation } from './invite/invite.js';
 import { lobbyText } from './text.js';
 
 /** Returns the action that opens `count` more tabs in this browser, which join under unused example names. */
@@ -15,7 +16,7 @@ export function openTabs(count: number): Action {
       const opened = listExampleNames(taken.length + count)
         .filter((name) => !taken.includes(name))
         .slice(0, count)
-        .map((name) => openExtraTab(`?${getInviteQuery(room)}&name=${encodeURIComponent(name)}`));
+        .map((name) => openExtraTab(formatRoute('join', { ...getInvitation(room), name })));
       if (opened.includes(false)) commands.actionError.value = lobbyText.peek().blocked;
     },
   };

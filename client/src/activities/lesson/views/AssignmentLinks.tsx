@@ -1,4 +1,4 @@
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { hasSolutions } from '../../../ui/platform/solutions.js';
 import type { CourseEntry } from '../lesson.js';
 import { playerText } from '../text.js';
@@ -14,13 +14,13 @@ export function AssignmentLinks({ entry }: { readonly entry: CourseEntry }) {
       {hasSolutions() && (
         <>
           {' · '}
-          <a class="code-link" href={formatEditorUrl({ assignment, view: 'reference' })}>
+          <a class="code-link" href={formatRoute('editor', { assignment, view: 'reference' })}>
             {text.readReference(`${assignment}.ts`)}
           </a>
         </>
       )}
       {' · '}
-      <a class="code-link" href={formatEditorUrl({ assignment })}>
+      <a class="code-link" href={formatRoute('editor', { assignment })}>
         {text.writeIt}
       </a>
     </>

@@ -1,12 +1,12 @@
+import { quorateVersion } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { addVersionParam } from '../../../features/playground/url-version.js';
 import { ContentsLink } from '../../../screens/frame/ContentsLink.js';
 import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { Button } from '../../../ui/Button.js';
+import { formatRoute, type Route } from '../../../ui/platform/routes.js';
 import { language } from '../../../ui/text/language.js';
 import { markCompleted } from '../../progress.js';
-import { formatQuizQuery, type QuizRoute } from '../../routes.js';
 import type { Question, Quiz } from '../quiz.js';
 import { quizText } from '../text.js';
 import { QuestionView } from './QuestionView.js';
@@ -17,7 +17,7 @@ import './quiz.css';
 type PageProps = {
   readonly quiz: Quiz;
   readonly getUnitTitle: () => string;
-  readonly first: QuizRoute;
+  readonly first: Route<'quiz'>;
   /** The link that leads on from the score. */
   readonly nextLink: ComponentChildren;
 };
@@ -25,7 +25,10 @@ type PageProps = {
 /** The page on which a learner plays one node, and chooses its response to each message. */
 export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
   const [route, setRoute] = useState(first);
-  useEffect(() => history.replaceState(null, '', addVersionParam(formatQuizQuery(route))), [route]);
+  useEffect(
+    () => history.replaceState(null, '', formatRoute('quiz', { ...route, v: quorateVersion })),
+    [route],
+  );
   return (
     <>
       <header class="bar">
@@ -48,8 +51,8 @@ export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
 }
 
 type Props = Pick<PageProps, 'quiz' | 'nextLink'> & {
-  readonly route: QuizRoute;
-  readonly onChange: (route: QuizRoute) => void;
+  readonly route: Route<'quiz'>;
+  readonly onChange: (route: Route<'quiz'>) => void;
 };
 
 /** One attempt at a quiz: shows the questions one at a time, and then the score. */

@@ -1,7 +1,7 @@
 import { listStages, type Stage } from '@quorate/shared/assignments';
 import { readDraft } from '../../../browser/drafts.js';
 import { Menu } from '../../../ui/Menu.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { listRecentCourses } from '../course.js';
 import { hasPassed } from '../progress.js';
 import { editorText } from '../text/index.js';
@@ -24,7 +24,7 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
           <a
             key={assignment.id}
             class="button"
-            href={formatEditorUrl({ assignment: assignment.id })}
+            href={formatRoute('editor', { assignment: assignment.id })}
             aria-current={assignment === current}
           >
             {i + 1}. {assignment.title}{' '}
@@ -33,7 +33,12 @@ export function AssignmentHeading({ workspace }: { readonly workspace: Workspace
         ))}
         {courses.length > 0 && <hr />}
         {courses.map(({ key, id, title, fragment }, i) => (
-          <a key={key} class="button" href={formatEditorUrl() + fragment} aria-current={key === current.id}>
+          <a
+            key={key}
+            class="button"
+            href={formatRoute('editor', {}) + fragment}
+            aria-current={key === current.id}
+          >
             {title}{' '}
             {courses.findIndex((each) => each.id === id) < i && (
               <span class="assignment-progress">{text.course.otherVersion}</span>

@@ -4,7 +4,7 @@ import { topBarText } from '../../../screens/frame/text.js';
 import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
-import { isOfflineFile, standalonePageUrl } from '../../../ui/platform/page-urls.js';
+import { defaultTabCount, formatRoute, isOfflineFile } from '../../../ui/platform/routes.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { CodeEditor } from '../code/CodeEditor.js';
@@ -36,12 +36,12 @@ export function EditorPage({ workspace }: Props) {
   return (
     <div class="editor-page">
       <header class="bar">
-        <a class="brand" href={isOfflineFile ? '?' : '../'}>
+        <a class="brand" href={formatRoute(isOfflineFile ? 'contents' : 'home', {})}>
           Quorate
         </a>
         <nav class="editor-navigation" aria-label={text.pages}>
-          <a href={`${standalonePageUrl}?`}>{text.lessons}</a>
-          {!isNarrow && <a href={`${standalonePageUrl}?tabs`}>{text.playground}</a>}
+          <a href={formatRoute('contents', {})}>{text.lessons}</a>
+          {!isNarrow && <a href={formatRoute('playground', { tabs: defaultTabCount })}>{text.playground}</a>}
           {!isNarrow && <strong aria-current="page">{topBarText.value.writeProtocol}</strong>}
           {!isNarrow && !isOfflineFile && <a href="../docs/sdk.html">{homeText.value.docs}</a>}
         </nav>

@@ -2,7 +2,7 @@ import { describeFormat, type Formats } from '@quorate/shared/assignments';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
-import { isOfflineFile } from '../../../ui/platform/page-urls.js';
+import { isOfflineFile } from '../../../ui/platform/routes.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
 import { countShownHints, showNextHint } from '../progress.js';
 import { editorText } from '../text/index.js';

@@ -1,6 +1,6 @@
 import type { AssignmentTest } from '@quorate/shared/assignments';
 import { PlayIcon } from '../../../ui/icons.js';
-import { formatEditorUrl } from '../../../ui/platform/page-urls.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { RunView } from '../replay/RunView.js';
 import { editorText } from '../text/index.js';
 import { assignments, type Workspace } from '../workspace.js';
@@ -116,7 +116,7 @@ function NextSteps({ workspace }: Props) {
   return (
     <div class="buttons">
       {next !== undefined && (
-        <a class="button" href={formatEditorUrl({ assignment: next.id })}>
+        <a class="button" href={formatRoute('editor', { assignment: next.id })}>
           {text.nextTask(next.title)}
         </a>
       )}

@@ -3,6 +3,7 @@ import { formatBrowserName } from '../../../screens/lobby/browser-name.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/lobby/invite/invite.js';
 import { lobbyText } from '../../../screens/lobby/text.js';
 import { Button } from '../../../ui/Button.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { listRequiredFirewallRules } from '../firewall-rules.js';
 import type { HostNetworkCheck, RunningNetworkCheck } from '../host-check.js';
@@ -77,7 +78,7 @@ function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
 function Invitation({ opened: { code, addresses } }: { readonly opened: RunningNetworkCheck }) {
   const text = networkCheckText.value.host;
   const { orOpen, andType, certificateWarning } = lobbyText.value;
-  const link = new URL(`?${new URLSearchParams({ room: code })}`, addresses.page).href;
+  const link = new URL(formatRoute('checkPhone', { room: code }), addresses.page).href;
   return (
     <section class="check-invite" aria-label={text.scan}>
       <h2>{text.scan}</h2>

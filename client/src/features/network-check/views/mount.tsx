@@ -3,6 +3,7 @@ import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButton
 import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import type { HostNetworkCheck } from '../host-check.js';
 import type { PhoneNetworkCheck } from '../phone-check.js';
 import {
@@ -36,7 +37,7 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
   return (
     <>
       <header class="bar check-bar">
-        <a class="brand" href="../">
+        <a class="brand" href={formatRoute('home', {})}>
           Quorate
         </a>
         <span class="muted">{title}</span>
@@ -80,7 +81,7 @@ function NetworkCheckStartPage() {
         <section class="panel entry-form">
           <h2>{entry.hostTitle}</h2>
           <p class="muted">{entry.hostText}</p>
-          <a class="button" href="?host=1">
+          <a class="button" href={formatRoute('checkHost', {})}>
             {entry.hostButton}
           </a>
         </section>
@@ -125,7 +126,7 @@ function NetworkCheckPhonePage({ check }: { readonly check: PhoneNetworkCheck })
       <div class="buttons">
         <Button onClick={() => location.reload()}>{text.again}</Button>
         {error === 'no-check' && (
-          <a class="button" href="?">
+          <a class="button" href={formatRoute('check', {})}>
             {text.otherCode}
           </a>
         )}

@@ -2,6 +2,7 @@ import { isLoopback } from '../../../net/loopback.js';
 import type { RoomSignals } from '../../../room/index.js';
 import { useConnection, useRoom } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 
 /**
  * Returns the details for inviting others to the room: the preferred address, the room code and the link for
@@ -11,8 +12,6 @@ export function useInvite(): {
   /** The address for typing by hand. It omits `http://`, the only scheme that browsers add automatically. */
   readonly address: string;
   readonly code: string;
-  /** The link's query string, with the room code and the host's key. */
-  readonly query: string;
   readonly link: string;
   readonly isLocal: boolean;
 } {
@@ -20,20 +19,21 @@ export function useInvite(): {
   const base = useConnection()?.addresses.value[0] ?? new URL('.', location.href);
   const code = getRoomInfo(room)?.code ?? '';
   const url = new URL(base);
-  const query = getInviteQuery(room);
   return {
     address: `${url.origin}${url.pathname === '/' ? '' : url.pathname}`.replace('http://', ''),
     code,
-    query,
-    link: `${url.origin}${url.pathname}?${query}`,
+    link: new URL(formatRoute('home', getInvitation(room)), url).href,
     isLocal: isLoopback(url),
   };
 }
 
-/** Returns the query string of an invitation link, with the room code and the host's key. */
-export function getInviteQuery(room: RoomSignals | null): string {
+/** Returns the room code and the host's key, as the parameters of a link to the room. */
+export function getInvitation(room: RoomSignals | null): {
+  readonly room: string;
+  readonly key: string | null;
+} {
   const { code = '', hostKey = null } = getRoomInfo(room) ?? {};
-  return new URLSearchParams({ room: code, ...(hostKey === null ? {} : { key: hostKey }) }).toString();
+  return { room: code, key: hostKey };
 }
 
 /**

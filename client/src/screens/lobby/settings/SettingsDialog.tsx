@@ -6,6 +6,7 @@ import { getProtocolView } from '../../../protocols/registry.js';
 import { useRoom, useStores } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
 import { SpeedSlider } from '../../frame/SpeedSlider.js';
@@ -97,7 +98,7 @@ export function NetworkDialog() {
       <div class="buttons">
         {canManageRoom(room) && (
           // The check opens in a new tab, so that the room keeps running.
-          <a class="button" href="check/?host=1" target="_blank" rel="noopener">
+          <a class="button" href={formatRoute('checkHost', {})} target="_blank" rel="noopener">
             {text.check} ↗
           </a>
         )}

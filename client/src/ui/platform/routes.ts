@@ -1,0 +1,171 @@
+import * as v from 'valibot';
+
+/*
+ * The URL of every page. Any code may build a link with `formatRoute`, but only `app` chooses the page for a route.
+ * A fragment holds a page's own state, such as a playground's run, and is encoded by that page.
+ */
+
+/** Whether this page is the single file that works without a server. */
+export const isOfflineFile = import.meta.env.MODE === 'file';
+
+export const defaultTabCount = 5;
+export const maxTabCount = 40;
+
+/** The folder of an HTML file, relative to the home page. */
+type Folder = '' | 'playground/' | 'editor/' | 'check/';
+
+const text = v.string();
+const optionalText = v.nullish(text, null);
+
+/** Returns the schema of a parameter that counts as empty if it is missing. */
+function optional<Value>(parse: (given: string) => Value) {
+  return v.optional(v.pipe(text, v.transform(parse)), '');
+}
+
+/** Returns a parser for an integer from 1 to `max`. Any other value gives `fallback`. */
+function count<Fallback>(fallback: Fallback, max = Number.MAX_SAFE_INTEGER) {
+  return (given: string) => (/^[1-9]\d*$/.test(given) && Number(given) <= max ? Number(given) : fallback);
+}
+
+const ordinal = optional(count(1));
+const optionalCount = optional(count(undefined));
+const parseTabs = count(defaultTabCount, maxTabCount);
+/** A lesson's predictions, as in `predict-tie.again-yes`. */
+const choices = optional((given): { readonly [step: string]: string } =>
+  Object.fromEntries(given.match(/\w+-\w+/g)?.map((each) => each.split('-')) ?? []),
+);
+/** A quiz's answers, as in `yes.no`. */
+const answers = optional((given): readonly string[] =>
+  /^[a-z]+(?:\.[a-z]+){0,9}$/.test(given) ? given.split('.') : [],
+);
+const roomOptions = {
+  /** The fingerprint of the host's key, from an invitation link. */
+  key: optionalText,
+  /** The largest room in which every tab links to every other. Tests lower it to get a partial mesh. */
+  mesh: optionalCount,
+};
+
+/**
+ * Defines a route. A URL matches if it has the required parameters and one of the `markers`, if there are any.
+ * A marker is `name` or `name=value`, and links get the first one.
+ */
+function define<Entries extends v.ObjectEntries>(folder: Folder, entries: Entries, ...markers: string[]) {
+  return { folder, schema: v.object(entries), markers: markers.map((marker) => marker.split('=')) };
+}
+
+/** The first matching route of a folder applies. The last one matches every URL. */
+const routes = {
+  host: define('', { name: text, ...roomOptions }, 'host=1'),
+  watch: define('', { room: text, ...roomOptions }, 'watch=1'),
+  join: define('', { room: text, name: text, ...roomOptions }),
+  /** With `room`, this is an invitation. */
+  home: define('', { room: optionalText, ...roomOptions }),
+
+  checkPhone: define('check/', { room: text }),
+  checkHost: define('check/', {}, 'host=1'),
+  check: define('check/', {}),
+
+  /** `view=reference` shows the reference solution. The offline file includes the editor. */
+  editor: define(
+    isOfflineFile ? 'playground/' : 'editor/',
+    { assignment: optionalText, stage: optionalText, view: optionalText },
+    ...(isOfflineFile ? ['assignment'] : []),
+  ),
+
+  /** A still picture of a lesson's step, or of the run in the fragment. `figure` is `png` or `embed`. */
+  figure: define('playground/', {
+    lesson: optionalText,
+    step: ordinal,
+    trial: optionalText,
+    headline: optionalText,
+    tabs: optional(parseTabs),
+    play: optionalText,
+    panel: optionalText,
+    figure: text,
+    theme: optionalText,
+    lang: optionalText,
+  }),
+  lab: define('playground/', { lab: text, round: ordinal }),
+  /** The playground in a lesson's final state. */
+  lessonRun: define('playground/', { lesson: text }, 'open=playground'),
+  /** `plan` is the number of the class plan's item whose wording applies. */
+  lesson: define('playground/', { lesson: text, step: ordinal, choices, plan: optionalCount }),
+  /** `v` is the version of Quorate that made the link, because another version may replay it differently. */
+  quiz: define('playground/', {
+    quiz: v.pipe(
+      text,
+      v.transform((name) => name || 'raft'),
+    ),
+    seed: ordinal,
+    answers,
+    v: optionalText,
+  }),
+  /** A link from before version 1.0. */
+  unsupported: define('playground/', {}, 'exercise', 'free', 'node', 'recorded', 'answers'),
+  /** The simulator prints links with `seed`, and defines their other parameters in `parseSeedQuery`. */
+  recording: define('playground/', {}, 'recording', 'seed'),
+  /** `play` is the assignment whose draft runs. */
+  playground: define('playground/', {
+    tabs: v.pipe(text, v.transform(parseTabs)),
+    play: optionalText,
+    v: optionalText,
+  }),
+  /** A link to a challenge or to the homework checker of version 1. */
+  challenge: define('playground/', {}, 'challenge', 'grade'),
+  contents: define('playground/', {}),
+};
+
+type Page = keyof typeof routes;
+type Schema<Name extends Page> = (typeof routes)[Name]['schema'];
+
+/** A parsed URL. Missing and invalid parameters have their default values. */
+export type Route<Name extends Page = Page> = Name extends Page
+  ? Readonly<{ page: Name } & v.InferOutput<Schema<Name>>>
+  : never;
+
+/** The parameters of a link to a page. Those with a default value are optional. */
+export type RouteParams<Name extends Page> = {
+  readonly [Key in keyof v.InferInput<Schema<Name>>]: v.InferOutput<Schema<Name>>[Key &
+    keyof v.InferOutput<Schema<Name>>];
+};
+
+let currentFolder: Folder = '';
+
+/** Sets the folder of this page's HTML file. Every entry point except the home page's must call it first. */
+export function setCurrentFolder(folder: Folder): void {
+  currentFolder = folder;
+}
+
+/** Parses a query string of this page's HTML file, by default the current one. */
+export function parseRoute(search = location.search): Route {
+  const params = Object.fromEntries(new URLSearchParams(search));
+  const hasMarker = ([name = '', value]: readonly string[]): boolean =>
+    value === undefined ? name in params : params[name] === value;
+  for (const [page, { folder, schema, markers }] of Object.entries(routes)) {
+    if (folder !== currentFolder || (markers.length > 0 && !markers.some(hasMarker))) continue;
+    const parsed = v.safeParse(schema, params);
+    if (parsed.success) return { page, ...parsed.output } as Route;
+  }
+  throw new Error(`No route matches ${search}.`);
+}
+
+/** Returns a page's URL, relative to this page. It omits parameters that have their default values. */
+export function formatRoute<Name extends Page>(page: Name, params: RouteParams<Name>): string {
+  const { folder, schema, markers } = routes[page];
+  const values: { readonly [name: string]: unknown } = params;
+  const query = new URLSearchParams(markers[0]?.join('='));
+  for (const [name, entry] of Object.entries<v.GenericSchema>(schema.entries)) {
+    const value = formatValue(values[name]);
+    if (value !== null && value !== formatValue(v.safeParse(entry, undefined).output)) query.set(name, value);
+  }
+  const path = folder === currentFolder ? '' : `${currentFolder && '../'}${folder}`;
+  if (String(query) !== '') return `${path}?${query}`;
+  // An empty URL would keep the current query string.
+  return path || (isOfflineFile ? '?' : './');
+}
+
+function formatValue(value: unknown): string | null {
+  if (value === null || value === undefined) return null;
+  if (typeof value !== 'object') return String(value);
+  return (Array.isArray(value) ? value : Object.entries(value).map((pair) => pair.join('-'))).join('.');
+}
