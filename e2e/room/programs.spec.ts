@@ -304,3 +304,14 @@ test('a student without a program is shown a link to the editor while the other 
   await student.page.getByRole('button', { name: 'Restart my node' }).click();
   await expect(host.page.getByText('3 of 3 nodes are running.')).toBeVisible(slowly);
 });
+
+test('a program answers a request that is sent as soon as the run starts @full', async ({
+  browser,
+  server,
+}) => {
+  const source = readExample('ping.ts');
+  const { host, ids } = await openClass(browser, server.url, 'ping', [source, source]);
+  await start(host, { assignment: 'ping' }, ids);
+  const answer = await host.page.evaluate(() => window.quorate.propose({ type: 'ping', to: 'n2' }));
+  expect(answer).toMatchObject({ value: 'pong' });
+});

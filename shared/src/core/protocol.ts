@@ -212,6 +212,8 @@ export interface Protocol<State, ClientState, Message, Options> {
    * a simulation rewinds by replaying from the beginning.
    */
   readonly hasExternalState?: boolean;
+  /** The time after which the runtime fails a user's request with `timeout`. If absent, the process must end it. */
+  readonly requestTimeoutMs?: number;
   /** Absent if the protocol is not included in the cost measurements. */
   readonly cost?: CostModel;
 }

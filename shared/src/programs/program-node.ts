@@ -57,10 +57,9 @@ type Note = Extract<CustomEffect, { type: 'note' }>;
 const maxRequestLength = 1_000;
 /**
  * Maximum number of unanswered requests. A program might never reply, so the oldest request times out when
- * there are more, or after `requestTimeoutMs`.
+ * there are more.
  */
 const maxWaitingRequests = 32;
-const requestTimeoutMs = 10_000;
 /** Maximum number of replies and trace notes that may wait for a disk write to complete. */
 const maxHeldEffects = 20_000;
 /** The longest delay that a browser's timer supports. */
@@ -84,7 +83,7 @@ export class ProgramNode {
   private readonly incarnation: number;
   private readonly budget = new KeyedTokenBuckets(workLimits);
   private readonly rules = new Map<AssignmentLanguage, NodeRules | undefined>();
-  private readonly requests = new Map<string, { readonly request: RequestId; readonly atMs: number }>();
+  private readonly requests = new Map<string, RequestId>();
   private readonly floodingPeers = new Set<string>();
   private held: { readonly after: WriteId; readonly effect: CustomEffect }[] = [];
   private lastWrite: WriteId = 0;
@@ -119,7 +118,7 @@ export class ProgramNode {
   step(event: ProcessEvent<CustomMessage>): CustomEffect[] {
     this.nowMs = event.now;
     const effects = this.guard(() => this.handleEvent(event));
-    if (this.error === null) return [...(effects ?? []), ...this.expireRequests()];
+    if (this.error === null) return [...(effects ?? []), ...this.evictRequests()];
     const { kind, message, line, logs } = this.error;
     return [
       ...noteLogs(logs),
@@ -225,15 +224,15 @@ export class ProgramNode {
       return [{ type: 'refuse', request, error: 'bad-command' }];
     if (this.budget.available('client', this.nowMs) < 0) return [{ type: 'refuse', request, error: 'busy' }];
     const id = `${this.id}.${this.incarnation}.${request}`;
-    this.requests.set(id, { request, atMs: this.nowMs });
+    this.requests.set(id, request);
     this.hold(note('request', { id, value: json }));
     return this.callHandler('client', { kind: 'request', request: { ...body, id } });
   }
 
-  private expireRequests(): CustomEffect[] {
+  private evictRequests(): CustomEffect[] {
     const effects: CustomEffect[] = [];
-    for (const [id, { request, atMs }] of this.requests) {
-      if (this.requests.size <= maxWaitingRequests && this.nowMs - atMs < requestTimeoutMs) break;
+    for (const [id, request] of this.requests) {
+      if (this.requests.size <= maxWaitingRequests) break;
       this.requests.delete(id);
       effects.push({ type: 'refuse', request, error: 'timeout' });
     }
@@ -321,7 +320,7 @@ export class ProgramNode {
       }
       case 'reply': {
         const [id, json] = [action.requestId, JSON.stringify(action.result ?? null)];
-        const request = this.requests.get(id)?.request;
+        const request = this.requests.get(id);
         this.requests.delete(id);
         if (request !== undefined) this.hold({ type: 'reply', request, result: encodeValue(json) });
         this.hold(note('reply', { id, value: truncateTraceField(json) }));

@@ -51,6 +51,7 @@ export function createCustomProtocol(
   return {
     ...customManifest,
     hasExternalState: true,
+    requestTimeoutMs: 10_000,
     instances: {
       server: {
         runsAt: 'servers',

@@ -67,9 +67,20 @@ export class UserRequests {
     if (target === undefined || this.closed) return refuse(done, 'stopped');
     if (this.pending.size >= maxPendingRequests) return refuse(done, 'busy');
     const request = this.next++;
-    this.pending.set(request, done);
+    this.pending.set(request, this.startTimeout(request, done));
     dispatch(target, request);
     return request;
+  }
+
+  /** Starts the protocol's request timeout, if it has one. Returns a callback that also cancels the timeout. */
+  private startTimeout(request: RequestId, done: RequestCallback): RequestCallback {
+    const { requestTimeoutMs } = this.run.spec.protocol;
+    if (requestTimeoutMs === undefined) return done;
+    const cancel = this.run.node.clock.schedule(requestTimeoutMs, () => this.answer(request, 'timeout'));
+    return (answer) => {
+      cancel();
+      done(answer);
+    };
   }
 
   answer(request: RequestId, answer: Uint8Array | RequestError): void {

@@ -108,3 +108,11 @@ it('reports that a node stopped because of its program', async () => {
   sim.advanceUntil(() => sim.host.room.nodeHandle?.alive === false);
   expect(sim.host.room.nodeHandle?.failure).toMatchObject({ kind: 'program' });
 });
+
+it('fails a request with a timeout if the program neither replies nor takes another step', async () => {
+  const { sim, host } = await openRoom([null, null]);
+  await sim.waitFor(host.start({ protocol: 'custom', options: { ...ping, source: 'export default {};' } }));
+  sim.advance(500);
+  const answer = sim.waitFor(host.propose({ type: 'ping', to: 'n2' }), 10_500);
+  await expect(answer).rejects.toMatchObject({ code: 'timeout' });
+});

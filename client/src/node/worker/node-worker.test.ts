@@ -1,9 +1,11 @@
 import { clientInstanceName, getProcessNamesForNode, serverInstanceName } from '@quorate/shared/core';
+import { createCustomProtocol } from '@quorate/shared/programs';
 import { DiskError, ProgramFailure } from '@quorate/shared/runtime';
 import { type Command, encodeOperation } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { deriveNodeId, encodeTraceEvents, encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createChannelPair } from '../../../testing/node/virtual-channel.js';
 import { VirtualDisks } from '../../../testing/node/virtual-disks.js';
@@ -30,11 +32,11 @@ function startRun(protocol: string, changes: Partial<RunConfig> = {}): ToWorkerM
 }
 
 /** Creates the clock and disks for a group of workers, whose pages forward frames to each other. */
-function createWorld() {
+function createWorld(loadProgram = () => findProtocol('raft')) {
   const clock = new VirtualClock();
   const disks = new VirtualDisks();
   const workers = new Map<string, NodeWorker>();
-  /** Starts a worker that takes `loadMs` to load the protocols. Its user's program is Raft. */
+  /** Starts a worker that takes `loadMs` to load the protocols. By default, its user's program is Raft. */
   const startWorker = (name: string, loadMs = 0) => {
     const self = idOf(name);
     const posted: FromWorkerMessage[] = [];
@@ -51,7 +53,7 @@ function createWorld() {
         if (opened instanceof DiskError) throw opened;
         clock.after(1, () => done(opened));
       },
-      loadProgram: (_options, done) => clock.after(100, () => done(findProtocol('raft'))),
+      loadProgram: (_options, done) => clock.after(100, () => done(loadProgram())),
       loadRegistry: (done) => clock.after(loadMs, () => done(registry)),
       clock: createVirtualWorkerClock(clock),
       wallMs: () => clock.now(),
@@ -309,6 +311,29 @@ describe('runs', () => {
     clock.advance(500);
     expect(messages('stepped')).toEqual([{ type: 'stepped', id: 7, error: null }]);
     expect(events('started')).not.toEqual([]);
+  });
+
+  test.each([
+    ['has loaded its program', 60, 0],
+    ['has a link', 0, 500],
+  ])('delivers a program’s message that is sent before its receiver %s', async (_, startMs, linkMs) => {
+    const engine = await loadEngine();
+    const instances = [await engine.instantiate(), await engine.instantiate()];
+    const { clock, startWorker } = createWorld(() =>
+      createCustomProtocol('ping', readExample('ping.ts'), instances),
+    );
+    const [ada, ben] = [startWorker('ada'), startWorker('ben')];
+    const start = startRun('raft', { protocol: 'custom', instances: [serverInstanceName] });
+    clock.advance(100);
+    const operation = encodeValue({ type: 'ping', to: 'n2' });
+    ada.send(start, { type: 'requests', requests: [{ id: 1, run, kind: 'propose', operation }] });
+    clock.after(startMs, () => ben.send(start));
+    clock.after(linkMs, () => {
+      ada.send(linkToBen);
+      ben.send({ ...linkToBen, peer: adaId });
+    });
+    clock.advance(3_000);
+    expect(ada.messages('answers')).toMatchObject([{ answers: [{ answer: { ok: true } }] }]);
   });
 
   test('a node that is not a voter does not run a user’s program', () => {

@@ -11,6 +11,7 @@ import {
 } from '@quorate/shared/runtime';
 import { WireError } from '@quorate/shared/wire';
 import { NodeCrypto } from './crypto.js';
+import { EarlyFrames } from './early-frames.js';
 import { EndedRuns } from './ended-runs.js';
 import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
 import type { NodeWorkerEnvironment, ProtocolRegistry } from './ports.js';
@@ -51,6 +52,8 @@ export class NodeWorker {
    */
   #queuedCommands: PageCommand[] | null = [];
   #node: NodeState | null = null;
+  /** The frames that have arrived while a user's program is being loaded. */
+  #earlyFrames = new EarlyFrames();
   #newestRun: string | null = null;
   /** This node's Byzantine behaviour in each run. The page sends it before the run starts. */
   readonly #byzantineSpecs = new Map<string, ByzantineSpec>();
@@ -64,7 +67,9 @@ export class NodeWorker {
       soon: (run) => ports.clock.soon(run),
       schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
       sendViaPage: (to, frame) => this.#network.sendViaPage(to, frame, 'protocol'),
-      onFrame: (from, frame) => this.#node?.runtime.receive(from, frame),
+      onFrame: (from, frame) => {
+        if (!this.#earlyFrames.hold(from, frame)) this.#node?.runtime.receive(from, frame);
+      },
       onViolation: (from, { message }) =>
         ports.post({ type: 'violation', from, code: 'malformed', reason: message }),
     });
@@ -93,9 +98,9 @@ export class NodeWorker {
   }
 
   /**
-   * Handles a network frame that the page has forwarded. Unlike commands, frames are never queued, so a busy
-   * cluster cannot fill a slow node's memory. Frames for a run that has not started are dropped, and the
-   * protocol retransmits them.
+   * Handles a network frame that the page has forwarded. Frames do not join the queue of commands, so a busy
+   * cluster cannot fill a slow node's memory. Except for `EarlyFrames`, frames for a run that has not started are
+   * dropped, and the protocol retransmits them.
    */
   #receiveFrame({ from, frame, isBulk }: Frame): void {
     if (isBulk) this.#node?.runtime.receive(from, frame);
@@ -221,8 +226,13 @@ export class NodeWorker {
     const { registry, runtime, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
-    const begin = (loaded: AnyProtocol): void => {
-      runtime.startRun({ run, protocol: loaded, voters, options: loaded.parseOptions(options), instances });
+    this.#earlyFrames = new EarlyFrames();
+    this.#network.awaitLinks([]);
+    const begin = (loaded: AnyProtocol, ready?: () => void): void => {
+      runtime.startRun(
+        { run, protocol: loaded, voters, options: loaded.parseOptions(options), instances },
+        ready,
+      );
       runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
       runtime.setFaults(run, faults);
       runtime.setBreakpoints(run, breakpoints);
@@ -231,8 +241,14 @@ export class NodeWorker {
       // Only voters download and run a user's program.
       if (!voters.includes(runtime.self)) return;
       this.#queuedCommands = [];
+      const peers = voters.filter((voter) => voter !== runtime.self);
+      this.#earlyFrames = new EarlyFrames(peers);
       return this.#ports.loadProgram(customManifest.parseOptions(options), (loaded) => {
-        begin(loaded);
+        this.#network.awaitLinks(peers);
+        begin(loaded, () => {
+          for (const peer of peers)
+            for (const frame of this.#earlyFrames.release(peer)) runtime.receive(peer, frame);
+        });
         this.#drainQueue();
       });
     }

@@ -1,11 +1,14 @@
 import type { NodeId } from '@quorate/shared/core';
 import { LinkRequests, type Network } from '@quorate/shared/runtime';
+import { EarlyFrames } from './early-frames.js';
 import type { OutgoingFrame } from './messages.js';
 import type { NodeWorkerEnvironment } from './ports.js';
 import type { WorkerChannels } from './worker-channels.js';
 
 /** Maximum number of outgoing frames that the worker queues for its page in one event loop turn. */
 const maxOutboxFrames = 8_192;
+/** How long after `awaitLinks` the frames for a peer without a link are discarded. */
+const linkWaitMs = 10_000;
 
 /**
  * The runtime's network inside the worker. It sends frames over the worker's own data channels where
@@ -16,6 +19,7 @@ export class WorkerNetwork implements Network {
   readonly #channels: WorkerChannels;
   readonly #peers = new Set<NodeId>();
   readonly #requests = new LinkRequests();
+  #early = new EarlyFrames();
   #outbox: OutgoingFrame[] = [];
 
   constructor(ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>, channels: WorkerChannels) {
@@ -31,12 +35,21 @@ export class WorkerNetwork implements Network {
   peer(peer: NodeId, up: boolean): void {
     if (up) this.#peers.add(peer);
     else this.#peers.delete(peer);
-    if (!up) this.#channels.drop(peer);
-    if (up) this.#requests.settle(peer, true);
+    if (!up) return this.#channels.drop(peer);
+    for (const frame of this.#early.release(peer)) this.send(peer, frame, 'protocol');
+    this.#requests.settle(peer, true);
+  }
+
+  /** Holds the frames for those of these peers that have no link yet, and discards any that are already held. */
+  awaitLinks(peers: readonly NodeId[]): void {
+    const missing = peers.filter((peer) => !this.#peers.has(peer));
+    const early = new EarlyFrames(missing);
+    this.#early = early;
+    for (const peer of missing) this.#ports.clock.schedule(linkWaitMs, () => early.release(peer));
   }
 
   send(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
-    if (!this.#peers.has(to)) return false;
+    if (!this.#peers.has(to)) return priority === 'protocol' && this.#early.hold(to, frame);
     const isTaken = priority === 'protocol' ? this.#channels.send(to, frame) : null;
     return isTaken ?? this.sendViaPage(to, frame, priority);
   }
