@@ -16,6 +16,7 @@ import {
   runCode,
 } from '../support/screens/editor.js';
 import { findSmallText } from '../support/screens/legibility.js';
+import { startServer } from '../support/server.js';
 
 const solution = readExample('ping.ts');
 
@@ -199,6 +200,22 @@ test("a lesson's conclusion leads to the reference Raft, and its stages share on
   await page.getByRole('link', { name: 'Stage 2' }).click();
   await expect(page).toHaveURL(/stage=replication/);
   await expect(getCodeEditor(page)).toHaveText('// mine');
+});
+
+test('the editor runs its first tests after the server has stopped @full', async ({ page }) => {
+  const server = await startServer();
+  try {
+    await page.goto(`${server.url}/editor/`);
+    await page.waitForFunction(() =>
+      ['.wasm', '/translations-'].every((part) =>
+        performance.getEntries().some(({ name }) => name.includes(part)),
+      ),
+    );
+  } finally {
+    await server.stop();
+  }
+  await runCode(page, solution);
+  await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
 });
 
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {

@@ -1,7 +1,8 @@
+import { loadEngineBytes } from '../../browser/sandbox-engine.js';
 import { loadFonts, mountPage } from '../../ui/mount-page.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import type { Route } from '../../ui/platform/routes.js';
-import { language, restoreLanguage } from '../../ui/text/language.js';
+import { language, loadTranslations, restoreLanguage } from '../../ui/text/language.js';
 import { loadCourse } from './course.js';
 import { EditorPage } from './views/EditorPage.js';
 import { Workspace } from './workspace.js';
@@ -22,4 +23,8 @@ export async function mountEditor(route: Route<'editor'>, element: Element): Pro
   language.subscribe(() => testRun.translate());
   loadFonts();
   mountPage(<EditorPage workspace={workspace} />, element);
+  // The user may first need these after the server has stopped.
+  Promise.all([loadEngineBytes(), loadTranslations()]).catch((cause: unknown) =>
+    console.warn('Some parts of the page could not be loaded:', cause),
+  );
 }
