@@ -63,3 +63,7 @@ it('prints a broadcast once with its caller, and a long message in full on reque
   expect(report({ events })).toMatch(/called from 85: send\("n2".*, also to n3, n4\n.*"n5".*\n.*--full/);
   expect(report({ events }, 12, true)).toMatch(/last: 2 }\)$/);
 });
+
+it('prints a change from null to NaN', () => {
+  expect(report({ events: [tick({ term: null }, { term: NaN })] })).toMatch(/volatile.term.*null.*NaN/);
+});

@@ -3,4 +3,5 @@ export { compileProgram } from './sandbox/compile.js';
 export { compileEngine, type Engine, type EngineInstance, saveInstance } from './sandbox/engine.js';
 export { Sandbox } from './sandbox/sandbox.js';
 export * from './signatures.js';
+export { stringifyState } from './state-json.js';
 export * from './step.js';

@@ -49,7 +49,7 @@ export type HandlerResult = {
   readonly durable: string | null;
 };
 
-/** A JSON copy of a node's state. A `Set` appears as an array and a `Map` as an object. */
+/** A JSON copy of a node's state that keeps `NaN` and the infinities. A `Set` appears as an array and a `Map` as an object. */
 export type NodeState = { readonly durable: unknown; readonly volatile: unknown; readonly display: Display };
 
 export type ProgramErrorKind = 'syntax' | 'exception' | 'time' | 'memory' | 'recursion' | 'limit';

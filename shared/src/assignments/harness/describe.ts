@@ -1,5 +1,11 @@
 import { truncateText } from '../../core/index.js';
-import { listNodeIds, type NodeAction, type NodeState, type ProgramError } from '../../sdk/index.js';
+import {
+  listNodeIds,
+  type NodeAction,
+  type NodeState,
+  type ProgramError,
+  stringifyState,
+} from '../../sdk/index.js';
 import type { HarnessText } from './text.js';
 import type { Failure, RunEvent, Step, Violation } from './types.js';
 
@@ -60,6 +66,7 @@ export function describeLoadError({ kind, message, line, logs }: ProgramError, t
 export function formatValue(value: unknown, maxLength = 200): string {
   const write = (part: unknown): string => {
     if (Array.isArray(part)) return `[${part.map(write).join(', ')}]`;
+    if (typeof part === 'number') return String(part);
     if (typeof part !== 'object' || part === null) return String(JSON.stringify(part));
     const fields = Object.entries(part).map(([name, field]) => `${name}: ${write(field)}`);
     return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
@@ -94,7 +101,7 @@ function pairFields(old: Map<string, unknown>, current: Map<string, unknown>): S
     name,
     before: old.get(name),
     after: current.get(name),
-    hasChanged: JSON.stringify(old.get(name)) !== JSON.stringify(current.get(name)),
+    hasChanged: stringifyState(old.get(name)) !== stringifyState(current.get(name)),
   }));
 }
 

@@ -23,6 +23,7 @@ export function compileProgram(source: string): string {
   if (script.length > maxScriptLength)
     throw new ProgramError('limit', `The compiled file may have at most ${maxScriptLength} characters.`);
   rejectAsyncCode(script);
+  rejectNamespaceValues(source, script);
   return script;
 }
 
@@ -47,14 +48,39 @@ const asyncKeyword =
  * the engine does not report, so its mistakes would be invisible.
  */
 function rejectAsyncCode(script: string): void {
-  // The parser accepts a control character only in a comment or a literal, where the words are harmless.
-  const marked = script.replace(asyncKeyword, '$1\u0001');
-  if (marked === script) return;
+  const found = findInCode(script, asyncKeyword);
+  if (found !== null)
+    throw new ProgramError('syntax', `async and await are not supported. ${asyncAdvice}`, found.line);
+}
+
+const namespaceHead = /\b(?:namespace|module)[\t ]+(\p{ID_Continue}+)(?:\.\p{ID_Continue}+)*\s*\{/gu;
+
+/** Throws if the script uses a TypeScript namespace. Sucrase removes a namespace with all the values in it. */
+function rejectNamespaceValues(source: string, script: string): void {
+  for (const { 0: head, 1: name, index } of source.matchAll(namespaceHead)) {
+    // Text that is still in the script belongs to a comment or a literal.
+    if (script.includes(head)) continue;
+    const use = new RegExp(String.raw`([^\p{ID_Continue}$.#])${name}(?![\p{ID_Continue}$:])`, 'gu');
+    if (findInCode(script, use) !== null)
+      throw new ProgramError(
+        'syntax',
+        `The namespace ${name} may contain only types. For values, use an object or an enum.`,
+        source.slice(0, index).split('\n').length,
+      );
+  }
+}
+
+/** Finds the first match outside comments and literals. The pattern's first group is the preceding character. */
+function findInCode(script: string, pattern: RegExp): { readonly line: number | null } | null {
+  // The parser accepts a control character only in a comment or a literal.
+  const marked = script.replace(pattern, '$1\u0001');
+  if (marked === script) return null;
   try {
     transpile(marked);
+    return null;
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
-    throw new ProgramError('syntax', `async and await are not supported. ${asyncAdvice}`, error.line);
+    return error;
   }
 }
 

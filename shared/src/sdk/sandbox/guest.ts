@@ -1,3 +1,4 @@
+import { numberPrefix } from '../state-json.js';
 import { programLimits } from '../step.js';
 import { asyncAdvice } from './advice.js';
 import { createConsoleSource, formatLogSource, structuredCloneSource } from './guest-globals.js';
@@ -56,12 +57,17 @@ export const guestSource = String.raw`(() => {
     }
   }
 
+  const numberPrefix = ${JSON.stringify(numberPrefix)};
+  const markNumber = (_, value) => (typeof value === 'number' && !Number.isFinite(value) ? numberPrefix + value : value);
+  const restoreNumber = (_, value) =>
+    typeof value === 'string' && value.startsWith(numberPrefix) ? Number(value.slice(numberPrefix.length)) : value;
+
   // Returns a replacer for what JSON cannot represent, such as an object that refers back to its node.
   function createLenientReplacer() {
     const parents = [];
     return function (key, value) {
       if (typeof value === 'bigint') return value + 'n';
-      if (typeof value !== 'object' || value === null) return value;
+      if (typeof value !== 'object' || value === null) return markNumber(key, value);
       if (value === node) return '[node]';
       while (parents.length > 0 && parents.at(-1).value !== this) parents.pop();
       const original = this[key];
@@ -71,11 +77,13 @@ export const guestSource = String.raw`(() => {
     };
   }
 
-  function inspect(value, replacer) {
+  function inspect(value, mayContainNonFinite, replacer) {
     try {
-      return stringifyCollections(value, replacer) ?? 'null';
+      const json = stringifyCollections(value, replacer) ?? 'null';
+      // A replacer is slow, so it runs only if a number may have become null.
+      return (mayContainNonFinite && json.includes('null') && stringifyCollections(value, markNumber)) || json;
     } catch (error) {
-      return replacer ? stringify(String(error)) : inspect(value, createLenientReplacer());
+      return replacer ? stringify(String(error)) : inspect(value, false, createLenientReplacer());
     }
   }
 
@@ -235,11 +243,13 @@ export const guestSource = String.raw`(() => {
     readLogs: () => '[' + logs.join() + ']',
     display: () => inspect(protocol.display?.(node) ?? {}),
     inspect(name) {
-      const json = inspect(node[name]);
+      const json = inspect(node[name], name === 'volatile');
       return json.length > limits.durableLength ? '"(too large to display)"' : json;
     },
-    checkInvariants: (nodes) =>
-      stringify(Object.keys(protocol.invariants).find((name) => protocol.invariants[name](nodes) === false) ?? null),
+    checkInvariants(states) {
+      const nodes = typeof states === 'string' ? parse(states, restoreNumber) : states;
+      return stringify(Object.keys(protocol.invariants).find((name) => protocol.invariants[name](nodes) === false) ?? null);
+    },
   };
 
   const defineProtocol = (definition) => definition;

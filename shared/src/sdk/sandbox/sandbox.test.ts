@@ -292,3 +292,31 @@ it('names a Markdown fence, unless it is in a comment', () => {
 it('names an unexpected control character by its code point', () => {
   expect(() => compileProgram('export default {};\n\x1a')).toThrow("Unexpected character 'U+001A'");
 });
+
+it.each(['namespace Kind', 'export namespace Kind.Inner', 'module Kind'])(
+  'refuses a value of a %s by name',
+  async (head) => {
+    const error = await getError(
+      `\n${head} { export const ping = 'Ping'; }\n${onStart('node.log(Kind.ping);')}`,
+    );
+    expect(error).toMatchObject({ message: expect.stringMatching(/namespace Kind.*only types/), line: 2 });
+  },
+);
+
+it.each([
+  "namespace Kind { export type Ping = string; }\nconst a: Kind.Ping = { Kind: 'Kind.Ping' }.Kind; // Kind.Ping",
+  '/* namespace Kind { */ const Kind = {};',
+])('compiles a file that uses no value of a namespace: %j', (source) => {
+  expect(() => compileProgram(source)).not.toThrow();
+});
+
+it('keeps the numbers that JSON lacks in a state, for the replay and for invariants', async () => {
+  const sandbox = await load(
+    define(`volatile: () => ({ term: NaN, due: new Map([['n2', Infinity]]), all: [-Infinity, null, 'NaN'] }),
+      invariants: { hasTerm: ([{ volatile }]) => !Number.isNaN(volatile.term) }`),
+  );
+  sandbox.start(options, 0);
+  const state = sandbox.inspect();
+  expect(state.volatile).toEqual({ term: NaN, due: { n2: Infinity }, all: [-Infinity, null, 'NaN'] });
+  expect(sandbox.findViolatedInvariant([{ ...state, id: 'n1' }])).toBe('hasTerm');
+});

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { clipText } from '../../core/index.js';
 import type { Display } from '../api.js';
 import { Signatures } from '../signatures.js';
+import { restoreNumbers, stringifyState } from '../state-json.js';
 import {
   clippedText,
   type HandlerResult,
@@ -149,7 +150,7 @@ export class Sandbox {
   inspect(): NodeState {
     return {
       durable: this.#call(stateSchema, 'inspect', 'durable'),
-      volatile: this.#call(stateSchema, 'inspect', 'volatile'),
+      volatile: restoreNumbers(this.#call(stateSchema, 'inspect', 'volatile')),
       display: this.display(),
     };
   }
@@ -160,7 +161,10 @@ export class Sandbox {
    */
   findViolatedInvariant(nodes: readonly (NodeState & { readonly id: string })[]): string | null {
     this.#reset();
-    const violated = this.#call(v.nullable(v.string()), 'checkInvariants', nodes);
+    const json = stringifyState(nodes);
+    // Restoring numbers is slow in the sandbox, so it gets plain values if they are exact.
+    const states = json === JSON.stringify(nodes) ? nodes : json;
+    const violated = this.#call(v.nullable(v.string()), 'checkInvariants', states);
     return violated === null ? null : clipText(violated, programLimits.logLength);
   }
 

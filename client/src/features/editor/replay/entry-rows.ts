@@ -1,3 +1,5 @@
+import { stringifyState } from '@quorate/shared/sdk';
+
 type EntryRow = {
   readonly index: number;
   readonly change: 'kept' | 'removed' | 'added';
@@ -17,7 +19,7 @@ export function compareEntries(before: unknown, after: unknown): EntryRows | nul
   if (!Array.isArray(before) || !Array.isArray(after) || ![...before, ...after].some(isRecord)) return null;
   const rows: EntryRow[] = [];
   for (let index = 0; index < Math.max(before.length, after.length); index++) {
-    const isKept = JSON.stringify(before[index]) === JSON.stringify(after[index]);
+    const isKept = stringifyState(before[index]) === stringifyState(after[index]);
     if (index < before.length)
       rows.push({ index, change: isKept ? 'kept' : 'removed', cells: flatten(before[index]) });
     if (index < after.length && !isKept) rows.push({ index, change: 'added', cells: flatten(after[index]) });

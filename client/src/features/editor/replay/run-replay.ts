@@ -1,5 +1,6 @@
 import { computed, signal } from '@preact/signals';
 import { compareStates, type Recording, type RunEvent, type StepEvent } from '@quorate/shared/assignments';
+import { stringifyState } from '@quorate/shared/sdk';
 import { type MessagePath, traceMessages } from './space-time.js';
 
 /** A source line that made a call in the current step, or that sent the message which the step handles. */
@@ -109,6 +110,6 @@ function isKeyStep({ input, actions, before, after }: StepEvent): boolean {
     input.kind === 'start' ||
     input.kind === 'request' ||
     actions.some(({ kind }) => kind === 'output' || kind === 'reply' || kind === 'log') ||
-    JSON.stringify(before) !== JSON.stringify(after)
+    stringifyState(before) !== stringifyState(after)
   );
 }
