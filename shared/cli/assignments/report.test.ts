@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assignmentsText, type Failure, type StepEvent } from '../../src/assignments/index.js';
 import type { NodeState } from '../../src/sdk/index.js';
-import { formatFailedRun } from './report.js';
+import { formatFailedRun, formatViolation } from './report.js';
 
 const tick = (before: NodeState['volatile'], after = before): StepEvent => ({
   kind: 'step',
@@ -62,6 +62,15 @@ it('prints a broadcast once with its caller, and a long message in full on reque
   const events = [{ ...tick({}), actions: [send('n2', 1), send('n3', 1), send('n4', 1), send('n5', 2)] }];
   expect(report({ events })).toMatch(/called from 85: send\("n2".*, also to n3, n4\n.*"n5".*\n.*--full/);
   expect(report({ events }, 12, true)).toMatch(/last: 2 }\)$/);
+});
+
+it('quotes the line of a violation and its caller', () => {
+  const lines = formatViolation(
+    { ...failure.violation, line: 1, callerLine: 2 },
+    'a.js',
+    'send();\nhelper();',
+  );
+  expect(lines.slice(1)).toEqual(['  a.js:1  send();', '  called from a.js:2  helper();']);
 });
 
 it('prints a change from null to NaN', () => {

@@ -57,15 +57,19 @@ export function formatScore({ label, value, builtIn }: Score): string {
 }
 
 export function formatViolation(
-  { title, explanation, line, logs = [] }: Violation,
+  { title, explanation, line, callerLine, logs = [] }: Violation,
   file: string,
   source: string,
 ): string[] {
-  const code = line === undefined ? undefined : source.split('\n')[line - 1]?.trim();
+  const quote = (label: string, at: number | undefined) => {
+    const code = at === undefined ? undefined : source.split('\n')[at - 1]?.trim();
+    return code === undefined ? [] : [`  ${label}${file}:${at}  ${clipText(code, 160)}`];
+  };
   return [
     ...logs.map((log) => formatAction(log)),
     `${title}: ${explanation}`,
-    ...(code === undefined ? [] : [`  ${file}:${line}  ${clipText(code, 160)}`]),
+    ...quote('', line),
+    ...quote('called from ', callerLine),
   ];
 }
 

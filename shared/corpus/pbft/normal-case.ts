@@ -95,6 +95,17 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
     test: 'votes',
     report: /before/,
   },
+  'commits from a later view': {
+    edits: [
+      [
+        'else if (isAhead(node, message.view))',
+        "else if (message.type !== 'Commit' && isAhead(node, message.view))",
+      ],
+      ['matching(slot.commits)', '[...slot.commits.values()].filter((vote) => vote.digest === digest)'],
+    ],
+    test: 'votes',
+    report: /before commitment(?!.*fails `node.verify`).*view/,
+  },
   'votes for any number': {
     style: 'a polled message log',
     edits: [
@@ -215,7 +226,7 @@ export const normalCaseMistakes: Corpus['mistakes'] = {
   'the primary’s Prepare counts': {
     edits: [['if (vote.signer !== primaryOf(node, vote.view))', '']],
     test: 'pre-prepares',
-    report: /whose vote is its/,
+    report: /before being prepared.*only valid votes|whose vote is its/,
   },
   'a second proposal is accepted': {
     edits: [['if (slot.prePrepare !== null) return;', '']],

@@ -35,7 +35,7 @@ export const timerMistakes: Corpus['mistakes'] = {
   'a proposal stops the timer': {
     edits: [['slot.prePrepare = prePrepare;', '$& if (node.volatile.waiting.has(digest)) stopTimer(node);']],
     test: 'request-timer',
-    report: /not suspected/,
+    report: /not suspected(?!.*restart).*no timer running/,
   },
   'an executed request starts the timer': {
     edits: [['executed.has(digest) || waiting', 'waiting']],

@@ -1,7 +1,7 @@
 import { defineProtocol } from 'quorate';
 
-// Follow §4.2 and §4.4 of the PBFT paper. This one file grows from stage to
-// stage, and each comment says which stage needs that part.
+// Follow §4.2, §4.4 and §4.5.2 of the PBFT paper. This one file grows from
+// stage to stage, and each comment says which stage needs that part.
 export default defineProtocol({
   name: 'pbft',
   volatile: () => ({ view: 0, log: new Map(), lastExecuted: 0 }),

@@ -20,7 +20,8 @@ export function checkEmitted<Message, Output>(
   for (const action of actions) {
     if (action.kind !== 'send' && action.kind !== 'output') continue;
     const report = check(action.kind === 'send' ? action.message : action.output);
-    if (report !== null) violation ??= { ...report, nodes: [node], line: action.line };
+    if (report !== null)
+      violation ??= { ...report, nodes: [node], line: action.line, callerLine: action.callerLine };
   }
   return violation;
 }

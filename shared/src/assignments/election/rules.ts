@@ -59,7 +59,8 @@ export class ElectionRules implements NodeRules<ElectionStep> {
       if (action.kind === 'send') finding = this.checkSend(step, action.to, action.message);
       if (action.kind === 'output' && action.output.type === 'leader')
         finding = this.checkLeadership(step, action.output.term);
-      if (finding !== null) return { ...finding, nodes: [node], line: action.line };
+      if (finding !== null)
+        return { ...finding, nodes: [node], line: action.line, callerLine: action.callerLine };
     }
     return null;
   }

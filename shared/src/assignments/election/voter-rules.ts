@@ -49,7 +49,15 @@ export class VoterRules implements NodeRules<ElectionStep> {
     }
     if (actions.some((action) => action.kind === 'output' && action.output.type === 'leader'))
       this.recordContact(0, timeMs);
-    return finding && { ...finding, kind: 'liveness', nodes: [node], line: sends[0]?.line };
+    return (
+      finding && {
+        ...finding,
+        kind: 'liveness',
+        nodes: [node],
+        line: sends[0]?.line,
+        callerLine: sends[0]?.callerLine,
+      }
+    );
   }
 
   private recordContact(term: number, timeMs: number): void {

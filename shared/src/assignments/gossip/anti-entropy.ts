@@ -1,8 +1,10 @@
 /* The checks of anti-entropy, and the tests in which one node runs the user's program among scripted peers. */
+
 import { nextBoolean, pickRandom, shuffled } from '../../core/index.js';
 import { listSends, quote, type ViolationText } from '../common/rules.js';
 import { awkwardTexts } from '../common/values.js';
 import { allowWork, longOutageMs, sampleBroadcast, secondWithSlackMs } from '../common/workload.js';
+import type { CallSite } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { deadlineMs, type GossipCluster } from './formats.js';
 
@@ -12,8 +14,8 @@ type Text = AssignmentsText['gossip'];
 export function watchDigests(cluster: GossipCluster, text: Text): void {
   const createState = () => ({ digestMs: cluster.nowMs, receivedMs: new Map<string, number>() });
   const states = new Map<string, ReturnType<typeof createState>>();
-  const fail = (node: string, report: ViolationText, line?: number) =>
-    cluster.check({ ...report, kind: 'liveness', nodes: [node], line });
+  const fail = (node: string, report: ViolationText, site?: CallSite) =>
+    cluster.check({ ...report, kind: 'liveness', nodes: [node], ...site });
   cluster.onStep(({ node, input, actions, timeMs }) => {
     const state = states.get(node) ?? createState();
     states.set(node, state);
@@ -21,15 +23,16 @@ export function watchDigests(cluster: GossipCluster, text: Text): void {
     if (input.kind === 'request') receivedMs.set(input.request.id, timeMs);
     if (input.kind === 'message' && input.message.type === 'Gossip')
       for (const { id } of input.message.items) if (!receivedMs.has(id)) receivedMs.set(id, timeMs);
-    for (const { to, message, line } of listSends(actions)) {
+    for (const { to, message, line, callerLine } of listSends(actions)) {
       if (message.type !== 'Digest' || to === node) continue;
       state.digestMs = timeMs;
       const ids = new Set(message.ids);
-      for (const id of ids) if (!receivedMs.has(id)) fail(node, text.unknownId(node, quote(id)), line);
+      for (const id of ids)
+        if (!receivedMs.has(id)) fail(node, text.unknownId(node, quote(id)), { line, callerLine });
       // A recent item may still be waiting in a queue.
       for (const [id, sinceMs] of receivedMs)
         if (timeMs - sinceMs > secondWithSlackMs && !ids.has(id))
-          fail(node, text.omittedId(node, quote(id)), line);
+          fail(node, text.omittedId(node, quote(id)), { line, callerLine });
     }
   });
   const checkIntervals = () => {

@@ -70,7 +70,7 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
   const sent = { Gossip: 0, Digest: 0 };
   const maxMessages = budget.messages * measurementConditions.broadcasts;
   cluster.onStep(({ node, actions, timeMs }) => {
-    for (const { to, message, line } of listSends(actions)) {
+    for (const { to, message, line, callerLine } of listSends(actions)) {
       if (to !== node) sent[message.type] += 1;
       if (sent.Gossip + sent.Digest <= maxMessages) continue;
       const report = text.overBudget(
@@ -80,7 +80,7 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
         sent.Gossip,
         sent.Digest,
       );
-      cluster.check({ ...report, kind: 'liveness', nodes: [node], line });
+      cluster.check({ ...report, kind: 'liveness', nodes: [node], line, callerLine });
     }
   });
   return sent;

@@ -88,7 +88,12 @@ export function checkFormats(formats: Formats, { node, actions }: Step, text: Ha
   for (const action of actions) {
     const error = findActionError(formats, action, text);
     if (error !== null)
-      return { ...text.wrongFormat(node, action.kind, error), nodes: [node], line: action.line };
+      return {
+        ...text.wrongFormat(node, action.kind, error),
+        nodes: [node],
+        line: action.line,
+        callerLine: action.callerLine,
+      };
   }
   return null;
 }

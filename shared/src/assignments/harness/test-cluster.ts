@@ -190,6 +190,10 @@ export class TestCluster<F extends Formats = Formats> {
     this.send({ from, to, message }, undefined);
   }
 
+  hasPendingTimer(id: string): boolean {
+    return this.node(id).timers.size > 0;
+  }
+
   /** Fires a timer now, if it is pending. */
   fireTimer(id: string, name: string): void {
     const node = this.node(id);

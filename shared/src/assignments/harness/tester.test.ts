@@ -51,3 +51,15 @@ it('keeps the log of a handler that throws, and discards its messages', async ()
   const failure = await (await createTester('ping', source, false)).findFailure();
   expect(failure?.events.at(-1)).toMatchObject({ after: null, actions: [{ kind: 'log', text: 'before' }] });
 });
+
+it.each([
+  ['ping', "{ type: 'Ping', id: 1 }"],
+  ['ping', "{ type: 'Pong', id: '' }"],
+  ['bracha', "{ type: 'Ready', origin: 'n2', id: '', value: '' }"],
+  ['pbft', "node.sign({ type: 'Commit', view: 0, seq: 1, digest: '' })"],
+])('names the caller of a helper that sends a wrong %s message: %s', async (id, message) => {
+  const source = `function multicast(node, message) { node.broadcast(message); }
+    export default { onStart(node) { multicast(node, ${message}); } };`;
+  const failure = await (await createTester(id, source, false)).findFailure();
+  expect(failure?.violation).toMatchObject({ line: 1, callerLine: 2 });
+});

@@ -11,7 +11,10 @@ export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged
 /** An `error` is an exception, a malformed message or an exceeded limit. */
 export type FailureKind = 'safety' | 'liveness' | 'error';
 
-export type Violation = {
+/** The source line of an offending call and, for a send in a helper function, of the helper's caller. */
+export type CallSite = Pick<NodeAction, 'line' | 'callerLine'>;
+
+export type Violation = CallSite & {
   /** The default is `liveness` in `TestCluster.expectProgress`, and `safety` elsewhere. */
   readonly kind?: FailureKind | undefined;
   /**
@@ -23,8 +26,6 @@ export type Violation = {
   readonly explanation: string;
   /** The nodes involved. They are not necessarily at fault. */
   readonly nodes: readonly string[];
-  /** The source line of the offending call, if it is known. */
-  readonly line?: number | undefined;
   /** What the program logged, if it failed while it was being loaded. */
   readonly logs?: readonly LogAction[];
 };

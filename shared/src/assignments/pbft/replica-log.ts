@@ -1,4 +1,5 @@
 import { listSends } from '../common/rules.js';
+import type { CallSite } from '../harness/types.js';
 import {
   listNested,
   type Message,
@@ -27,7 +28,7 @@ export type Entry<Logged = Message> = {
 };
 
 /** A message that a replica has sent for the first time, with the source line of the call. */
-export type Created = { readonly entry: Entry; readonly line: number | undefined };
+export type Created = CallSite & { readonly entry: Entry };
 
 /** Everything that one replica has received, sent and executed, as seen from outside. */
 export class ReplicaLog {
@@ -68,10 +69,10 @@ export class ReplicaLog {
       this.lastReceived = this.add(input.message, timeMs, false);
       this.lastReceived.isDirect ||= input.from === input.message.signer;
     }
-    const created = listSends(actions).flatMap(({ to, message, line }) => {
+    const created = listSends(actions).flatMap(({ to, message, line, callerLine }) => {
       const count = this.own.length;
       this.add(message, timeMs, true).recipients.add(to);
-      return this.own.slice(count).map((entry) => ({ entry, line }));
+      return this.own.slice(count).map((entry) => ({ entry, line, callerLine }));
     });
     for (const { output } of actions.filter((action) => action.kind === 'output')) {
       this.lastExecuted = output.seq;

@@ -1,5 +1,5 @@
 import { formatValue } from '../harness/describe.js';
-import type { NodeRules, Violation } from '../harness/types.js';
+import type { CallSite, NodeRules, Violation } from '../harness/types.js';
 import {
   formatMessage,
   type Message,
@@ -25,6 +25,8 @@ const toleranceMs = 2 * reactionMs;
 /** Checks that what a replica has received justifies each message that it signs, and each execution. */
 export class PbftRules implements NodeRules<PbftStep> {
   private nextSeq = 1;
+  /** The peer's message that the current step handles. */
+  private trigger: Entry | null = null;
 
   constructor(
     private readonly log: ReplicaLog,
@@ -34,13 +36,15 @@ export class PbftRules implements NodeRules<PbftStep> {
 
   afterStep(step: PbftStep): Violation | null {
     if (this.isLive && this.log.characters > maxLogCharacters) return null;
-    const locate = (report: Report, line: number | undefined) =>
-      report && { ...report, nodes: [step.node], line };
+    const locate = (report: Report, site: CallSite) => report && { ...report, nodes: [step.node], ...site };
+    const created = this.log.record(step);
+    this.trigger =
+      step.input.kind === 'message' && step.input.from !== step.node ? this.log.lastReceived : null;
     const outputs = step.actions.filter((action) => action.kind === 'output');
     return (
-      findFirst(this.log.record(step), ({ entry, line }) => locate(this.checkMessage(entry), line)) ??
+      findFirst(created, ({ entry, ...site }) => locate(this.checkMessage(entry), site)) ??
       findFirst(outputs, ({ output, line }) =>
-        locate(this.checkExecution(output.seq, output.operation), line),
+        locate(this.checkExecution(output.seq, output.operation), { line }),
       )
     );
   }
@@ -206,19 +210,31 @@ export class PbftRules implements NodeRules<PbftStep> {
     return [...times.values()];
   }
 
-  private explainCount(type: VoteType, { view, seq }: Omit<Order, 'digest'>, signers: number): string {
-    const { lastReceived, group } = this.log;
-    const { counting, quorum } = this.text.causes;
+  /** Names a vote that the replica has miscounted, unless other votes could equally be the cause. */
+  private explainCount(
+    type: VoteType,
+    { view, seq, digest }: Omit<Order, 'digest'> & Partial<Order>,
+    signers: number,
+  ): string {
+    const { log, trigger } = this;
+    const { group } = log;
+    const { counting, invalid, quorum } = this.text.causes;
+    if (trigger?.message.type === type && trigger.flaw !== null) return invalid(type, trigger.flaw);
+    const suspects = log.listAll(type).filter(({ message, flaw }) => {
+      const isSameSlot = message.view === view && message.seq === seq;
+      return message.digest === digest ? !isSameSlot || flaw !== null : isSameSlot;
+    });
     const size = signers > 2 * group.f ? quorum(group.nodes.length, group.quorum) : '';
-    const invalid = this.describeInvalid(type, view, seq);
-    return lastReceived?.message.type === type && lastReceived.flaw !== null
-      ? invalid
-      : `${size} ${counting} ${invalid}`.trim();
+    const flaw = suspects.length === 1 ? suspects[0]?.flaw : null;
+    return `${size} ${counting} ${flaw ? invalid(type, flaw) : ''}`.trim();
   }
 
-  /** Describes the latest invalid message that the replica may have relied on. Returns '' if there is none. */
+  /** Describes an invalid message that the replica may have relied on. Returns '' if there is none. */
   private describeInvalid(type: Message['type'], ...scope: number[]): string {
-    const flaw = this.log.listAll(type, ...scope).findLast((entry) => entry.flaw !== null)?.flaw;
-    return flaw ? this.text.causes.invalid(type, flaw) : '';
+    const { invalid, severalInvalid } = this.text.causes;
+    const suspects = this.log.listAll(type, ...scope).filter(({ flaw }) => flaw !== null);
+    const suspect = suspects.find((entry) => entry === this.trigger) ?? suspects.at(-1);
+    if (!suspect?.flaw) return '';
+    return (suspect === this.trigger || suspects.length === 1 ? invalid : severalInvalid)(type, suspect.flaw);
   }
 }

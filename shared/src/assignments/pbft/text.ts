@@ -2,7 +2,7 @@ export const pbft = {
   title: 'PBFT',
   summary: 'Execute requests in the same order on all correct replicas, even if the primary is Byzantine.',
   statement: [
-    'Implement §4.2 and §4.4 of “Practical Byzantine Fault Tolerance” (Castro and Liskov, 1999), without checkpoints. Of n replicas, up to `f = Math.floor((n - 1) / 3)` are Byzantine. A quorum is `q = Math.floor((n + f) / 2) + 1` replicas, which is the paper’s 2f + 1 if n = 3f + 1. The tests use 4, 5 and 7. Replicas start in view 0. The primary of view v is `"n" + (v % n + 1)`, and the others are backups.',
+    'Implement §4.2, §4.4 and §4.5.2 of “Practical Byzantine Fault Tolerance” (Castro and Liskov, 1999), without checkpoints. Of n replicas, up to `f = Math.floor((n - 1) / 3)` are Byzantine. A quorum is `q = Math.floor((n + f) / 2) + 1` replicas, which is the paper’s 2f + 1 if n = 3f + 1. The tests use 4, 5 and 7. Replicas start in view 0. The primary of view v is `"n" + (v % n + 1)`, and the others are backups.',
     'Signatures: `node.sign(message)` returns a copy with `signer` and `signature`. `node.verify(message)` checks that signature, but not those of nested messages. Sign each of your messages, without extra fields, and send it to all other replicas. Byzantine replicas can send any message whose fields have the listed types, and relay those of others, so count distinct signers, including yourself, and not `from`. An invalid message must have no effect at all, even on later messages from its sender.',
     'Messages can be delayed, reordered and duplicated, but are never lost. Keep those that arrive early, and take each step below within 50 ms of its becoming possible. Keep your state in `node.volatile`, in plain objects or maps: the tests never restart a replica.',
     'Stage 1, requests: a replica that receives `submit` acts as the client. It sends a `Request` with that `id` and `operation`, and also handles it itself. A request is identified by `node.digest(request)` of the signed `Request`, because a Byzantine client can reuse any id. Backups may relay requests to the primary. In a live cluster, call `node.reply(id)` when you execute your own request. The tests do not check replies.',
@@ -15,7 +15,7 @@ export const pbft = {
     'Stage 3, the new primary: when the primary of v has moved to v and has valid `ViewChange` messages for v from q replicas, it sends them in one `NewView` and enters v. `prePrepares` lists, in order, a signed `PrePrepare` of view v for each number from 1 to the highest in those certificates. Each has the request of that number’s certificate with the highest view, or `null` if there is none. The primary then continues from the next number, starting with the unexecuted requests that are not in that list.',
     'Stage 3, entering a view: a `NewView` is valid if the primary of v has signed it, it has at least q `ViewChange` messages that are all valid, for v and from different signers, and `prePrepares` is valid and exactly as above. A backup then enters v, even without having sent `ViewChange`, unless it has already entered v or moved beyond it. All replicas prepare and commit `prePrepares` as usual, including executed numbers. Any other `PrePrepare`, `Prepare` or `Commit` of v waits until the replica has entered v and accepted that list.',
     'Stage 3, when to send `ViewChange`: there are only two reasons. If your timer expires, move to the next view. If f + 1 other replicas have sent `ViewChange` for views above yours, move at once to the lowest of those views, or to the highest that f + 1 have reached. One timer with any name is enough. Stop it whenever you move.',
-    'Stage 3, the timer in a view that you have entered: it runs while any `Request` that you have received is unexecuted. Restart it only when you enter a view or execute the oldest of those requests. Stop it when none is left. The primary may do without this timer.',
+    'Stage 3, the timer in a view that you have entered: it runs while any `Request` that you have received is unexecuted. Restart it only when you enter a view or execute the oldest of those requests. Stop it when none is left. A request that you have seen only inside a `PrePrepare` need not start the timer, but may: the tests accept both. The primary may do without this timer.',
     'Stage 3, the timer between moving to v and entering v: start it when you first have `ViewChange` messages for v or higher from q replicas, including yourself. Nothing else starts or restarts it.',
     'Stage 3, the timeout: the timer runs for T, which is initially between 500 and 2,000 ms. Double T whenever you send a `ViewChange`. Restore the initial value only when you execute a request that is neither `null` nor a repeat. Changing T does not affect a running timer.',
     'In a live cluster, a replica that restarts or misses messages counts towards f. Without checkpoints, a `NewView` outgrows the size limit for messages after about 20 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
@@ -92,12 +92,14 @@ export const pbft = {
   /** Sentences that add the likely cause to a violation. */
   causes: {
     invalid: (type: string, flaw: string) => `It received a \`${type}\` that it must not use. ${flaw}`,
-    counting: 'Count each signer once, separately for each view, number and digest.',
+    severalInvalid: (type: string, flaw: string) =>
+      `It received several \`${type}\` that it must not use, and may have used any of them. This is the latest: ${flaw}`,
+    counting: 'Count only valid votes, and each signer once, separately for each view, number and digest.',
     quorum: (n: number, quorum: number) => `With ${n} replicas, a quorum is q = ${quorum}, not 2f + 1.`,
     notDoubled:
       'Double T with every `ViewChange` that you send. Executing a null or repeated request does not reset it.',
     restarted:
-      'Double T only once per view. A later `Request` must not restart a running timer, even during a view change, and neither must a null or repeated execution.',
+      'Double T only once per view. A later `Request` must not restart or stop a running timer, even during a view change, and neither must a null or repeated execution.',
     idle: 'It is not waiting for any request, so its timer must be stopped.',
     shortWait: (ms: number) =>
       `Its timer can have run for at most ${ms} ms. Restart the timer when the oldest request is executed and when the view changes.`,
@@ -213,9 +215,9 @@ export const pbft = {
     title: 'NewView not sent',
     explanation: `${node} is the primary of view ${view} and has the ${count} valid \`ViewChange\` that it needs, including its own, but sent no \`NewView\`.`,
   }),
-  noRequestTimeout: (node: string, view: number, ms: number) => ({
+  noRequestTimeout: (node: string, view: number, ms: number, hasKeptTimer: boolean) => ({
     title: 'Primary not suspected',
-    explanation: `${node} waited ${ms} ms for a request in view ${view} without sending \`ViewChange\`. The timer runs whenever a request is waiting, and other requests and messages must not restart it. Executing another request restores T’s initial value, but does not restart the timer.`,
+    explanation: `${node} waited ${ms} ms for a request in view ${view} without sending \`ViewChange\`. ${hasKeptTimer ? 'The timer runs until that request is executed, and other requests and messages must neither stop nor restart it. Executing another request restores T’s initial value, but does not restart the timer.' : 'For some or all of that time, it had no timer running. Start the timer whenever a request is waiting, also in a new view. Stop it only when every request is executed, not when one is pre-prepared, prepared or committed.'}`,
   }),
   noViewTimeout: (node: string, view: number, ms: number) => ({
     title: 'Failed view change not abandoned',

@@ -14,16 +14,21 @@ const getMaxWaitMs = (doublings: number) => timeoutMs.max * 2 ** doublings + 5 *
 function expectTimeout(
   peers: Peers,
   maxMs: number,
-  describe: PbftText['noViewTimeout'],
+  describe: PbftText['noRequestTimeout'],
   listMessages: () => Message[],
 ): number {
   const { cluster, log, subject } = peers;
   const [view, startMs] = [log.expectedView, cluster.nowMs];
   const hasLeft = () => log.view > view;
+  // A later request may start a timer again that was stopped too early.
+  let hasKeptTimer = cluster.hasPendingTimer(subject);
+  cluster.onStep(() => {
+    hasKeptTimer &&= cluster.hasPendingTimer(subject);
+  });
   while (!cluster.runUntil(intervalMs, hasLeft) && cluster.nowMs - startMs < maxMs)
     peers.deliver(listMessages());
   cluster.expectProgress(0, () =>
-    hasLeft() ? null : { ...describe(subject, view, maxMs), nodes: [subject] },
+    hasLeft() ? null : { ...describe(subject, view, maxMs, hasKeptTimer), nodes: [subject] },
   );
   return cluster.nowMs - startMs;
 }

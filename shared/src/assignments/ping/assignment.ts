@@ -78,9 +78,15 @@ function rejectUnsolicitedPongs(cluster: PingCluster, text: Text): void {
   const pinged = new Set<string>();
   cluster.onStep(({ node, input, actions }) => {
     if (input.kind === 'message' && input.message.type === 'Ping') pinged.add(`${node} ${input.message.id}`);
-    for (const { to, message, line } of listSends(actions))
+    for (const { to, message, line, callerLine } of listSends(actions))
       if (message.type === 'Pong' && to !== node && !pinged.has(`${node} ${message.id}`))
-        cluster.check({ ...text.unsolicited(node, quote(message.id)), kind: 'error', nodes: [node], line });
+        cluster.check({
+          ...text.unsolicited(node, quote(message.id)),
+          kind: 'error',
+          nodes: [node],
+          line,
+          callerLine,
+        });
   });
 }
 

@@ -68,9 +68,9 @@ export class LogRules implements NodeRules<RaftStep> {
     )
       return { ...this.text.noReply(this.node, input.from), kind: 'liveness', nodes: [this.node] };
     // Messages come first, because a reply shows which entries an output in the same step refers to.
-    for (const { to, message, line } of sends) {
+    for (const { to, message, line, callerLine } of sends) {
       const finding = this.checkSend(to, message, received);
-      if (finding !== null) return { ...finding, nodes: [this.node], line };
+      if (finding !== null) return { ...finding, nodes: [this.node], line, callerLine };
     }
     for (const { output, line } of outputs) {
       const finding = output.type === 'committed' ? this.checkApply(output.index, output) : null;

@@ -1,7 +1,7 @@
 import { listSends, quote, type ViolationText } from '../common/rules.js';
 import { expectCompletion, secondWithSlackMs } from '../common/workload.js';
 import type { StepOf } from '../harness/formats.js';
-import type { Violation } from '../harness/types.js';
+import type { CallSite, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, deadlineMs, type formats } from './formats.js';
 
@@ -83,15 +83,23 @@ export class LinkMonitor {
 
   private checkSends({ node, input, actions, timeMs }: StepOf<typeof formats>): void {
     const { text } = this;
-    for (const { to, message, line } of listSends(actions)) {
+    for (const { to, message, line, callerLine } of listSends(actions)) {
       if (to === node) continue;
       const { type, id } = message;
       const link = this.getLink(node, to);
-      const describe = () => ({ ...text.endless(node, to, type, quote(id)), nodes: [node, to], line });
+      const describe = () => ({
+        ...text.endless(node, to, type, quote(id)),
+        nodes: [node, to],
+        line,
+        callerLine,
+      });
       this.lastSends.set(type, { timeMs, describe });
       if (type === 'Ack') link.unacknowledged.delete(id);
       else if (this.countCopy(link, id) > maxCopies)
-        this.fail(link, text[input.kind === 'timer' ? 'tooFrequent' : 'flood'](node, quote(id)), line);
+        this.fail(link, text[input.kind === 'timer' ? 'tooFrequent' : 'flood'](node, quote(id)), {
+          line,
+          callerLine,
+        });
     }
   }
 
@@ -122,7 +130,7 @@ export class LinkMonitor {
     cluster.schedule(50, () => this.checkDeadlines());
   }
 
-  private fail({ from, to }: Link, report: ViolationText, line?: number): void {
-    this.cluster.check({ ...report, kind: 'liveness', nodes: [from, to], line });
+  private fail({ from, to }: Link, report: ViolationText, site?: CallSite): void {
+    this.cluster.check({ ...report, kind: 'liveness', nodes: [from, to], ...site });
   }
 }

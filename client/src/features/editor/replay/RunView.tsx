@@ -46,6 +46,7 @@ export function RunView({ workspace }: Props) {
         </p>
       </div>
       <SourceLine workspace={workspace} line={violation?.line} />
+      <SourceLine workspace={workspace} line={violation?.callerLine} isCaller />
       <LogLines actions={violation?.logs ?? []} />
       {workspace.isResultStale && <p class="hint">{editorText.value.stale}</p>}
       {replay !== null && <ReplayView key={replay} workspace={workspace} replay={replay} />}

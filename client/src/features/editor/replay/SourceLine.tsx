@@ -14,9 +14,11 @@ const maxQuotedLength = 160;
 export function SourceLine({
   workspace,
   line,
+  isCaller = false,
 }: {
   readonly workspace: Workspace;
   readonly line: number | undefined;
+  readonly isCaller?: boolean;
 }) {
   const isNarrow = useIsNarrow();
   if (line === undefined) return null;
@@ -31,7 +33,7 @@ export function SourceLine({
   return (
     <p class="run-source">
       <button type="button" class="run-jump" disabled={current === null} onClick={show}>
-        {editorText.value.line(current ?? line)}
+        {editorText.value[isCaller ? 'callerLine' : 'line'](current ?? line)}
       </button>
       <code>{clipText(code.trim(), maxQuotedLength)}</code>
     </p>

@@ -37,6 +37,7 @@ export const en = {
 
   codeLabel: 'Code. Press Escape and then Tab to leave the editor.',
   codeMirrorPhrases: {} as Record<string, string>,
+  callerLine: (line: number) => `Called from line ${line}`,
   line: (line: number) => `Line ${line}`,
   file: 'File',
   importFile: 'Import a file…',

@@ -52,6 +52,7 @@ export const ko: EditorText = {
     go: '이동',
     Completions: '자동 완성',
   },
+  callerLine: (line) => `${line}번 줄에서 호출`,
   line: (line) => `${line}번 줄`,
   file: '파일',
   importFile: '파일 가져오기…',
