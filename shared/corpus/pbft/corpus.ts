@@ -1,6 +1,7 @@
 import { deferredSends } from '../common-edits.js';
 import type { Corpus, Style } from '../corpus.js';
 import { normalCaseMistakes } from './normal-case.js';
+import { partialCheckMistakes } from './partial-checks.js';
 import { timerMistakes } from './timers.js';
 import { viewChangeMistakes } from './view-change.js';
 
@@ -59,10 +60,24 @@ export const corpus: Corpus = {
         '$& && new Set(viewChange.prepared.map(({ prePrepare }) => prePrepare.seq)).size === viewChange.prepared.length',
       ],
     ],
+    'a timer for a request inside a PrePrepare': [
+      ['initialTimeoutMs = 1000', 'initialTimeoutMs = 500'],
+      ['if (isPrimary(node)) return;', '$& if (prePrepare.request) onRequest(node, prePrepare.request);'],
+    ],
+    'rejecting a NewView that contradicts a committed number': [
+      [
+        'prePrepares.length === requests.length',
+        '$& && [...node.volatile.committed].every(([seq, { digest }]) => prePrepares[seq - 1]?.digest === digest)',
+      ],
+    ],
     'relaying requests to everyone': [
       ['node.send(primaryOf(node, node.volatile.view), request)', 'node.broadcast(request)'],
     ],
   },
-  mistakes: { ...normalCaseMistakes, ...viewChangeMistakes, ...timerMistakes },
-  quick: ['no signature check', 'the lowest prepared view wins'],
+  mistakes: { ...normalCaseMistakes, ...viewChangeMistakes, ...timerMistakes, ...partialCheckMistakes },
+  quick: [
+    'no signature check',
+    'the lowest prepared view wins',
+    'no check of a selected request for executed numbers',
+  ],
 };

@@ -11,6 +11,8 @@ export type AssignmentTest<F extends Formats = Formats> = {
   readonly runs: number;
   /** The cluster sizes to test, smallest first. Successive runs cycle through them. */
   readonly nodeCounts: readonly [number, ...number[]];
+  /** The number of cases from which a run selects one, as `seed % cases`. Successive runs cycle through them. */
+  readonly cases?: number;
   /** Schedules that have exposed rare mistakes. They run first, whatever the seeds of the other runs. */
   readonly kept?: readonly Schedule[];
   /** Drives one run. The cluster ends it by throwing as soon as a property is violated. */

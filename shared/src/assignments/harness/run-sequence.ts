@@ -27,9 +27,10 @@ export class RunSequence {
   }
 
   private createFresh(): RunSpec {
-    const { id, nodeCounts } = this.test;
+    const { id, nodeCounts, cases = 1 } = this.test;
     const nodeCount = nodeCounts[this.freshCount++ % nodeCounts.length] ?? nodeCounts[0];
-    const seed = this.phrase === undefined ? this.freshCount : nextUint32(this.random);
+    const sampled = this.phrase === undefined ? this.freshCount : nextUint32(this.random);
+    const seed = sampled - (sampled % cases) + (this.freshCount % cases);
     return { test: id, seed, nodeCount, only: null };
   }
 }

@@ -110,6 +110,11 @@ it('runs the kept schedules with private seeds too, and never reduces the number
   await expect(listSeeds({ multiplier: 0.5 })).rejects.toThrow('at least 1');
 });
 
+it.each([undefined, 'pizza'])('covers every case of a test with the seed phrase %s', async (seed) => {
+  const { specs } = await runTest({ runs: 5, cases: 5 }, { seed });
+  expect(specs.map((spec) => spec.seed % 5)).toEqual([1, 2, 3, 4, 0]);
+});
+
 it('leaves every node running and every link working after the random faults', async () => {
   const run = (cluster: TestCluster) => {
     runWithFaults(cluster, ['messages', 'partitions', 'crashes'], 300);

@@ -9,6 +9,8 @@ import {
   runWithoutFaults,
 } from './cluster-scripts.js';
 import { formats } from './formats.js';
+import { historyCases } from './history.js';
+import { runBackupHistory, runLaterView, runPrimaryHistory } from './history-scripts.js';
 import {
   runExactlyOnce,
   runPrePrepares,
@@ -28,6 +30,7 @@ import {
   runOvertakenViews,
 } from './view-change-scripts.js';
 
+const cases = historyCases.length;
 const tests = [
   { stage: 'normal-case', id: 'no-faults', runs: 3, run: runWithoutFaults },
   { stage: 'normal-case', id: 'requests', runs: 2, run: runRequests },
@@ -47,6 +50,9 @@ const tests = [
   { stage: 'view-change', id: 'overtaken-views', runs: 3, run: runOvertakenViews },
   { stage: 'view-change', id: 'large-numbers', runs: 3, run: runLargeNumbers },
   { stage: 'view-change', id: 'many-views', runs: 20, run: runManyViews },
+  { stage: 'view-change', id: 'later-view', runs: cases, cases, run: runLaterView },
+  { stage: 'view-change', id: 'primary-history', runs: cases, cases, run: runPrimaryHistory },
+  { stage: 'view-change', id: 'backup-history', runs: cases, cases, run: runBackupHistory },
   { stage: 'view-change', id: 'byzantine-primaries', runs: 5, run: runByzantinePrimaries },
 ] as const;
 

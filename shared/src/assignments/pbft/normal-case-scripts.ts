@@ -2,7 +2,7 @@
 import { nextBoolean, pickRandom, shuffled } from '../../core/index.js';
 import { awkwardTexts } from '../common/values.js';
 import { type Cluster, Peers } from './adversary.js';
-import { highWatermark, type PrePrepare, type Request, type VoteType } from './formats.js';
+import { highWatermark, type Message, type PrePrepare, type Request, type VoteType } from './formats.js';
 import { listFalseVotes, listImitations, listInvalidProposals } from './invalid-messages.js';
 
 /** Returns different requests that have the same id, the same operation or the same signer. */
@@ -27,7 +27,7 @@ function propose(peers: Peers, requests: readonly Request[]): PrePrepare[] {
 export function runRequests(cluster: Cluster): void {
   const peers = new Peers(cluster, 'n1');
   const requests = listSimilarRequests(peers);
-  peers.inject(requests.map((request) => peers.forge(request)));
+  peers.inject(requests.flatMap((request) => [peers.forge(request), { ...request, signer: peers.subject }]));
   cluster.request(peers.subject, { type: 'submit', operation: '' });
   const prePrepares = propose(peers, requests);
   peers.inject([
@@ -43,9 +43,15 @@ export function runRequests(cluster: Cluster): void {
 
 /**
  * Leaves the subject one vote short in each phase, and sends every kind of vote that must not count before the
- * missing one. The false votes may also precede the pre-prepare.
+ * missing one. The false votes may also arrive before the pre-prepare and the `preceding` messages.
+ * A faulty primary equivocates in each phase.
  */
-export function withholdLastVotes(peers: Peers, prePrepare: PrePrepare, isPrimaryFaulty: boolean): void {
+export function withholdLastVotes(
+  peers: Peers,
+  prePrepare: PrePrepare,
+  isPrimaryFaulty: boolean,
+  preceding: readonly Message[] = [],
+): void {
   const { random, log, subject } = peers;
   const { view, seq, signer: primary } = prePrepare;
   const plan = (type: VoteType) => {
@@ -69,18 +75,24 @@ export function withholdLastVotes(peers: Peers, prePrepare: PrePrepare, isPrimar
     };
     return { type, faulty, sendFalseVotes, last: votes.slice(0, 1), isEarly: nextBoolean(random, 0.4) };
   };
+  const sendRivals = () => {
+    if (isPrimaryFaulty && primary !== subject)
+      peers.inject([peers.prePrepare(view, seq), peers.prePrepare(view, seq, null)]);
+  };
   const phases = [plan('Prepare'), plan('Commit')];
   for (const { isEarly, sendFalseVotes } of phases) if (isEarly) sendFalseVotes();
-  peers.expectReaction([prePrepare, prePrepare]);
+  peers.expectReaction([...preceding, prePrepare, prePrepare]);
   for (const { type, faulty, isEarly, sendFalseVotes, last } of phases) {
     if (!isEarly) sendFalseVotes();
     peers.inject(
       log.listOwn(type, view, seq).map(({ message }) => message),
       faulty,
     );
+    sendRivals();
     peers.pause();
     peers.expectReaction(last);
   }
+  sendRivals();
 }
 
 export function runVotes(cluster: Cluster): void {
@@ -121,7 +133,6 @@ export function runPrePrepares(cluster: Cluster): void {
     peers.inject([rival]);
   }
   withholdLastVotes(peers, first, true);
-  peers.inject([rival]);
 
   // Neither a conflicting nor an invalid proposal may replace the accepted one.
   const accepted = peers.prePrepare(0, 2);

@@ -61,6 +61,9 @@ export const pbft: PbftText = {
     'overtaken-views': '지난 뷰와 다가올 뷰의 메시지',
     'large-numbers': '9보다 큰 뷰와 번호',
     'many-views': '여러 뷰를 거치는 요청',
+    'later-view': '뷰 변경 후의 투표와 제안',
+    'primary-history': '이미 아는 번호의 가짜 인증서',
+    'backup-history': '이미 아는 번호가 잘못된 NewView',
     'byzantine-primaries': '비잔틴 프라이머리와 느린 네트워크',
   },
   flaws: {

@@ -59,6 +59,9 @@ export const pbft = {
     'overtaken-views': 'Messages of past and future views',
     'large-numbers': 'Views and numbers above 9',
     'many-views': 'Requests survive many views',
+    'later-view': 'Votes and proposals after a view change',
+    'primary-history': 'False certificates for known numbers',
+    'backup-history': 'An invalid NewView for known numbers',
     'byzantine-primaries': 'Byzantine primaries and a slow network',
   },
   /** Sentences that say why a message is invalid. */

@@ -68,7 +68,7 @@ export function runNewPrimary(cluster: Cluster): void {
   peers.expectReaction(counted);
   peers.inject(
     [
-      ...listInvalidViewChanges(peers, spare, claimed),
+      ...listInvalidViewChanges(peers, [spare], [claimed]).map(({ invalid }) => invalid),
       ...counted,
       ...viewChanges.map((each) => peers.forge(each)),
     ],
@@ -96,7 +96,7 @@ export function runNewView(cluster: Cluster): void {
   peers.inject([...rivals, ...listImitations(peers, next), ...listInvalidProposals(peers, next)]);
   // The subject votes for this as soon as it enters the view, which shows if it accepts an invalid NewView.
   peers.deliver([next]);
-  peers.inject(listInvalidNewViews(peers, newView, claimed));
+  peers.inject(listInvalidNewViews(peers, newView, [claimed]));
   peers.inject([peers.newView(peers.findView(view, 'backup'), [])]);
   peers.pause();
   peers.expectReaction([newView]);
@@ -277,5 +277,14 @@ export function runLargeNumbers(cluster: Cluster): void {
     proposed = numbers.map((seq) => peers.prePrepare(view, seq));
     peers.expectReaction(proposed);
   }
-  peers.expectReaction(proposed.slice(0, 2).flatMap((each) => peers.listPhases(each)));
+
+  // Neither the executed requests nor the certificates may be limited to recent numbers.
+  const view = peers.log.expectedView;
+  const unused = Array.from({ length: 20 }, (_, i) => i + 1).filter((seq) => !numbers.includes(seq));
+  proposed.push(
+    ...unused.map((seq) => peers.prePrepare(view, seq)),
+    peers.prePrepare(view, 22, proposed[0]?.request),
+  );
+  peers.expectReaction(proposed.flatMap((each) => peers.listPhases(each)));
+  peers.expectReaction(peers.listViewChanges(peers.findView(view, 'backup'), peers.f + 1));
 }
