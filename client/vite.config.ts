@@ -11,7 +11,9 @@ const conditions = ['source', ...defaultClientConditions];
 const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-parts.ts');
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 const commonModules =
-  /node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\//;
+  /node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/api\/(?:error|limits)\.ts$/;
+/** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
+const pageModules = /node_modules\/@?preact\/|client\/src\/(?:preferences|ui\/text\/language)\.ts$/;
 
 /**
  * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads
@@ -199,9 +201,16 @@ export default defineConfig({
       resolveDependencies: (_file, parts, { hostType }) =>
         hostType === 'html' ? parts : parts.filter((part) => part.endsWith('.css')),
     },
-    // The page and the node worker both need these libraries to join, and one chunk compresses better than seven.
+    // The page and the node worker both need the common modules to join, and one chunk compresses better than seven.
     rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'common', tags: ['$initial'], test: commonModules }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'common', tags: ['$initial'], test: commonModules },
+            { name: 'page', tags: ['$initial'], test: pageModules },
+          ],
+        },
+      },
     },
     sourcemap: true,
     license: { fileName: licenses },

@@ -66,7 +66,11 @@ for (const { locale, joined, reload, cluster, failure, leave } of [
       expect(bytes).toBeLessThan(maxFirstLoadBytes);
 
       const sources = [...sizes.keys()].flatMap(listSources);
-      expect(sources.filter((file) => /\/(?:simulator|lessons)\/|issue-ticket/.test(file))).toEqual([]);
+      expect(
+        sources.filter((file) =>
+          /\/(?:simulator|figure|activities|classroom|course)\/|issue-ticket/.test(file),
+        ),
+      ).toEqual([]);
       // `joining-translations.ts` must list exactly the text files of the first download.
       const english = sources.filter((file) => /[./]text\.ts$/.test(file));
       const korean = sources.filter((file) => file.endsWith('text.ko.ts'));
