@@ -75,6 +75,7 @@ export function runLaterView(cluster: Cluster): void {
   if (role === 'backup') peers.inject([peers.prePrepare(view, targetSeq)]);
   const newView = log.listOwn('NewView', view)[0]?.message ?? peers.newView(view, viewChanges);
   const inherited = newView.prePrepares;
+  peers.inject(inherited.flatMap((each) => peers.listPhases(each)).map((each) => peers.forge(each)));
   // An early execution shows only if the earlier numbers are executed, but a committed target must stay behind its gap.
   const earlier = history.targetPhase === 'committed' ? [] : inherited.slice(0, targetSeq - 1);
   for (const target of inherited.slice(targetSeq - 1, targetSeq))
