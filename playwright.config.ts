@@ -20,7 +20,7 @@ const mostlyWaiting =
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
-/** `npm test` runs the untagged tests, the full suite adds `@full`, and a sweep can run any test. */
+/** Only the full suite runs `@full`, and a sweep can run any test. `scripts/test.mjs` divides the rest by `@quick`. */
 function listOmittedTags(): RegExp[] {
   if (sweepSeed !== null) return [];
   return [isFull ? /^(?!.*@full).*@sweep/ : /@full|@sweep/];
@@ -46,7 +46,7 @@ export default defineConfig({
       outputDir: './test-results/waiting',
     },
     { name: 'page', testMatch: onePage, testIgnore: noTests, outputDir: './test-results/page' },
-    // `npm test` omits this project, because the pictures depend on the browser's version and the system's fonts.
+    // The suites omit this project, because the pictures depend on the browser's version and the system's fonts.
     {
       name: 'screenshots',
       testMatch: screenshots,

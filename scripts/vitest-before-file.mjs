@@ -2,11 +2,15 @@
 import { Buffer } from 'node:buffer';
 import { listSeeds } from '@quorate/shared/testing/seeds';
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, TestRunner, vi } from 'vitest';
 
 // Without a seed, fast-check would derive one from the time.
 const [seed = 1] = listSeeds([1], 1);
 fc.configureGlobal({ seed });
+
+// In a misnamed file, a stub would instead break whichever file happens to run later.
+if (TestRunner.getCurrentSuite().file.projectName === 'pure')
+  vi.stubGlobal = () => expect.fail('A file that stubs globals must be named NAME.page.test.ts.');
 
 /**
  * Compares two byte arrays of the same class, and returns undefined for other values. Vitest's own comparison is

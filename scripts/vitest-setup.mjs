@@ -8,15 +8,37 @@ import { repositoryRoot } from './process.mjs';
 const client = path.join(repositoryRoot, 'client');
 
 /** The folder with one JavaScript file for each module of the client, at the same relative path. */
-export const compiledClientFolder = normalizePath(path.join(repositoryRoot, '.cache', 'compiled-client'));
+const compiledClientFolder = normalizePath(path.join(repositoryRoot, '.cache', 'compiled-client'));
 
 /**
- * Vitest's global setup. Compiles `shared` and `client`, so that the tests never load a stale build. Node loads and
- * runs compiled modules much faster than Vitest's module runner transforms and runs their sources.
+ * Whether tests import compiled modules, which Node runs much faster than Vitest's module runner runs their sources.
+ * Watch mode imports the sources, so that it sees every edit.
  */
+export const isCompiled = ['run', 'list'].includes(process.argv[2] ?? '');
+
+/** Vitest's global setup. It compiles `shared` in watch mode too, because some tests start its command line. */
 export async function setup() {
   await compileTypeScript('shared');
-  await compileClient();
+  if (isCompiled) await compileClient();
+}
+
+/**
+ * Returns a plugin that resolves relative imports of a workspace's modules to their compiled files.
+ * @param {'client' | 'shared'} workspace
+ * @returns {import('vite').Plugin}
+ */
+export function redirectToCompiled(workspace) {
+  const root = normalizePath(path.join(repositoryRoot, workspace));
+  const output = workspace === 'client' ? compiledClientFolder : `${root}/dist`;
+  return {
+    name: `compiled-${workspace}`,
+    enforce: 'pre',
+    resolveId(source, importer) {
+      if (importer === undefined || !source.startsWith('.')) return null;
+      const file = path.posix.relative(root, path.posix.join(importer, '..', source));
+      return /^(?:src|testing)\/.+\.js$/.test(file) && !file.includes('/test/') ? `${output}/${file}` : null;
+    },
+  };
 }
 
 /** Compiles the client's modules and test helpers, unless they are up to date. tsc cannot, because some use Vite's features. */

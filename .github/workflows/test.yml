@@ -10,6 +10,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [test, 'test:integration']
     runs-on: ubuntu-latest
     timeout-minutes: 40
     steps:
@@ -18,7 +22,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - run: npm test
+      - run: npm run ${{ matrix.script }}
 
   start:
     strategy:

@@ -5,7 +5,7 @@ import { interceptRelay, type RelayPacket } from '../support/malicious-server.js
 import { startServer } from '../support/server.js';
 import { openTab, startRaft, waitForJoin, waitForLinks, waitForStoresToAgree } from '../support/tabs.js';
 
-test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto', async ({
+test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto @quick', async ({
   profile,
   server,
 }) => {

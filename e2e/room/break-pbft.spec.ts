@@ -30,6 +30,16 @@ async function splitVotes(page: Page, phase: string): Promise<void> {
     await row.getByRole('button', { name: i % 2 === 0 ? 'pizza' : 'tea' }).click();
 }
 
+test('a student secretly plays a Byzantine replica, and cannot violate agreement', async ({
+  context,
+  server,
+}) => {
+  const { teacher, group } = await openLab(context, server.url, 'break-pbft', 4);
+  await teacher.page.evaluate(() => window.quorate.groups.moveTo(3));
+  for (const page of group.openPages) await expect(page.getByText('Round 3 of 5')).toBeVisible();
+  await playRounds(group, 3);
+});
+
 test('three groups finish Break PBFT at their own pace while the teacher presses nothing @full', async ({
   browser,
   context,

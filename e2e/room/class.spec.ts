@@ -51,7 +51,7 @@ async function expectRead(tab: Tab, value: string): Promise<void> {
   expect(await tab.submit({ op: 'get', path: '/lunch' })).toMatchObject({ ok: true, value });
 }
 
-test('Raft elects a new leader when the leader’s tab closes, and that tab catches up when reopened', async () => {
+test('Raft elects a new leader when the leader’s tab closes, and that tab catches up when reopened @quick', async () => {
   const voters = await startWithStudents('raft', 5, generousRaftTimeouts);
   await put(room.host, 'pizza');
   const leader = await waitForLeader(voters);
@@ -70,7 +70,7 @@ test('Raft elects a new leader when the leader’s tab closes, and that tab catc
   await expectRead(reopened, 'bulgogi');
 });
 
-test('PBFT replaces a primary whose tab closes while a student’s node is Byzantine', async () => {
+test('PBFT replaces a primary whose tab closes while a student’s node is Byzantine @quick', async () => {
   // The host is last, so it never becomes the primary. The long timeout keeps a busy machine from changing the view.
   await start('pbft', [...ids.slice(1), ...ids.slice(0, 1)], { viewTimeoutMs: 4_000, statusMs: 300 });
   await put(room.host, 'pizza');
@@ -97,7 +97,7 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   await expectRead(reopened, 'bulgogi');
 });
 
-test('gossip delivers a message to a tab that missed it, after the sender’s tab has closed', async () => {
+test('gossip delivers a message to a tab that missed it, after the sender’s tab has closed @quick', async () => {
   await startWithStudents('gossip', 3);
   const [sender, isolated] = [getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 6)];
   await broadcast(sender, 'hello');
@@ -116,7 +116,7 @@ for (const [protocol, options] of [
   ['best-effort', {}],
   ['reliable', { uniform: true, fifo: true }],
 ] as const)
-  test(`${protocol} broadcast delivers each message exactly once in every tab, whichever tab sends it`, async () => {
+  test(`${protocol} broadcast delivers each message exactly once in every tab, whichever tab sends it @quick`, async () => {
     const voter = getItemOrThrow(await startWithStudents(protocol, 3, options), 0);
     const id = await broadcast(voter, 'from a voter');
     expect(id).toEqual({ origin: await voter.id(), originIncarnation: 1, sequence: 1 });
@@ -127,7 +127,7 @@ for (const [protocol, options] of [
       expect(await voter.errorCodeOf(`quorate.broadcast(${given})`)).toBe('bad-command');
   });
 
-test('Paxos chooses one of two concurrent proposals', async () => {
+test('Paxos chooses one of two concurrent proposals @quick', async () => {
   const voters = await startWithStudents('paxos', 3);
   const propose = (at: number, value: string) =>
     getItemOrThrow(voters, at).page.evaluate((given) => window.quorate.propose(given), value);
@@ -140,14 +140,14 @@ for (const [protocol, options] of [
   ['multi-paxos', generousRaftTimeouts],
   ['zab', generousZabTimeouts],
 ] as const)
-  test(`${protocol} commits a write on every voter`, async () => {
+  test(`${protocol} commits a write on every voter @quick`, async () => {
     const voters = await startWithStudents(protocol, 3, options);
     await put(getItemOrThrow(voters, 0), 'pizza');
     await waitForStoresToAgree(voters);
     await expectRead(getItemOrThrow(voters, 2), 'pizza');
   });
 
-test('two groups keep separate stores, and one commits while the other is paused', async () => {
+test('two groups keep separate stores, and one commits while the other is paused @quick', async () => {
   const [one, two] = [tabs.slice(1, 4), tabs.slice(4)];
   await room.host.page.evaluate(
     async ([groups, options]) => {
@@ -168,7 +168,7 @@ test('two groups keep separate stores, and one commits while the other is paused
   await expectRead(leaderOne, 'pizza');
 });
 
-test('in a lesson, a student closes the leader’s tab and the class predicts the result in a poll', async () => {
+test('in a lesson, a student closes the leader’s tab and the class predicts the result in a poll @quick', async () => {
   const { page: teacher } = room.host;
   await teacher.getByRole('button', { name: 'Room', exact: true }).click();
   await pickLesson(teacher, requireLesson('election-restriction'));

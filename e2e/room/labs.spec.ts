@@ -6,7 +6,7 @@ import { openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
-test('a group closes its leader’s tab, and that member comes back to the result', async ({
+test('a group closes its leader’s tab, and that member comes back to the result @quick', async ({
   context,
   server,
 }) => {

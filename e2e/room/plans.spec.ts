@@ -14,7 +14,7 @@ function openPlan(page: Page, source: string): Promise<void> {
   return page.getByLabel('Open a plan…').setInputFiles(file);
 }
 
-test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll and lab @full', async ({
+test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll and lab', async ({
   context,
   server,
 }) => {

@@ -7,7 +7,7 @@ const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playgroun
 
 test.use({ viewport: { width: 390, height: 844 } });
 
-test('a keycap chooses its answer, and a wrong prediction shows the right one @full', async ({ page }) => {
+test('a keycap chooses its answer, and a wrong prediction shows the right one', async ({ page }) => {
   await page.goto(`${file}?lesson=election-restriction&step=2`);
   const choice = page.getByRole('button', { name: /Either of them/ });
   await choice.waitFor();
@@ -20,7 +20,7 @@ test('a keycap chooses its answer, and a wrong prediction shows the right one @f
   await expect(page.getByText('The answer: Only Jun')).toBeVisible();
 });
 
-test('a learner switches a rule off, inspects the result beside the figure, and tries again @full', async ({
+test('a learner switches a rule off, inspects the result beside the figure, and tries again', async ({
   page,
 }) => {
   await page.goto(`${file}?lesson=election-restriction&step=4`);

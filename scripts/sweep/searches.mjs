@@ -94,15 +94,13 @@ async function listTargets(search, seed) {
  */
 async function listUnitTargets(seed) {
   const list = path.join(logFolder, 'unit.json');
-  const args = ['list', '--filesOnly', `--json=${list}`];
+  const args = ['list', '--tags-filter=seeded', `--json=${list}`];
   const code = await runPackageCommand('vitest', 'vitest', args, { env: createSweepEnvironment(seed) });
   if (code !== 0) throw new ToolError('the seeded unit tests could not be listed: see above');
   /** @type {readonly { file: string }[]} */
   const entries = readJsonIfValid(list) ?? [];
   const files = entries.map(({ file }) => path.relative(repositoryRoot, file).replaceAll(path.sep, '/'));
-  return files
-    .sort()
-    .flatMap((file) => ([byzantineTest, lessonsTest].includes(file) ? [] : createVitestTarget(file, [file])));
+  return [...new Set(files)].sort().map((file) => createVitestTarget(file, [file]));
 }
 
 /**

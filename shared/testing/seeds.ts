@@ -1,11 +1,10 @@
 /**
  * Seeds for randomised tests. The suites replay a few fixed seeds, and a sweep searches with fresh ones.
  *
- * When `QUORATE_SWEEP_SEED` holds an integer, Vitest selects only the seeded test files: those that import this
- * module or fast-check, directly or through a test helper, and those named `*.sweep.test.ts`.
+ * A sweep runs the test files that have Vitest's module tag `seeded`. Give that tag to a file that uses this module
+ * or fast-check. This command runs one file as a sweep would, with the same seeds every time:
  *
- *     QUORATE_SWEEP_SEED=7 npx vitest list --filesOnly   # lists the files
- *     QUORATE_SWEEP_SEED=7 npx vitest run FILE           # runs one, with the same seeds every time
+ *     QUORATE_SWEEP_SEED=7 npx vitest run FILE
  *
  * When a sweep finds a failure, add the seed that it names to the test's fixed seeds. For a fast-check property,
  * add the counterexample to its `examples`.

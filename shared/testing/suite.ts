@@ -6,11 +6,11 @@ export function parseSweepSeed(text: string | undefined): number | null {
   return Number(text);
 }
 
-/** The number from which a sweep derives its seeds, or null in `npm test` and the full suite. See `seeds.ts`. */
+/** The number from which a sweep derives its seeds, or null outside a sweep. See `seeds.ts`. */
 export const sweepSeed = parseSweepSeed(process.env['QUORATE_SWEEP_SEED']);
 
 /**
- * Whether to run the cases that `npm test` omits, such as further protocols. True in the full suite and in a
+ * Whether to run the cases that the quick and integration suites omit, such as further protocols. True in the full suite and in a
  * sweep. Do not use it to add seeds: `listSeeds` does that in a sweep.
  */
 export const isFull = process.env['QUORATE_FULL'] === '1' || sweepSeed !== null;

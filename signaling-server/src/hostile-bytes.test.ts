@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { seedRandom } from '@quorate/shared/core';
 import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
 import { TestMember } from '@quorate/shared/testing/member';

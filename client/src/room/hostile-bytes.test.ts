@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
 import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';

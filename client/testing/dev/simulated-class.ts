@@ -1,10 +1,11 @@
 import { type CourseEntry, experimentStep } from '../../src/activities/lesson/lesson.js';
 import { mountCluster } from '../../src/app/mount.js';
 import { followTraceScope } from '../../src/app/trace-scope.js';
+import { setCurriculum } from '../../src/classroom/curriculum.js';
 import { latestTeachingSession } from '../../src/classroom/lesson/actions.js';
 import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/classroom/lesson/class-lesson.js';
 import { TeachingSession } from '../../src/classroom/lesson/teaching-session.js';
-import { findLesson } from '../../src/course/curriculum.js';
+import { curriculum, findLesson } from '../../src/course/curriculum.js';
 import { listExampleNames } from '../../src/model/membership/example-names.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
 import { requireRoom } from '../../src/stores/room.js';
@@ -59,6 +60,7 @@ export class SimulatedClass {
 
   /** Runs a lesson to its first step, and displays the teacher's page in `element`. */
   static async start(id: string, element: Element, minTabCount: number): Promise<SimulatedClass> {
+    setCurriculum(curriculum);
     const entry = findLesson(id);
     if (entry === undefined) throw new Error(`There is no lesson ${id}.`);
     const taught = new SimulatedClass(entry, element, minTabCount);

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Signed } from '../core/index.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { DiskContents, DiskOp } from '../core/index.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { encodeValue } from '../wire/index.js';

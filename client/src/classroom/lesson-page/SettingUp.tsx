@@ -1,4 +1,4 @@
-import { type CourseEntry } from '../../activities/lesson/lesson.js';
+import type { CourseEntry } from '../../activities/lesson/lesson.js';
 import { useInvite } from '../../screens/lobby/invite/invite.js';
 import { lobbyText } from '../../screens/lobby/text.js';
 import { QrCode } from '../../ui/QrCode.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { describe, expect, it } from 'vitest';
 import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_SIGNED_HANDSHAKE_BYTES } from './link-messages.js';

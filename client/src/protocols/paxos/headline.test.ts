@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { majority, type NodeId } from '@quorate/shared/core';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import {

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

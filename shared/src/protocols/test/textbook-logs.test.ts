@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { describe, expect, test } from 'vitest';
 import { listSeeds } from '../../../testing/seeds.js';
 import type { AnyProtocol } from '../../core/index.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { maxToleratedCrashes, type NodeId, seedRandom } from '../../core/index.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { forEachSeed, isSweep, listSeeds } from '../../../testing/seeds.js';

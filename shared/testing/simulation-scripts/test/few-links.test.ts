@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../../src/core/index.js';
 import { findManifest, listProtocolNames } from '../../../src/manifest.js';

@@ -1,3 +1,5 @@
+// @module-tag seeded
+
 import { expect } from 'vitest';
 import { testQuizCases } from '../../../../testing/lessons/test-quiz.js';
 import { raftQuiz } from './quiz.js';

@@ -1,0 +1,50 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { choosingOneValue } from './lesson.js';
+
+testLesson('a value is chosen by different majorities in the two phases', choosingOneValue, (at) => {
+  const { proposer, learner: idle, early, both, late } = at('roles').facts;
+  const { pizza, ballot } = at('prepare').facts;
+  const nodesThat = (code: string, step: Parameters<typeof at>[0]) =>
+    new Set(
+      at(step)
+        .notes(code)
+        .map(({ node }) => node),
+    );
+  expect([proposer, idle, early, both, late].map((node) => at('roles').observe(node)?.role)).toEqual([
+    ...Array(2).fill('proposer'),
+    ...Array(3).fill('acceptor'),
+  ]);
+
+  expect(nodesThat('promised', 'prepare')).toEqual(new Set());
+  expect(nodesThat('promised', 'promise')).toEqual(new Set([early, both]));
+  expect(at('promise').notes('value-free')).toMatchObject([{ data: { ballot, value: pizza } }]);
+
+  expect(at('predict').observe(early)).toBeUndefined();
+  expect(nodesThat('accepted', 'predict')).toEqual(new Set());
+  expect(nodesThat('accepted', 'chosen')).toEqual(new Set([both, late]));
+  expect(nodesThat('promised', 'chosen')).not.toContain(late);
+  expect(nodesThat('chosen', 'chosen')).toEqual(new Set());
+  expect(at('promise').labels).toContain('2 of 3');
+  expect(at('chosen').labels).toContain('pizza is chosen');
+
+  for (const learner of [proposer, idle, both, late])
+    expect(
+      at('conclusion')
+        .notes('chosen')
+        .find(({ node }) => node === learner)?.data,
+    ).toMatchObject({
+      ballot,
+      value: pizza,
+      holders: expect.stringContaining(late),
+    });
+});
+
+testExperiment(choosingOneValue, ({ value, result, run }) => {
+  const count = { nobody: 3, oneAcceptor: 2, twoAcceptors: 1, proposer: 0 }[value];
+  expect(run.notes('accepted')).toHaveLength(count);
+  expect(run.notes('chosen', run.voters[1])).toHaveLength(Number(count >= 2));
+  expect(result).toMatchObject({ count, isChosen: count >= 2 });
+});

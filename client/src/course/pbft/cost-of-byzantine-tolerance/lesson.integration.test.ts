@@ -1,0 +1,32 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { listExecutedCommands, listViolatedInvariants } from '../queries.js';
+import { costOfByzantineTolerance } from './lesson.js';
+
+testLesson(
+  'an equivocating leader breaks Raft, which sends fewer messages than PBFT',
+  costOfByzantineTolerance,
+  (at) => {
+    const { facts, events, observe, safety, labels } = at('violated');
+    const voters = observe(facts.victim)?.voters ?? [];
+    expect(voters).toHaveLength(4);
+    for (const node of voters) {
+      expect(observe(node)?.appliedIndex).toBe(2);
+      expect(listExecutedCommands(events, node)).toEqual(
+        node === facts.victim ? ['pizza'] : ['pizza', 'tea'],
+      );
+    }
+    expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
+    expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
+    expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 no-op', 'no-op']));
+    expect(at('pbft').labels).toEqual(expect.arrayContaining(['3', '9', '12']));
+    expect(at('conclusion').facts).toEqual({ raft: 6, pbft: 24 });
+  },
+);
+
+testExperiment(costOfByzantineTolerance, ({ value: n, result, run }) => {
+  expect(result).toMatchObject({ raft: 2 * (n - 1), pbft: 2 * n * (n - 1) });
+  expect(run.messages('PrePrepare', 'Prepare', 'Commit')).toHaveLength(result.pbft);
+});

@@ -1,0 +1,34 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { findSlot, listExecutedCommands } from '../queries.js';
+import { threePhases } from './lesson.js';
+
+testLesson('a request commits in three phases, even if one backup is silent', threePhases, (at) => {
+  const { primary, silent } = at('predict').facts;
+  const { events, observe, labels } = at('executed');
+  const correct = observe(primary)?.voters?.filter((node) => node !== silent) ?? [];
+  expect(correct).toHaveLength(3);
+  for (const node of correct) {
+    const phases = (['prePrepare', 'prepare', 'commit'] as const).map(
+      (step) => findSlot(at(step).observe(node), 1)?.phase,
+    );
+    expect(phases).toEqual(['pre-prepared', 'prepared', 'executed']);
+    expect(findSlot(at('predict').observe(node), 2)?.phase).toBe('pre-prepared');
+    expect(findSlot(observe(node), 2)).toMatchObject({ prepares: 3, commits: 3 });
+    expect(listExecutedCommands(events, node)).toEqual(['pizza', 'tea']);
+  }
+  expect(labels.filter((label) => label === '3')).toHaveLength(6);
+  expect(labels).toEqual(expect.arrayContaining(['Client', 'Byzantine', 'tea']));
+  expect(at('conclusion').labels).toContain('3 replies, 2 needed');
+});
+
+testExperiment(threePhases, ({ value, result, run }) => {
+  const votes = { nobody: 4, backup: 3, twoBackups: 2, primary: 0 }[value];
+  expect(result).toEqual({ isViolation: false, votes, isExecuted: votes >= 3 });
+  expect(new Set(run.messages('PrePrepare', 'Prepare').map(({ from }) => from)).size).toBe(votes);
+  expect(run.messages('Reply').filter(({ fate }) => fate === 'delivered')).toHaveLength(
+    votes >= 3 ? votes : 0,
+  );
+});

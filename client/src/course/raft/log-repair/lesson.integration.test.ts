@@ -1,0 +1,47 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { drawFigure, minCanvases } from '../../../figure/figure.js';
+import { listExecutedCommands } from '../executed-commands.js';
+import { drawDivergence } from './figures.js';
+import { logRepair } from './lesson.js';
+
+testLesson('a leader backs up twice, and overwrites the conflicting entry', logRepair, (at) => {
+  const { first, third } = at('predict').facts;
+  const listRejected = (step: 'predict' | 'repaired') =>
+    at(step)
+      .notes('append-rejected')
+      .flatMap(({ node, data }) => (node === third ? [data['prevLogIndex']] : []));
+  expect(listRejected('predict')).toEqual([]);
+  expect(listRejected('repaired')).toEqual([3, 2]);
+  expect(at('repaired').notes('log-truncated')).toMatchObject([{ node: first, data: { from: 2 } }]);
+  expect(at('repaired').labels).toEqual(
+    expect.arrayContaining([
+      'rejected: no entry 3',
+      'rejected: entry 2 is t1',
+      'Append soup, rice after entry 1 (t1)',
+      't1 tea',
+    ]),
+  );
+
+  const { events, facts } = at('conclusion');
+  for (const node of [first, facts.second, third])
+    expect(listExecutedCommands(events, node)).toEqual(['pizza', 'soup', 'rice']);
+});
+
+testExperiment(logRepair, ({ value, result, run, labels }) => {
+  const isOff = value === 'off';
+  expect(result.isViolation).toBe(isOff);
+  expect(run.log(run.voters[0] ?? '').cells[1]).toMatchObject({
+    text: isOff ? 'tea' : 'soup',
+    isCommitted: true,
+  });
+  expect(labels.includes('state: pizza, tea, rice')).toBe(isOff);
+
+  // The second node has crashed, so its cell is not filled.
+  const areFilled = drawFigure(drawDivergence(run), minCanvases.tall).flatMap((shape) =>
+    shape.type === 'text' && shape.text === 't1 pizza' ? shape.tone === 'inverse' : [],
+  );
+  expect(areFilled).toEqual([true, false, true]);
+});

@@ -1,0 +1,45 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { logReplication } from './lesson.js';
+
+testLesson('the leader is the first to apply an entry, once a majority stores it', logReplication, (at) => {
+  const { leader, follower, lagging } = at('log').facts;
+  const voters = [leader, follower, lagging];
+  const storing = (step: 'append' | 'predict') =>
+    voters.filter((node) => at(step).observe(node)?.detail['durableIndex'] === 2);
+  const applying = (step: 'predict' | 'applied' | 'notified' | 'conclusion') =>
+    voters.filter((node) => at(step).observe(node)?.appliedIndex === 2);
+  expect(storing('append')).toEqual([leader]);
+  expect(storing('predict')).toEqual([leader, follower]);
+  expect(applying('predict')).toEqual([]);
+  expect(applying('applied')).toEqual([leader]);
+  expect(at('applied').labels).toEqual(
+    expect.arrayContaining([
+      '1. write tea',
+      '2. AppendEntries',
+      '3. stored',
+      '4. OK',
+      'tea on disk',
+      '2 confirmed',
+    ]),
+  );
+  expect(applying('notified')).toEqual([leader, follower]);
+  expect(applying('conclusion')).toEqual(voters);
+
+  const digests = at('conclusion').events.flatMap((event) =>
+    event.type === 'applied' && event.last === 2 ? event.digest : [],
+  );
+  expect(new Set(digests).size).toBe(1);
+});
+
+testExperiment(logReplication, ({ value, result, run }) => {
+  const [leader = '', ...survivors] = run.voters;
+  expect(result.outcome).toBe({ oneDisk: 'lost', twoDisks: 'unconfirmed', replied: 'confirmed' }[value]);
+  expect(run.getClientExchange(leader)).toHaveLength(value === 'replied' ? 2 : 1);
+  for (const node of survivors)
+    expect(run.log(node).cells.map(({ text }) => text)).toEqual(
+      value === 'oneDisk' ? ['pizza', 'soup'] : ['pizza', 'tea', 'soup'],
+    );
+});

@@ -1,0 +1,49 @@
+// @module-tag seeded
+
+import { expect } from 'vitest';
+import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { zabView } from '../../../protocols/zab/view.js';
+import { zabDiscovery } from './lesson.js';
+
+testLesson('nodes that have accepted a new epoch reject older ones', zabDiscovery, (at) => {
+  const { former, elected, follower } = at('predict').facts;
+  const nodes = [former, elected, follower];
+  expect(nodes.map((node) => at('newEpoch').observe(node)?.epoch)).toEqual([1, 2, 2]);
+  expect(at('report').labels).toEqual(
+    expect.arrayContaining(['CEPOCH 1', 'ACK-E 1, (1, 1)', 'first, current epoch: 1 vs 1']),
+  );
+  expect(at('report').labels).not.toContain('epoch 2');
+
+  const countReceivers = (step: 'predict' | 'rejected') =>
+    at(step).events.filter(
+      (event) =>
+        event.type === 'delivered' && event.info.kind === 'Propose' && event.info.summary['index'] === 2,
+    ).length;
+  expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
+  expect(at('rejected').labels).toEqual(
+    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea (late)', '1 < 2: reject', '1 of 3']),
+  );
+
+  const { observe, notes, labels } = at('conclusion');
+  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 1]);
+  expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
+  expect(notes('epoch-refused')[0]).toMatchObject({
+    node: follower,
+    data: { from: former, epoch: 1, accepted: 2 },
+  });
+  expect(labels).toEqual(expect.arrayContaining(['old ACK pizza', 'NEWEPOCH 1', '1 < 2: reject']));
+
+  const phases = (['delayed', 'newEpoch'] as const).map((step) =>
+    zabView.phase?.ofCluster(nodes.flatMap((node) => at(step).observe(node) ?? [])),
+  );
+  expect(phases).toEqual(['broadcast', 'discovery']);
+});
+
+testExperiment(zabDiscovery, ({ value, result, run }) => {
+  const isOff = value === 'off';
+  expect(result.isViolation).toBe(isOff);
+  expect(run.messages('ClientResponses').filter(({ answer }) => answer === 'yes')).toHaveLength(
+    isOff ? 2 : 1,
+  );
+  expect(run.notes('history-truncated').map(({ data }) => data['last'])).toEqual(isOff ? ['(1, 2)'] : []);
+});

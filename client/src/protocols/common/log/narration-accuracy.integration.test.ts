@@ -1,0 +1,159 @@
+// @module-tag seeded
+
+import { majority, type NodeId, type Observation } from '@quorate/shared/core';
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
+import { expect, test } from 'vitest';
+import {
+  type ActualNodeStates,
+  checkNarrationInSimulations,
+} from '../../../../testing/narration/simulated.js';
+import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/command-entry.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
+import { createRecapForLateJoiner } from '../../../model/timeline/recap.js';
+import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
+import { getProtocolView } from '../../registry.js';
+import { computeHeadline, type Headline } from './headline.js';
+import { type MergedLog, mergeLogs } from './merged-log.js';
+
+test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
+  '%s: everything that the UI says about a run matches the actual state of the simulated nodes',
+  (name) => {
+    const headlineKinds = new Set<string>();
+    const rules = getProtocolView(name).headline ?? expect.fail(`${name} has no headline rules`);
+    let forks = 0;
+    // In seed 22, the logs of Raft's nodes fork.
+    const seeds = listSeeds(name === 'raft' ? [22] : [1], 25);
+    checkNarrationInSimulations(name, seeds, ({ seed, narration, when, voters, recent }) => {
+      const history = mergeLogs(narration, voters);
+      forks += history.branches.length > 1 ? 1 : 0;
+      if (!recent.some((truth) => matchesLogs(history, truth)))
+        expect({ seed, when, history, recent }).toBe('true');
+      for (const event of createRecapForLateJoiner(narration, Number.POSITIVE_INFINITY))
+        if (!recent.some((truth) => isStillTrue(event, narration, truth)))
+          expect({ seed, when, event, recent }).toBe('true');
+      const headline = computeHeadline(
+        rules,
+        narration,
+        { voters, needed: majority(voters.length) },
+        when.seenMs,
+      );
+      if (headline === null) return;
+      headlineKinds.add(headline.kind);
+      if (!recent.some((truth) => isTrue(headline, narration, truth)))
+        expect({ seed, when, headline, recent }).toBe('true');
+    });
+    if (isSweep) return;
+    for (const kind of ['elected', 'committed']) expect(headlineKinds).toContain(kind);
+    if (name === 'raft') expect(forks).toBeGreaterThan(0);
+  },
+);
+
+/**
+ * Returns whether the UI's merged view of the nodes' logs is accurate. Each node must store the entries shown
+ * for it, and no committed entry may be shown as uncommitted.
+ */
+function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): boolean {
+  const states = [...nodes.values()].filter((state) => state !== null);
+  return branches.every(({ segments, upToDate }) =>
+    segments.every((piece) => {
+      if (piece.kind === 'internal') return true;
+      const { entry, isCommitted } = piece;
+      // In Multi-Paxos, each node may hold the command under a different ballot.
+      const has = (state: Observation): boolean =>
+        hasLogEntry(state, entry) !== false ||
+        (isCommitted && (state.accepted ?? []).some(([slot]) => slot === entry.index));
+      const holders = upToDate.flatMap((node) => nodes.get(node) ?? []);
+      const isKnown = states.some(
+        (state) => state.commitIndex >= entry.index && hasLogEntry(state, entry) === true,
+      );
+      return holders.every(has) && (isCommitted || !isKnown);
+    }),
+  );
+}
+
+function isStillTrue(event: TimelineEvent, narration: Narration, truth: ActualNodeStates): boolean {
+  switch (event.kind) {
+    case 'elected': {
+      // The report that this leader stepped down may be delayed. Its successor gets a separate event.
+      const isNext = (state: Observation | null): boolean =>
+        state !== null && state.leader !== null && state.epoch > event.epoch;
+      return isTrue({ ...event, votes: 0 }, narration, truth) || ![...truth.nodes.values()].some(isNext);
+    }
+    case 'committed':
+      // The commit was checked when it appeared as a headline. It remains true even if every node that stores
+      // the entry is down.
+      return true;
+    case 'crashed':
+      return event.nodes.length > 0 && event.nodes.every((node) => truth.nodes.get(node) === null);
+    default:
+      // Nodes report cuts exactly as they were injected.
+      return event.kind === 'cut';
+  }
+}
+
+/**
+ * Returns whether a node's reported phase matches this step of a leader change. It is true if the
+ * protocol reports no phase.
+ */
+function isInPhase({ detail }: Observation, step: string): boolean {
+  return (detail['phase'] ?? step) === step;
+}
+
+function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeStates): boolean {
+  const states = [...nodes.values()].filter((state) => state !== null);
+  const leads = (node: NodeId, epoch?: number): boolean => {
+    const state = nodes.get(node);
+    return (
+      state?.leader === node && state.votesNeeded === undefined && (epoch ?? state.epoch) === state.epoch
+    );
+  };
+  const has = (entry: CommandLogEntry): boolean =>
+    states.some((state) => hasLogEntry(state, entry) !== false);
+  const isCommitted = (entry: CommandLogEntry): boolean =>
+    states.some((state) => state.commitIndex >= entry.index && hasLogEntry(state, entry) === true);
+  switch (headline.kind) {
+    case 'elected':
+      return leads(headline.node, headline.epoch);
+    case 'two-leaders':
+      return leads(headline.node, headline.epoch) && leads(headline.stale);
+    case 'leader-change':
+      return headline.nodes.every((node) => {
+        const state = nodes.get(node) ?? null;
+        return (
+          state !== null &&
+          state.role === narration.members.get(node)?.role &&
+          state.epoch === headline.epoch &&
+          isInPhase(state, headline.step)
+        );
+      });
+    case 'leaderless':
+      return [...nodes.keys()].every((node) => !leads(node));
+    case 'no-quorum':
+      return states.length === headline.up;
+    case 'uncommitted':
+      return has(headline.entry) && !isCommitted(headline.entry);
+    case 'voting': {
+      const executed = Math.max(...states.map(({ slots }) => slots?.executed ?? 0));
+      const open = states.flatMap(({ slots }) => slots?.shown ?? []);
+      return open.some(({ sequence, prepares }) => sequence > executed && prepares === headline.votes);
+    }
+    // These runs have no Byzantine nodes.
+    case 'equivocation':
+      return false;
+    case 'committed':
+    case 'deduplicated':
+      return has(headline.entry);
+    case 'retried':
+      return states.some(({ epoch }) => epoch >= headline.entry.epoch);
+    case 'overwritten': {
+      const state = nodes.get(headline.node) ?? null;
+      return state !== null && hasLogEntry(state, headline.entry) === false;
+    }
+    case 'crashed':
+      return headline.nodes.every((node) => nodes.get(node) === null) && states.length === headline.up;
+    case 'restarted':
+      return headline.nodes.every((node) => nodes.get(node) !== null) && states.length === headline.up;
+  }
+}

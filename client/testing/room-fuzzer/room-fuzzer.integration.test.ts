@@ -1,0 +1,31 @@
+// @module-tag seeded
+
+import { listSeeds } from '@quorate/shared/testing/seeds';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { fuzzGroups } from './group-fuzzer.js';
+import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
+
+beforeEach(() => {
+  // Tabs log every attack that they detect, which would flood the test output.
+  vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  vi.spyOn(console, 'error').mockImplementation(() => undefined);
+});
+
+// `npm run rooms` runs thousands of seeds.
+test.each(listSeeds([1, 2, 3, 4], 8))('a fuzzed room with seed %d violates no invariant', async (seed) => {
+  const { violation, transcript } = await fuzzRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
+
+test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and can restart', async (seed) => {
+  const { violation, transcript } = await fuzzGroups({ seed, tabs: 7 + (seed % 4), steps: 30 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
+
+test('the room fuzzer produces identical runs for the same seed and different runs for different seeds', async () => {
+  const fingerprints = await Promise.all(
+    [5, 5, 6].map((seed) => computeFuzzFingerprint({ seed, tabs: 4, steps: 8 })),
+  );
+  expect(fingerprints[1]).toBe(fingerprints[0]);
+  expect(fingerprints[2]).not.toBe(fingerprints[0]);
+});

@@ -1,4 +1,0 @@
-import { corpus } from '../../../corpus/bracha/corpus.js';
-import { testAssignment } from '../test/assignment-suite.js';
-
-testAssignment('bracha', corpus);

@@ -1,4 +1,0 @@
-import { corpus } from '../../../corpus/election/corpus.js';
-import { testAssignment } from '../test/assignment-suite.js';
-
-testAssignment('election', corpus);

@@ -1,4 +1,0 @@
-import { corpus } from '../../../corpus/paxos/corpus.js';
-import { testAssignment } from '../test/assignment-suite.js';
-
-testAssignment('paxos', corpus);

@@ -1,4 +1,0 @@
-import { corpus } from '../../../corpus/ping/corpus.js';
-import { testAssignment } from '../test/assignment-suite.js';
-
-testAssignment('ping', corpus);

@@ -1,4 +1,0 @@
-import { corpus } from '../../../corpus/reliable-broadcast/corpus.js';
-import { testAssignment } from '../test/assignment-suite.js';
-
-testAssignment('reliable-broadcast', corpus);

@@ -1,0 +1,131 @@
+// @module-tag seeded
+
+import { describe, expect, it } from 'vitest';
+import { isSweep, listSeeds } from '../../../testing/seeds.js';
+import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
+import type { ByzantineStrategy } from '../../faults/index.js';
+import { pbft } from '../../protocols/pbft/index.js';
+import { protocols } from '../../registry.js';
+import { faultKinds, runSeedSimulation, type SeedSimulationReport } from '../index.js';
+
+function run(
+  protocol: AnyProtocol,
+  seed: number,
+  nodes: number,
+  strategy?: ByzantineStrategy,
+  byzantineNode = 'node1',
+): SeedSimulationReport {
+  const colluders = [byzantineNode];
+  const byzantineNodes = new Map(
+    strategy === undefined
+      ? []
+      : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
+  );
+  return runSeedSimulation({
+    protocol,
+    nodes,
+    seed,
+    steps: 1_500,
+    faults: new Set(faultKinds),
+    byzantineNodes,
+  });
+}
+
+describe('an equivocating PBFT replica', () => {
+  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
+    'is exposed by its own conflicting signed messages when it uses the strategy %s',
+    (strategy) => {
+      for (const seed of listSeeds([1], 12)) {
+        const { provenByzantine, invariant } = run(pbft, seed, 4, strategy);
+        expect(invariant, `seed ${seed}`).not.toBe('false-evidence');
+        // In some seeds it is lost, or never becomes primary.
+        if (!isSweep) expect(provenByzantine).toContain('node1');
+      }
+    },
+  );
+});
+
+describe('a Byzantine PBFT replica that does not equivocate', () => {
+  it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
+    'leaves no proof of equivocation when it uses the strategy %s',
+    (strategy) => {
+      for (const seed of listSeeds([1], 6))
+        expect(run(pbft, seed, 4, strategy).provenByzantine, `seed ${seed}`).toEqual([]);
+    },
+  );
+});
+
+describe('a correct replica', () => {
+  it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
+    for (const seed of listSeeds([1, 3], 18)) {
+      const { provenByzantine } = run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random');
+      expect(
+        provenByzantine.filter((node) => node !== 'node1'),
+        `seed ${seed}`,
+      ).toEqual([]);
+    }
+  });
+
+  it('fails the simulation if a bug causes it to be accused of equivocation', () => {
+    const careless: AnyProtocol = {
+      ...pbft,
+      signed: {
+        statementsIn: () => [],
+        ...pbft.signed,
+        claimOf: (statement: Signed<unknown>, voters: readonly NodeId[]) => {
+          const claim = pbft.signed?.claimOf?.(statement, voters) ?? null;
+          return claim === null ? null : { what: claim.what, slot: 'one for all' };
+        },
+      },
+    };
+    expect(run(careless, 1, 4)).toMatchObject({ verdict: 'violated', invariant: 'false-evidence' });
+  });
+});
+
+/**
+ * Returns a copy of the protocol that records in `contradictions` whenever a sender contradicts itself. An
+ * example is two different requests for the same view and sequence number.
+ */
+function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
+  const received = new Map<string, string>();
+  const listen = (node: NodeId, from: NodeId, message: unknown): void => {
+    for (const { slot, what } of protocol.invariants.claims?.(message, node) ?? []) {
+      const key = `${from} ${slot}`;
+      const claim = what();
+      if ((received.get(key) ?? claim) !== claim) contradictions.push(key);
+      received.set(key, claim);
+    }
+  };
+  const createChecker = (): InvariantChecker<unknown, unknown> => ({
+    invariants: [],
+    afterStep: (node, _state, event) => {
+      if (event.type === 'deliver') listen(node, event.from, event.message);
+      return null;
+    },
+    afterCrash: () => undefined,
+  });
+  return { ...protocol, invariants: { ...protocol.invariants, createChecker } };
+}
+
+describe('unsigned messages from one sender', () => {
+  it.each([
+    ['raft', 'node1'],
+    ['zab', 'node3'],
+    ['paxos', 'node1'],
+    ['best-effort', 'node1'],
+    ['reliable', 'node1'],
+    ['gossip', 'node1'],
+  ] as const)('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
+    const protocol = protocols[name];
+    const contradictions: string[] = [];
+    for (const seed of listSeeds([1, 2], 15)) {
+      run(listeningTo(protocol, contradictions), seed, 3);
+      expect(contradictions, `seed ${seed}`).toEqual([]);
+    }
+    const isDetected = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].some((seed) => {
+      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
+      return contradictions.length > 0;
+    });
+    expect(isDetected).toBe(true);
+  });
+});
