@@ -283,7 +283,10 @@ function onRetryTimeout(step: ClientStepContext): void {
   );
   // Iterate in reverse, so that commands expire before the request that opens their session.
   for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
-    if (isSessionStillNeeded(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
+    // A write's held result is delivered as soon as the commands before it have failed.
+    const isAnswered = request.mode === 'write' && request.held !== null;
+    if (isAnswered || isSessionStillNeeded(state, request))
+      request.deadlineAt = now + state.options.requestTimeoutMs;
     else failRequest(step, request, 'timeout');
   }
   const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);

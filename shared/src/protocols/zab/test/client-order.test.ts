@@ -134,6 +134,15 @@ describe('FIFO client order', () => {
     expect(answers).toEqual(['4: busy', '1: timeout', '2: timeout', '3: timeout']);
   });
 
+  test('reports the known result of a write once the write before it has timed out', () => {
+    const { cluster, answers, run, loseFirst } = start({ requestTimeoutMs: 5_000 });
+    loseFirst(responses, put(1), put(2));
+    run(20);
+    for (const node of ['n2', 'n3']) cluster.crash(node, 0);
+    run(5_000);
+    expect(answers).toEqual(['1: timeout', '2: version 2']);
+  });
+
   test('continues in a new session after the old one has expired', () => {
     const { network, answers, run, submit } = start();
     submit({ op: 'create', path: '/mine', value: 0, ephemeral: true, sessionMs: 500 });
