@@ -166,7 +166,8 @@ export function rejectSwallowedOptions(listOptions) {
   const flags = swallowed.map((name) => `--${name}`).join(' ');
   throw new ToolError(
     `npm did not pass on ${flags}. Put -- before the options and their values. ` +
-      `In PowerShell, also use npm.cmd, as in: npm.cmd run ${script} -- ${flags}`,
+      `In PowerShell, also use npm.cmd, as in: npm.cmd run ${script} -- ${flags}\n` +
+      'If you did not type such an option, remove the setting of that name from .npmrc.',
   );
 }
 

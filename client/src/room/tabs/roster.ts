@@ -8,7 +8,7 @@ import { CopiedBytesSchema, SignedBroadcastSchema } from './signed-broadcast.js'
 /** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
 export const maxTabs = 256;
 
-/** Maximum length of a projected panel's data. It is enough to list every tab of a full room. */
+/** Maximum length of a projected panel's data, such as a group's number. */
 export const maxProjectorDataLength = 8_192;
 
 const TimelinePositionSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
