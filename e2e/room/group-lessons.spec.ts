@@ -8,7 +8,19 @@ async function advance(page: Page, step: number): Promise<void> {
   await expect(page.getByRole('img', { name: `Step ${step} of 5` })).toBeVisible(stepTimeout);
 }
 
-test('a study group finishes a lesson although one member reloads and its host leaves @full', async ({
+function readAnswers(page: Page) {
+  return page.evaluate(() => window.quorate.room().group?.answers);
+}
+
+/** Waits until every page has an answer. A concurrent one could overwrite it, and a closed tab cannot reapply it. */
+async function shareAnswer(author: Page, pages: readonly Page[], answer: () => Promise<void>): Promise<void> {
+  const before = await readAnswers(author);
+  await answer();
+  await expect.poll(() => readAnswers(author)).not.toEqual(before);
+  for (const page of pages) await expect.poll(() => readAnswers(page)).toEqual(await readAnswers(author));
+}
+
+test('a study group finishes a lesson although one member reloads and its host leaves', async ({
   context,
   server,
 }) => {
@@ -24,10 +36,12 @@ test('a study group finishes a lesson although one member reloads and its host l
     await expect(page.getByText(/close your tab/)).toHaveCount(0);
   }
   await advance(getItemOrThrow(tabs, 1).page, 2);
-  await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled();
-  await host.keyboard.press('a');
+  await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled(stepTimeout);
+  const pages = tabs.map(({ page }) => page);
+  await shareAnswer(host, pages, () => host.keyboard.press('a'));
   await expect(host.getByRole('button', { name: /Only / }).first()).toHaveAttribute('aria-pressed', 'true');
-  for (const { page } of tabs) await page.getByRole('button', { name: /Only / }).last().click();
+  for (const page of pages)
+    await shareAnswer(page, pages, () => page.getByRole('button', { name: /Only / }).last().click());
   await expect(host.getByText('3 of 3 answered')).toBeVisible();
 
   const others = tabs.slice(1);
@@ -53,14 +67,33 @@ test('a study group finishes a lesson although one member reloads and its host l
   await expect(first.getByText('committed entry lost')).toBeVisible(stepTimeout);
   await advance(first, 5);
   for (const { page } of others) {
-    await expect(page.getByText('The group has finished this lesson.')).toBeVisible();
+    await expect(page.getByText('The group has finished this lesson.')).toBeVisible(stepTimeout);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
   await first.locator('.lesson-buttons summary').click();
   await first.getByRole('button', { name: 'Restart the lesson' }).click();
-  await expect(second.getByLabel('Step 1 of')).toBeVisible(stepTimeout);
+  for (const { page } of others) await expect(page.getByLabel('Step 1 of')).toBeVisible(stepTimeout);
+  // Unlike a click, a key press does not wait for the button.
+  await expect(getNextButton(second)).toBeEnabled();
   await second.keyboard.press('ArrowRight');
   await expect(first.getByLabel('Step 2 of')).toBeVisible(stepTimeout);
+});
+
+test('a member who joins during a lesson gets a named node @full', async ({ context, server }) => {
+  const tabs = await openRoom(context, server.url, ['Prof', 'Kim', 'Lea']);
+  const [{ page: teacher }, { page: student }] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
+  await teacher.evaluate(async () => {
+    await window.quorate.groups.split(1);
+    await window.quorate.groups.start({ kind: 'lesson', id: 'election-restriction' });
+  });
+  await advance(student, 2);
+  await expect(student.locator('main.lesson')).not.toContainText('Lea');
+  const number = await student.evaluate(() => window.quorate.room().group?.number ?? 0);
+  await teacher.evaluate((group) => {
+    const latecomer = window.quorate.room().tabs.find(({ name }) => name === 'Lea');
+    return window.quorate.groups.join(group, latecomer?.id);
+  }, number);
+  await expect(student.locator('main.lesson > :not(.lesson-text)')).toContainText('Lea', stepTimeout);
 });
 
 test('a teacher opens a group’s lesson, and compares the answers to its reworded question @full', async ({

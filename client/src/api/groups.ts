@@ -176,6 +176,9 @@ export interface GroupsApi {
    * one, so two members who press Next at once advance one step. Rejects with `not-allowed` during the teacher's pause.
    */
   setLesson(progress: GroupLessonProgress): Promise<void>;
-  /** Records this member's answer to one of its group's questions, replacing any earlier answer. */
+  /**
+   * Records this member's answer to one of its group's questions, replacing any earlier answer. Rejects with
+   * `no-poll` if the question belongs to a closed poll, or to a lesson step that the group has passed.
+   */
   answer(question: string, choice: string): Promise<void>;
 }

@@ -86,7 +86,7 @@ export type GroupLessonProgress = {
   readonly move: number;
   /** The number of the step that the group has reached, from 1. */
   readonly step: number;
-  /** The members whose names the simulated nodes take. */
-  readonly namesakes: readonly string[];
+  /** The highest `step` since the teacher's last move. The questions of earlier steps accept no more answers. */
+  readonly furthestStep: number;
   readonly view: LessonView | null;
 };

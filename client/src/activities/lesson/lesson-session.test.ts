@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { findLesson } from '../../course/curriculum.js';
 import { createLessonActions } from './actions.js';
 import { LessonSession } from './lesson-session.js';
@@ -20,6 +21,33 @@ it('does not run extra steps if a render calls follow() again between two steps'
   session.scenes.subscribe(() => queueMicrotask(() => void calls.push(session.follow(3, false))));
   for (const call of calls) await call;
   expect(session.scenes.value.map(({ step }) => step)).toEqual(['missing', 'predict', 'refused']);
+});
+
+describe('a paused step', () => {
+  /** Advances the fake timers until the step has ended, or for much longer than it takes. */
+  async function play(session: LessonSession): Promise<void> {
+    for (let seconds = 0; seconds < 120 && session.isRunning.value; seconds++) {
+      await yieldToEventLoop();
+      await vi.advanceTimersByTimeAsync(1_000);
+    }
+  }
+
+  it.each<[string, (session: LessonSession) => unknown, number]>([
+    ['plays to its end once it is resumed', (session) => session.setPaused(false), 3],
+    ['can be skipped', (session) => session.follow(3, false), 3],
+    ['can be cancelled', (session) => session.cancel(), 2],
+  ])('%s', async (_, act, step) => {
+    const session = new LessonSession(entry);
+    await session.follow(2, false);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const following = session.follow(2, true);
+    session.setPaused(true);
+    await play(session);
+    expect(session.position.step).toBe(2);
+    await Promise.all([act(session), play(session), following]);
+    expect(session.position.step).toBe(step);
+  });
 });
 
 it('binds the arrow keys and the keys of a presentation remote', () => {

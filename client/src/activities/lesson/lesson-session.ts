@@ -3,7 +3,7 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../features/playground/example-nodes.js';
 import { formatPlaygroundLink } from '../../features/playground/playground-url.js';
 import { markCompleted } from '../progress.js';
-import { Stage } from '../stage/stage.js';
+import { Stage, StageCancelledError } from '../stage/stage.js';
 import type { CourseEntry, Lesson, Scene } from './lesson.js';
 import { LessonRunner } from './lesson-runner.js';
 import { PlaybackClock } from './playback-clock.js';
@@ -35,6 +35,7 @@ export class LessonSession {
   /** The step that is playing, unless it answers a prediction. Its text accompanies the animation. */
   readonly upcoming = signal<Scene | undefined>(undefined);
   readonly #clock: PlaybackClock;
+  readonly #stage: Stage;
   readonly #runner: LessonRunner;
   /** The arguments of the latest call to `follow`. */
   #followed = { step: 0, playsNext: false };
@@ -48,7 +49,8 @@ export class LessonSession {
     this.entry = entry;
     this.cluster = createLessonCluster(lesson);
     this.#clock = new PlaybackClock(this.cluster);
-    this.#runner = new LessonRunner(lesson, new Stage(this.cluster, this.#clock));
+    this.#stage = new Stage(this.cluster, this.#clock);
+    this.#runner = new LessonRunner(lesson, this.#stage);
   }
 
   get position(): LessonPosition {
@@ -85,9 +87,22 @@ export class LessonSession {
         this.#clock.isAnimated = runner.scenes.length >= this.#followed.step;
         await this.#advance();
       }
+    } catch (error) {
+      if (!(error instanceof StageCancelledError)) throw error;
     } finally {
       this.#isFollowing = false;
     }
+  }
+
+  /** Pauses or resumes the animation. A paused session still skips to a step. */
+  setPaused(isPaused: boolean): void {
+    this.#clock.isPaused = isPaused;
+  }
+
+  /** Stops the script permanently. A pending call to `follow` resolves without reaching its step. */
+  cancel(): void {
+    this.#stage.cancel();
+    this.#clock.isAnimated = false;
   }
 
   choose(step: string, choice: string): void {

@@ -3,6 +3,7 @@ import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster
 import type { StageClock } from '../stage/stage.js';
 
 const frameMs = 10;
+const pausePollMs = 100;
 /** Maximum time that playback catches up on after the tab was hidden or the machine was busy. */
 const maxCatchUpMs = 100;
 /** Virtual time after which a call to the cluster is assumed never to settle. */
@@ -15,6 +16,8 @@ const callTimeoutMs = 120_000;
 export class PlaybackClock implements StageClock {
   /** Whether slow motion is played in real time. */
   isAnimated = false;
+  /** Whether the animation is paused. Playback without animation ignores it. */
+  isPaused = false;
   /** Total real time that the slow motion so far takes if it is played, in ms. */
   slowMotionMs = 0;
   readonly #cluster: SimulatedCluster;
@@ -55,5 +58,6 @@ export class PlaybackClock implements StageClock {
     this.#frameDueMs = Math.max(this.#frameDueMs, nowMs - maxCatchUpMs) + ms;
     if (this.#frameDueMs > nowMs)
       await new Promise((resolve) => setTimeout(resolve, this.#frameDueMs - nowMs));
+    while (this.isPaused && this.isAnimated) await new Promise((resolve) => setTimeout(resolve, pausePollMs));
   }
 }

@@ -22,17 +22,17 @@ type Props = {
 /** Renders a group's lesson on this page's own simulation. */
 export function GroupLesson(props: Props) {
   const { roster } = useStores();
-  const { step, namesakes } = props.progress;
+  const { step } = props.progress;
   // A simulation only moves forward and copies the names once, so an earlier step or a new name replaces it.
   const seen = useRef({ step, rewinds: 0 });
   seen.current = { step, rewinds: seen.current.rewinds + Number(step < seen.current.step) };
-  const names = namesakes.map((node) => roster.nameOf(node));
+  const names = props.info.group?.members.map((node) => roster.nameOf(node)) ?? [];
   const key = [props.info.groupWork?.assignment?.serial, seen.current.rewinds, ...names].join();
   return <SimulatedPage key={key} {...props} />;
 }
 
 function SimulatedPage({ info, entry, progress, Page }: Props) {
-  const simulation = useSimulation(entry, progress);
+  const simulation = useSimulation(info, entry, progress.step);
   const scenes = simulation?.session.scenes.value;
   const lesson = useMemo(
     () => (scenes === undefined ? null : resolveGroupLesson(info, entry, progress, scenes)),
@@ -54,19 +54,29 @@ function SimulatedPage({ info, entry, progress, Page }: Props) {
 
 /** Skips to the group's step, and then plays each later one. Returns null until it has caught up. */
 function useSimulation(
+  { group, groupWork }: RoomInfo,
   entry: CourseEntry,
-  { step, namesakes }: GroupLessonProgress,
+  step: number,
 ): LessonSimulation | null {
   const stores = useStores();
   const [simulation, setSimulation] = useState<LessonSimulation | null>(null);
   useEffect(() => {
+    let isWanted = true;
+    let created: LessonSimulation | undefined;
     stores.commands.actInBackground(async () => {
       const { createLessonSimulation } = await import('../lesson/simulation.js');
-      const created = createLessonSimulation({ entry, formerVoters: namesakes }, stores);
+      if (!isWanted) return;
+      created = createLessonSimulation({ entry, formerVoters: group?.members ?? [] }, stores);
       await created.session.follow(step, false);
-      setSimulation(created);
+      if (isWanted) setSimulation(created);
     });
+    return () => {
+      isWanted = false;
+      created?.session.cancel();
+    };
   }, []);
+  const isPaused = groupWork?.assignment?.paused === true;
+  useEffect(() => simulation?.session.setPaused(isPaused), [simulation, isPaused]);
   useEffect(() => {
     stores.commands.actInBackground(async () => simulation?.session.follow(step - 1, true));
   }, [simulation, step]);

@@ -73,5 +73,6 @@ function useSimulation(lesson: ClassLesson): LessonSimulation | null {
       setLatest((await import('../lesson/simulation.js')).createLessonSimulation(lesson, stores));
     });
   }, [simulation, isSimulated, entry, played, status]);
+  useEffect(() => () => latest?.session.cancel(), [latest]);
   return simulation;
 }

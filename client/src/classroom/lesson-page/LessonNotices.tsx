@@ -22,10 +22,9 @@ import {
   findPendingNodes,
   findTabsToInviteBack,
   findWayForward,
-  getCurrentTask,
+  getPromptedTask,
   isLastStep,
   isPollOpen,
-  isReviewing,
 } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import './classroom.css';
@@ -40,8 +39,8 @@ export function TaskPrompt({ lesson }: Props) {
   const stores = useStores();
   const { cluster, roster, navigation } = stores;
   const text = classroomText.value;
-  const task = getCurrentTask(lesson);
-  if (task === undefined || lesson.isSimulated === true || isReviewing(lesson)) return null;
+  const task = getPromptedTask(lesson);
+  if (task === undefined) return null;
   // The teacher's Next button does the task for a teacher's own node.
   const nodes = findPendingNodes(cluster, stores.viewStore.now.value, lesson.scene).filter(
     (id) => id !== lesson.by && !roster.tab(id)?.host,

@@ -77,11 +77,11 @@ export function getBusyReason(): string | null {
 /** Records this tab's answer to the current step's question. `choice` is an index. */
 export function answerQuestion(
   api: QuorateApi,
-  { group, scene, poll }: ClassLesson,
+  { group, scenes, poll }: ClassLesson,
   choice: number,
 ): Promise<void> {
   if (group === undefined) return api.polls.answer(choice);
-  return api.groups.answer(getQuestionKey(scene?.step ?? ''), poll?.choices[choice] ?? '');
+  return api.groups.answer(getQuestionKey(scenes.length), poll?.choices[choice] ?? '');
 }
 
 /** Changes a group's progress, unless another member has changed it since `seen`. */

@@ -142,6 +142,11 @@ export function getCurrentTask(lesson: ClassLesson): StudentTask | undefined {
     : undefined;
 }
 
+/** Returns the task that the page asks the students to do on their own tabs, if any. */
+export function getPromptedTask(lesson: ClassLesson): StudentTask | undefined {
+  return lesson.isSimulated === true || isReviewing(lesson) ? undefined : getCurrentTask(lesson);
+}
+
 /** Returns the nodes for which a step's task has not been done yet. A tab needs to be closed only once. */
 export function findPendingNodes(
   cluster: Cluster,

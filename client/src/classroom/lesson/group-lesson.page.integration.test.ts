@@ -2,7 +2,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { getStores, LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { createBackAction, createPrimaryAction, createRerunAction } from './actions.js';
+import { collectResults, loadQuestions } from '../groups/results/results.js';
+import { answerQuestion, createBackAction, createPrimaryAction, createRerunAction } from './actions.js';
 import { getShownLesson, isLastStep, isTextOutdated } from './class-lesson.js';
 import { createLessonSimulation, simulateLesson } from './simulation.js';
 
@@ -11,14 +12,31 @@ const id = 'election-restriction';
 
 beforeEach(() => stubBrowser());
 
-async function answerQuestion(): Promise<LessonGroup> {
+async function startAndAnswer(): Promise<LessonGroup> {
   const group = await LessonGroup.start(id, 3);
   await group.next();
   await group.answer();
   return group;
 }
 
+function restart(group: LessonGroup): Promise<void> {
+  return group.press((lesson) => createRerunAction(lesson, () => '', { step: 1 }));
+}
+
 describe('a lesson in a group', () => {
+  it.each([false, true])('rejects an answer after the reveal (restarted: %s)', async (isRestarted) => {
+    const group = await startAndAnswer();
+    const asked = group.lesson;
+    await group.next();
+    if (isRestarted) {
+      await restart(group);
+      await group.next();
+    }
+    const late = answerQuestion(group.sim.tab(1).quorate, asked, 1);
+    await expect(group.settle(late)).rejects.toMatchObject({ code: 'no-poll' });
+    expect(group.read(group.sim.tab(1), 2).poll).toMatchObject({ phase: 'closed', ownAnswer: 0 });
+  });
+
   it('advances once if all members press Next, and leaves the other group alone', async () => {
     const group = await LessonGroup.start(id, 3, 2);
     await group.next();
@@ -31,7 +49,7 @@ describe('a lesson in a group', () => {
   });
 
   it('ignores a press that was meant for an earlier step', async () => {
-    const group = await answerQuestion();
+    const group = await startAndAnswer();
     const outdated = group.lesson;
     await group.next();
     await group.next();
@@ -40,9 +58,8 @@ describe('a lesson in a group', () => {
     expect(group.lesson.group).toMatchObject({ step: 4, view: null });
   });
 
-  it('keeps its answers and names while one member continues alone, and the others catch up', async () => {
-    const group = await answerQuestion();
-    const namesakes = group.present.map((tab) => tab.id);
+  it('keeps its answers while one member continues alone, and the others catch up', async () => {
+    const group = await startAndAnswer();
     const leaving = group.present.slice(0, 2);
     expect(group.lesson.poll).toMatchObject({
       answered: 3,
@@ -56,13 +73,13 @@ describe('a lesson in a group', () => {
     group.sim.advance(3_000);
     for (const tab of group.present)
       expect(group.read(tab)).toMatchObject({
-        group: { step: 3, namesakes },
+        group: { step: 3 },
         result: { poll: { ownAnswer: 0, counts: { last: [3, 0, 0, 0] } } },
       });
   });
 
   it('goes back without losing its place or its answers', async () => {
-    const group = await answerQuestion();
+    const group = await startAndAnswer();
     await group.press(createBackAction);
     expect(getShownLesson(group.lesson).scenes).toHaveLength(1);
     await group.next();
@@ -70,7 +87,7 @@ describe('a lesson in a group', () => {
   });
 
   it('keeps a question’s text while the next step plays, but not the experiment’s', async () => {
-    const group = await answerQuestion();
+    const group = await startAndAnswer();
     const outdated: boolean[] = [];
     for (const played of [2, 3, 4]) {
       expect(isTextOutdated(group.lesson)).toBe(false);
@@ -116,12 +133,36 @@ describe('the teacher', () => {
     const group = await LessonGroup.start(id, 3);
     await group.settle(group.sim.host.quorate.groups.moveTo(2));
     expect(group.lesson.poll?.phase).toBe('open');
-    await group.press((lesson) => createRerunAction(lesson, () => '', { step: 1 }));
+    await restart(group);
     expect(group.lesson).toMatchObject({ group: { step: 1 }, poll: null });
   });
 
+  it('keeps seeing the answers after the only group has returned to the first step', async () => {
+    const group = await startAndAnswer();
+    const { groups } = group.sim.host.quorate;
+    const activity = { kind: 'lesson', id } as const;
+    await loadQuestions(activity);
+    const readResults = () => {
+      group.sim.advance(3_000);
+      return collectResults(activity, groups.list())[0]?.groups;
+    };
+    await group.next();
+    await restart(group);
+    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], outcome: { isSolved: true } }]);
+    await group.settle(groups.moveTo(1));
+    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], outcome: null }]);
+  });
+
+  it('reopens a question by moving the groups back to it', async () => {
+    const group = await startAndAnswer();
+    await group.next();
+    await group.settle(group.sim.host.quorate.groups.moveTo(2));
+    await group.settle(answerQuestion(group.sim.tab(1).quorate, group.lesson, 1));
+    expect(group.read(group.sim.tab(1)).poll).toMatchObject({ phase: 'open', ownAnswer: 1 });
+  });
+
   it('ends the group work by teaching a lesson to the whole class', async () => {
-    const group = await answerQuestion();
+    const group = await startAndAnswer();
     await teachLesson(group.sim, group.lesson.entry);
     for (const { quorate } of group.present)
       expect(quorate.room()).toMatchObject({ group: null, lesson: { by: group.sim.host.id } });

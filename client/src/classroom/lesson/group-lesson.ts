@@ -3,15 +3,18 @@ import { getStepText } from '../../activities/lesson/step-text.js';
 import type { GroupLessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
 import { type ClassLesson, hasQuestion } from './class-lesson.js';
 
-/** Returns the name under which a group stores its answers to a step's question. */
-export function getQuestionKey(step: string): string {
+/** Returns the name under which a group stores its answers to a step's question. Steps count from 1. */
+export function getQuestionKey(step: number): string {
   return `lesson/${step}`;
 }
 
-/** Returns the key of the question that a group answers at this step, or null if the step has none. */
-export function findOpenQuestion({ steps }: Lesson, step: number): string | null {
-  const [name = '', definition] = Object.entries(steps)[step - 1] ?? [];
-  return definition?.answer === undefined ? null : getQuestionKey(name);
+/** Returns the key of the question that a group is answering, or null if there is none. */
+export function findOpenQuestion(
+  { steps }: Lesson,
+  { step, furthestStep }: GroupLessonProgress,
+): string | null {
+  const isOpen = step >= furthestStep && Object.values(steps)[step - 1]?.answer !== undefined;
+  return isOpen ? getQuestionKey(step) : null;
 }
 
 /** Returns a group's lesson as a page displays it. `scenes` are the steps that the page's simulation has reached. */
@@ -24,29 +27,30 @@ export function resolveGroupLesson(
   const { id, lesson } = entry;
   const isPlaying = scenes.length < Math.min(group.step, Object.keys(lesson.steps).length);
   const [asked, scene] = [scenes.at(-2), scenes.at(-1)];
-  const revealed = derivePoll(room, lesson, asked, 'revealed');
+  const revealed = derivePoll(room, lesson, scenes.slice(0, -1), 'revealed');
   return {
     ...{ id, entry, group, scenes, scene },
     ...(group.view && { view: group.view }),
     status: isPlaying ? 'running' : 'waiting',
     isSimulated: true,
-    poll: derivePoll(room, lesson, scene, isPlaying ? 'closed' : 'open'),
+    poll: derivePoll(room, lesson, scenes, scenes.length < group.furthestStep ? 'closed' : 'open'),
     result: asked === undefined || revealed === null ? null : { asked, poll: revealed },
   };
 }
 
-/** Presents the members' answers to a step's question as a poll. Returns null if the step has no question. */
+/** Presents the members' answers to the last scene's question as a poll. Returns null if the step has no question. */
 function derivePoll(
   { group, tabs }: RoomInfo,
   lesson: Lesson,
-  scene: Scene | undefined,
+  scenes: readonly Scene[],
   phase: PollInfo['phase'],
 ): PollInfo | null {
+  const scene = scenes.at(-1);
   if (group === null || scene === undefined || !hasQuestion(lesson, scene)) return null;
   const choices = Object.keys(getStepText(lesson, scene, () => undefined).choices ?? {});
   const answers = group.answers.filter(
     ({ question, node, choice }) =>
-      question === getQuestionKey(scene.step) && group.members.includes(node) && choices.includes(choice),
+      question === getQuestionKey(scenes.length) && group.members.includes(node) && choices.includes(choice),
   );
   const respondents = answers.map(({ node }) => node);
   const present = group.members.filter((node) =>

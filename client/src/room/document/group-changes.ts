@@ -126,7 +126,9 @@ function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupSt
   if (group.lesson === null) throw new QuorateError('not-running', 'The group is not taking a lesson.');
   if (document.groupWork?.assignment?.paused)
     throw new QuorateError('not-allowed', 'The host has paused the groups.');
-  return lesson.revision === group.lesson.revision + 1 ? { ...group, lesson } : group;
+  if (lesson.revision !== group.lesson.revision + 1) return group;
+  const furthestStep = Math.max(group.lesson.furthestStep, lesson.step);
+  return { ...group, lesson: { ...lesson, furthestStep } };
 }
 
 function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
@@ -134,8 +136,11 @@ function recordAnswer(document: RoomDocument, { question, node, choice }: GroupA
   const { poll } = document;
   if (!group.members.includes(node))
     throw new QuorateError('no-group', 'Only the members of a group answer.');
-  if (poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll))
-    throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  // A lesson has no poll. The question of its step N has the key `lesson/N`.
+  const isClosed = group.lesson
+    ? Number(question.split('/')[1]) < group.lesson.furthestStep
+    : poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll);
+  if (isClosed) throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
   const others = group.answers.filter((answer) => answer.node !== node || answer.question !== question);
   // Each member has an equal share, so that nobody can displace another member's answers.
   const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);

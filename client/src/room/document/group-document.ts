@@ -139,22 +139,22 @@ export function combineDocuments(room: RoomDocument, group: GroupDocument): Room
   const { number, version, changes, speed, poll, lab, answers } = group;
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
-  const lesson = resolveLessonProgress(group.lesson, members, room.groupWork?.assignment);
+  const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);
   return { ...room, version, changes, speed, runs, poll, group: { number, members, lab, lesson, answers } };
 }
 
 /** Returns a group's place in its lesson, if it has one. The start and the teacher's moves need no member's change. */
 function resolveLessonProgress(
   stored: GroupLessonProgress | null,
-  members: readonly NodeId[],
   assignment: GroupAssignment | null | undefined,
 ): GroupLessonProgress | null {
   if (assignment?.activity.kind !== 'lesson') return null;
-  const progress = stored ?? { revision: 0, move: 0, step: 1, namesakes: members, view: null };
+  const progress = stored ?? { revision: 0, move: 0, step: 1, furthestStep: 1, view: null };
   const { move } = assignment;
-  // Another member may learn of the teacher's move first, so only a newer serial number counts.
-  if (move === null || move.serial <= progress.move) return progress;
-  return { ...progress, move: move.serial, step: Math.min(move.round, maxScenes), view: null };
+  // A member can store any serial number, so a higher one must not override the teacher's move.
+  if (move === null || move.serial === progress.move) return progress;
+  const step = Math.min(move.round, maxScenes);
+  return { ...progress, move: move.serial, step, furthestStep: step, view: null };
 }
 
 /** Takes a run's user-written code from the host's assignment, because students may not run code on other tabs. */

@@ -60,7 +60,7 @@ export function inheritProgress(
   const advance = (counter: number): number => Math.min(counter, maxInheritedCounter) + 1;
   const inheritCounters = (before: { readonly revision: number; readonly move: number }) => ({
     revision: advance(before.revision),
-    move: Math.min(before.move, move?.serial ?? 0),
+    move: before.move === move?.serial ? before.move : 0,
   });
   const isTrusted = (node: NodeId): boolean => node === host || members.includes(node);
   const keepsResults = resultAuthors.every(isTrusted);

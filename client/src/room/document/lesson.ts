@@ -3,7 +3,6 @@ import { byzantineStrategies } from '@quorate/shared/faults';
 import { computeEncodedLength, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
-import { maxGroupMembers } from '../../api/seating.js';
 
 export const maxScenes = 7;
 /**
@@ -75,6 +74,6 @@ export const GroupLessonSchema = v.object({
   revision: CounterSchema,
   move: CounterSchema,
   step: StepNumberSchema,
-  namesakes: v.pipe(v.array(NodeIdSchema), v.maxLength(maxGroupMembers), v.readonly()),
+  furthestStep: StepNumberSchema,
   view: v.nullable(LessonViewSchema),
 });

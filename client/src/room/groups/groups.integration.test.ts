@@ -107,7 +107,7 @@ describe('a group', () => {
     const { sim, one } = await startTwoGroups({ kind: 'lesson', id: 'leader-election' });
     const [outdated, others] = [at(one, 0), one.slice(1)];
     outdated.close();
-    const lesson = { revision: 1, move: 0, step: 2, namesakes: [], view: null };
+    const lesson = { revision: 1, move: 0, step: 2, furthestStep: 2, view: null };
     await sim.waitFor(at(one, 1).quorate.groups.setLesson(lesson));
     sim.advance(500);
     for (const tab of others) tab.close();

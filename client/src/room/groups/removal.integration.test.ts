@@ -17,7 +17,7 @@ import { signGroupDocument } from '../document/group-document.js';
 import { LabProgressSchema } from '../document/lab.js';
 
 const lesson = { kind: 'lesson', id: 'leader-election' } as const;
-const firstStep = { revision: 1, move: 0, step: 1, namesakes: [], view: null };
+const firstStep = { revision: 1, move: 0, step: 1, furthestStep: 1, view: null };
 const lab = { kind: 'lab', id: 'crash-raft' } as const;
 
 /** Eve has the first seat, so her tab coordinates the group and is its only link to the teacher. */
@@ -76,6 +76,17 @@ async function expel(sim: SimulatedRoom, eve: VirtualTab): Promise<void> {
   await sim.waitFor(sim.host.quorate.members.remove(eve.id));
   sim.advance(8_000);
 }
+
+test('a lesson follows the teacher’s move although a member has forged a later one', async () => {
+  const { sim, teacher, eve, ada } = await startGroup(lesson);
+  forgeLesson(eve, { move: maxCounter });
+  sim.advance(500);
+  await sim.waitFor(teacher.groups.moveTo(3));
+  sim.advance(500);
+  expect(ada.quorate.room().group?.lesson?.step).toBe(3);
+  await expel(sim, eve);
+  expect(ada.quorate.room().group?.lesson?.step).toBe(3);
+});
 
 describe('after the removal of a member', () => {
   test.each([

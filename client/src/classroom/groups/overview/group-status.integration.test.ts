@@ -264,7 +264,7 @@ test('a group in a lesson needs no quorum, and is highlighted if it waits long f
   for (const tab of [kim, lea]) tab.close();
   expect(readAfter(10_000)).toBe('working: Step 1 | Kim and Lea closed their tabs');
   await sim.waitFor(sim.host.quorate.groups.moveTo(4));
-  await sim.waitFor(ada.quorate.groups.answer('lesson/predict', 'early'));
+  await sim.waitFor(ada.quorate.groups.answer('lesson/4', 'early'));
   expect(readAfter(5_000)).toMatch(/^working: Step 4 .* 1 of 2 answered$/);
   expect(readAfter(30_000)).toMatch(/^stuck: Waiting .* Jun has not answered$/);
   await sim.waitFor(sim.host.quorate.groups.moveTo(16));

@@ -235,7 +235,7 @@ function getOpenQuestion(activity: GroupActivity, report: GroupReport): string |
   if (activity.kind === 'protocol') return report.openQuestion;
   if (activity.kind === 'lab') return getOpenPrediction(report.lab ?? initialProgress);
   const entry = getCurriculum().findLesson(activity.id);
-  return entry === undefined ? null : findOpenQuestion(entry.lesson, getCurrentRound(report));
+  return entry === undefined || report.lesson === null ? null : findOpenQuestion(entry.lesson, report.lesson);
 }
 
 /** Returns the members who are present and have not answered the open question. */

@@ -28,12 +28,12 @@ test('lists each group’s predictions and outcome for a round of a lab', () => 
 test('lists a lesson’s question once a group has reached it', async () => {
   const activity = { kind: 'lesson', id: 'leader-election' } as const;
   await loadQuestions(activity);
-  const answers = [{ question: 'lesson/predict', respondents: members, choices: members.map(() => 'early') }];
+  const answers = [{ question: 'lesson/4', respondents: members, choices: members.map(() => 'early') }];
   const listCorrectRows = (step: number) => {
-    const lesson = { revision: 1, move: 0, step, namesakes: members, view: null };
+    const lesson = { revision: 1, move: 0, step, furthestStep: step, view: null };
     const groups = createExampleGroups(1, members, 0).map(({ report, ...group }) => ({
       ...group,
-      report: report && { ...report, lab: null, lesson, answers },
+      report: report && { ...report, lab: null, lesson, answers: step < 4 ? [] : answers },
     }));
     const lines = formatGroupResults(activity, groups, date);
     return lines.filter((line) => line.includes(',true,')).map((line) => line.replaceAll('"', ''));

@@ -79,12 +79,15 @@ function collectLessonResults(
   findName?: FindNodeName,
   wording?: LessonWording,
 ): readonly QuestionResults[] {
-  const getStep = ({ report }: GroupInfo): number => report?.lesson?.step ?? 0;
+  const getStep = ({ report }: GroupInfo): number => report?.lesson?.furthestStep ?? 0;
   return scenes.flatMap((scene, i) => {
     const answer = lesson.steps[scene.step]?.answer;
-    const asked = groups.find((group) => getStep(group) > i);
+    const key = getQuestionKey(i + 1);
+    const asked = groups.find(
+      (group) => getStep(group) > i || group.report?.answers.some(({ question }) => question === key),
+    );
     if (answer === undefined || asked === undefined) return [];
-    const nodes = listNodes(asked.report?.lesson?.namesakes ?? [], (id) => findName?.(id));
+    const nodes = listNodes(asked.members, (id) => findName?.(id));
     const names = new Map(
       nodes.map(({ id, name }, n) => [
         id,
@@ -98,7 +101,7 @@ function collectLessonResults(
       wordedFor: asked.number,
       ...describeQuestion(text, String(answer)),
       groups: groups.map((group) => ({
-        ...countAnswers(group, getQuestionKey(scene.step), text),
+        ...countAnswers(group, key, text),
         outcome: getStep(group) > i + 1 ? revealed : null,
       })),
     };
