@@ -157,7 +157,9 @@ test('the server serves accessible documentation that can be searched in both la
   await page.getByRole('button', { name: '목차' }).click();
   await page.locator('.VPSidebar').getByRole('link', { name: '수업 안내서' }).click();
   await page.waitForURL(/ko\/lessons/);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  // The URL changes while the sidebar is still open and reserves room for a scrollbar.
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('수업 안내서');
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   expect(problems).toEqual([]);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 });

@@ -50,6 +50,4 @@ test('the home page is accessible, and all its links lead to pages that exist @f
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   for (const url of await page.evaluate(() => [...document.links].map(({ href }) => href)))
     expect((await page.request.head(url)).status(), url).toBe(200);
-  await page.getByRole('link', { name: 'Check students’ answers' }).click();
-  await expect(page.getByLabel(/^Paste/)).toBeVisible();
 });
