@@ -10,8 +10,9 @@ const conditions = ['source', ...defaultClientConditions];
 
 const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-parts.ts');
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
+/** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
 const commonModules =
-  /node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/api\/(?:error|limits)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/api\/(?:error|limits)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules = /node_modules\/@?preact\/|client\/src\/(?:preferences|ui\/text\/language)\.ts$/;
 
