@@ -34,6 +34,8 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   context,
   server,
 }) => {
+  // The round's phases last 90 seconds whatever the players do.
+  test.slow();
   const { teacher, group } = await openLab(context, server.url, 'break-pbft', 4);
   await teacher.page.evaluate(() => window.quorate.groups.moveTo(3));
   for (const page of group.openPages) await expect(page.getByText('Round 3 of 5')).toBeVisible();
