@@ -153,11 +153,13 @@ test('the server serves accessible documentation that can be searched in both la
     await page.keyboard.press('Enter');
     await expect(page.getByRole('main').getByRole('heading', { name: heading })).toBeInViewport();
   }
+  // The sidebar closes only for a link to another page, and the last result is in the teacher's guide.
+  await page.goBack();
+  await page.waitForURL(/\/ko\/$/);
   await page.setViewportSize({ width: 320, height: 640 });
   await page.getByRole('button', { name: '목차' }).click();
   await page.locator('.VPSidebar').getByRole('link', { name: '수업 안내서' }).click();
   await page.waitForURL(/ko\/lessons/);
-  // The URL changes while the sidebar is still open and reserves room for a scrollbar.
   await expect(page.getByRole('heading', { level: 1 })).toContainText('수업 안내서');
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   expect(problems).toEqual([]);
