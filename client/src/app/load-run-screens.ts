@@ -17,6 +17,7 @@ export function loadRunScreens(room: RoomSignals | null): void {
   Promise.all([runScreens(), completeTranslations()]).then(
     ([screens]) => {
       if (room !== null) screens.enableRedaction(() => room.info.value?.hiddenWords);
+      screens.reserveValueTones(() => room?.info.value?.presets?.values);
       room?.api.enableMonitoring(screens.startMonitoring);
       loadedReducers.value = screens.reducers;
       features.value = screens.allFeatures;

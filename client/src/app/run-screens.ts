@@ -1,5 +1,6 @@
 /* The entry point of the lazy chunk, which has everything that a tab does not need in order to join a room. */
 
+export { reserveValueTones } from '../figure/value-tone.js';
 export { startMonitoring } from '../room/api/monitoring.js';
 export { reducers } from '../screens/reducers.js';
 export { enableRedaction } from '../ui/redaction/redact.js';

@@ -28,3 +28,14 @@ export const exampleLanguage = computed(() => lessonLanguage.value ?? language.v
 
 /** The commands and messages that lessons and labs submit. */
 export const exampleValues = computed(() => valuesByLanguage[exampleLanguage.value]);
+
+const namesByValue = new Map(
+  Object.values(valuesByLanguage).flatMap((values) =>
+    Object.entries(values).map(([name, value]) => [value, name] as const),
+  ),
+);
+
+/** Returns the key of an example value in any language, or undefined for any other text. */
+export function findExampleName(value: string): string | undefined {
+  return namesByValue.get(value);
+}

@@ -1,0 +1,23 @@
+import { signal } from '@preact/signals';
+import { exampleValues, findExampleName } from '../ui/text/example-values.js';
+
+/** Number of colours for values that are neither presets nor examples. */
+const otherToneCount = 11;
+
+const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
+
+/** Reserves the most distinct colours for the values that `getPresets` returns. */
+export function reserveValueTones(getPresets: () => readonly string[] | undefined): void {
+  presetSource.value = getPresets;
+}
+
+/** Returns the colour of a value, from 1. It is the same on every screen of a room, in every language. */
+export function getValueTone(value: string): number {
+  const normalise = (text: string): string => findExampleName(text) ?? text;
+  const presets = (presetSource.value() ?? []).map(normalise);
+  const position = [...new Set([...presets, ...Object.keys(exampleValues.peek())])].indexOf(normalise(value));
+  if (position >= 0) return position + 1;
+  let hash = 0;
+  for (let i = 0; i < value.length; i += 1) hash = (hash * 31 + value.charCodeAt(i)) % otherToneCount;
+  return Math.max(3, presets.length) + 1 + hash;
+}
