@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { browserScheduler } from '../../net/index.js';
 import { ClusterPanel } from '../../screens/cluster/diagram/ClusterPanel.js';
-import { useHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
+import { useHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, StoresProvider, useCommands } from '../../stores/index.js';

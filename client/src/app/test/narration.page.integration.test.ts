@@ -6,7 +6,7 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
-import { chooseHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
+import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';

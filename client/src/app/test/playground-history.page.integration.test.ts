@@ -4,7 +4,7 @@ import { describeAction, getBranchLabel } from '../../features/playground/descri
 import { createBidirectionalFaults } from '../../model/faults/node-faults.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import { convertTimelinePositionToTime } from '../../model/timeline/timeline-position.js';
-import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
+import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
 import type { Stores } from '../../stores/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';

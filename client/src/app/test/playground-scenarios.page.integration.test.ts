@@ -12,7 +12,7 @@ import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { mergeLogs } from '../../protocols/common/log/merged-log.js';
-import { describeCurrentState, describeNewEvidence } from '../../screens/cluster/headline/HeadlineBar.js';
+import { describeCurrentState, describeNewEvidence } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { reducers } from '../../screens/reducers.js';

@@ -13,7 +13,7 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
+import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';

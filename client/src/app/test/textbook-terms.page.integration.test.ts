@@ -5,7 +5,7 @@ import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtua
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
-import { chooseHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
+import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { describeLastMessage } from '../../screens/commands/MessageControls.js';
 import { getChosenOptions, getLobbyText } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
