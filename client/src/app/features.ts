@@ -15,7 +15,7 @@ import { raftExtensions } from '../features/raft-extensions/feature.js';
 import { recordings } from '../features/recordings/feature.js';
 import type { Feature } from '../screens/feature.js';
 import { runScreensFeature } from '../screens/run-screens.js';
-import { scenarios } from './scenarios/feature.js';
+import { scriptedFaults } from './scripted-faults/feature.js';
 
 setCurriculum(curriculum);
 
@@ -26,7 +26,7 @@ export const allFeatures: readonly Feature[] = [
   participation,
   recordings,
   byzantine,
-  scenarios,
+  scriptedFaults,
   playground,
   raftExtensions,
   programs,

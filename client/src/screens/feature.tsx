@@ -16,7 +16,7 @@ type SlotProps = {
   menuItems: NoProps;
   /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
   lobbyMenuItems: NoProps;
-  /** The selected screen of a room: the lobby, the cluster view, the user's own node or the projector view. */
+  /** The selected screen of a room: the lobby, the cluster view or the projector view. */
   screen: NoProps;
   /** Replaces the selected screen. */
   page: NoProps;
@@ -41,20 +41,18 @@ type SlotProps = {
   aboveDiagram: NoProps;
   /** Extra buttons in the footer of the cluster view. */
   clusterButtons: NoProps;
-  /**
-   * Content shown above the input for commands and messages, in the cluster view and on the My node screen.
-   */
-  aboveCommandInput: NoProps;
-  /** Replaces the input for commands and messages. */
+  /** Extra buttons in the action bar while an earlier time is shown. */
+  pastActions: NoProps;
+  /** Replaces the content of the dialog in which the user types a command. */
   commandInput: NoProps;
-  /** Replaces the inspector's buttons that deliver or drop a message. */
+  /** Replaces the menu items that deliver or drop a message. */
   messageButtons: { readonly message: TrackedMessage };
   aboveInvariants: NoProps;
   belowEventLog: NoProps;
-  /** Extra controls shown below a node's fault buttons. */
+  /** Extra items or submenus in a node's menu. */
   nodeFaults: { readonly member: ClusterMember };
 
-  /** Replaces the button that crashes the user's own node, on that node's screen. */
+  /** Extra buttons in the action bar, after those that crash the user's own node and cut its links. */
   ownFault: { readonly member: ClusterMember };
 };
 

@@ -4,6 +4,7 @@ import { canManageRoom, isSpectator, isTeacher } from '../stores/room.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { builtInPanels } from './cluster/results/built-in-panels.js';
+import { CommandDialog } from './commands/CommandDialog.js';
 import { type Feature, Slot } from './feature.js';
 import { ExportDialog } from './figure-export/ExportDialog.js';
 import { TopBar } from './frame/TopBar.js';
@@ -14,18 +15,16 @@ import { NetworkDialog, SettingsDialog } from './lobby/settings/SettingsDialog.j
 import { RejectedUpdatesList } from './notices/RejectedUpdates.js';
 import { RoomNotices } from './notices/RoomNotices.js';
 import { UnloadGuard, UnsavedDataDialog } from './notices/UnsavedData.js';
-import { MyNodeScreen } from './phone/MyNodeScreen.js';
-import { NodeDetailsDialog } from './phone/NodeDetails.js';
 import { ProjectorPanelSender } from './projector/ProjectedPanel.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
   code: () => <RoomCodeDialog />,
+  command: () => <CommandDialog />,
   'export-figure': () => <ExportDialog />,
   members: () => <MembersDialog />,
   network: () => <NetworkDialog />,
-  'node-details': () => <NodeDetailsDialog />,
   refused: () => <RejectedUpdatesList />,
   settings: () => <SettingsDialog />,
   unsaved: () => <UnsavedDataDialog />,
@@ -71,7 +70,5 @@ function SelectedScreen() {
       );
     case 'cluster':
       return <ClusterView />;
-    case 'my-node':
-      return <MyNodeScreen />;
   }
 }

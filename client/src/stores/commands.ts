@@ -56,7 +56,7 @@ export class CommandStore {
   readonly #roster: Roster;
   readonly #lastMessage: Signal<SentMessage | null> = signal(null);
   readonly #ownCommands: Signal<ReadonlyMap<number, string>> = signal(noCommands);
-  #endScenario: (() => void) | null = null;
+  #cancelScript: (() => void) | null = null;
   #lastKey = 0;
 
   constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore, roster: Roster) {
@@ -106,17 +106,14 @@ export class CommandStore {
     });
   }
 
-  /**
-   * Replaces the active scenario, after calling the previous one's clean-up function. `end` is the
-   * new scenario's clean-up function, or null for no scenario.
-   */
-  setScenario(end: (() => void) | null): void {
-    this.#endScenario?.();
-    this.#endScenario = end;
+  /** Cancels the script that is injecting a fault, if any. `cancel` cancels the one that takes its place. */
+  setScript(cancel: (() => void) | null): void {
+    this.#cancelScript?.();
+    this.#cancelScript = cancel;
   }
 
-  /** Submits a command at the user's own node. */
-  submit(command: Command): void {
+  /** Submits a command through a client, by default that of the user's own node. */
+  submit(command: Command, client?: ClientApi): void {
     this.#lastKey += 1;
     const key = this.#lastKey;
     const settle = (outcome: SentCommand['outcome']): void => {
@@ -125,7 +122,7 @@ export class CommandStore {
     const first: SentCommand = { key, text: formatCommandText(command), outcome: { type: 'waiting' } };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
     const run = this.#ownRun();
-    (async () => this.client().submit(command))().then(
+    (async () => (client ?? this.client()).submit(command))().then(
       (result) => {
         settle({ type: 'result', result });
         if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);

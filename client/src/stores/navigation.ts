@@ -2,10 +2,10 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import { type Cluster, isRunActive } from '../cluster/cluster.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import type { RoomSignals } from '../room/index.js';
-import { getCurrentGroup, getRoomInfo, isHost, isSpectator } from './room.js';
+import { getCurrentGroup, getRoomInfo, isSpectator } from './room.js';
 
 /** The names of the main screens inside a room. */
-export type ViewName = 'lobby' | 'cluster' | 'my-node';
+export type ViewName = 'lobby' | 'cluster';
 
 /** One group's screen, or the comparison of the groups' results for one question. Both are numbered from 1. */
 export type GroupPage = { readonly name: 'group' | 'results' | 'answer'; readonly number: number };
@@ -13,14 +13,12 @@ export type GroupPage = { readonly name: 'group' | 'results' | 'answer'; readonl
 const panelKey = 'quorate.panel';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
-/** Below this width in pixels, a student sees their own node by default instead of the cluster view. */
-const narrowPx = 720;
 
 /** Which screen, panel and dialog the page shows. The screen is kept in the URL hash. */
 export class NavigationStore {
   /**
    * The view that the user selected. If null, the lobby is shown until a run starts, and then the cluster
-   * view (or the user's own node on a phone).
+   * view.
    */
   readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
   /** The page that replaces the overview of all groups, or null. */
@@ -41,11 +39,7 @@ export class NavigationStore {
       if (group === null && getRoomInfo(room)?.groupWork && !isRunActive(cluster)) return 'lobby';
       // The lobby controls the whole room, so a group has none.
       const chosen = group !== null && this.chosenView.value === 'lobby' ? null : this.chosenView.value;
-      const hasOwnNode = group?.own ?? !isSpectator(room);
-      if (chosen !== null && (chosen !== 'my-node' || hasOwnNode)) return chosen;
-      if (!isRunActive(cluster)) return 'lobby';
-      const isStudent = room !== null && hasOwnNode && (group !== null || !isHost(room));
-      return isStudent && innerWidth < narrowPx ? 'my-node' : 'cluster';
+      return chosen ?? (isRunActive(cluster) ? 'cluster' : 'lobby');
     });
   }
 
@@ -77,5 +71,5 @@ function screenHash(): string {
 
 function viewOfHash(): ViewName | null {
   const hash = screenHash().slice(1);
-  return hash === 'lobby' || hash === 'cluster' || hash === 'my-node' ? hash : null;
+  return hash === 'lobby' || hash === 'cluster' ? hash : null;
 }

@@ -87,6 +87,11 @@ export function canManageRoom(room: OptionalRoom): boolean {
   return isHost(room) || getRoomInfo(room)?.coHost === true;
 }
 
+/** Whether this tab may submit commands through other nodes. */
+export function canActAsAnyNode(room: OptionalRoom): boolean {
+  return room === null || canManageRoom(room) || getCurrentGroup(room)?.own === true;
+}
+
 /** Whether this tab is a teacher's. The host of a study group manages the room, but is an ordinary member. */
 export function isTeacher(room: OptionalRoom): boolean {
   return canManageRoom(room) && getRoomInfo(room)?.group?.own !== true;

@@ -15,6 +15,9 @@ export class SelectionStore {
   /** The subject of the inspector, or null while it is closed. */
   readonly inspected: Signal<InspectorSubject | null> = signal(null);
   readonly inspectedNode: ReadonlySignal<string | null> = computed(() => this.inspected.value?.node ?? null);
+  /** The node or message whose menu is open, and its place in the window. */
+  readonly menu: Signal<{ readonly subject: InspectorSubject; readonly anchor: DOMRect } | null> =
+    signal(null);
   /** The index of the log entry that is highlighted across all logs. */
   readonly chosenEntry: Signal<number | null> = signal(null);
   readonly #room: RoomSignals | null;
@@ -30,6 +33,12 @@ export class SelectionStore {
   clear(): void {
     this.chosenEntry.value = null;
     this.inspected.value = null;
+    this.menu.value = null;
+  }
+
+  /** Opens the menu of a node's or a message's actions. A spectator has no menu. */
+  openMenu(subject: InspectorSubject, anchor: DOMRect): void {
+    if (!isSpectator(this.#room)) this.menu.value = { subject, anchor };
   }
 
   /** Opens the inspector, or closes it if `subject` is null. A spectator has no inspector. */

@@ -1,6 +1,6 @@
-import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { placeMenu } from './menu-placement.js';
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { placeMenu, placeMenuBeside } from './menu-placement.js';
 import './styles/menu.css';
 
 type Props = {
@@ -18,11 +18,6 @@ type Props = {
 export function Menu(props: Props) {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLElement>(null);
-  const panel = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    if (!isOpen || button.current === null || panel.current === null) return undefined;
-    return trackOpenMenu(button.current, panel.current, () => setOpen(false));
-  }, [isOpen]);
   return (
     <details class="menu" open={isOpen}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
@@ -39,46 +34,123 @@ export function Menu(props: Props) {
       >
         {props.title}
       </summary>
-      <div ref={panel} class="panel">
+      <MenuPanel isOpen={isOpen} getOpener={() => button.current} onClose={() => setOpen(false)}>
         {props.children}
-      </div>
+      </MenuPanel>
     </details>
   );
 }
 
-/**
- * Keeps an open menu's panel beside its button, and calls `close` when the menu should close. Returns a
- * function that removes the listeners.
- */
-function trackOpenMenu(button: HTMLElement, panel: HTMLElement, close: () => void): () => void {
+type ContextMenuProps = Pick<PanelProps, 'onClose' | 'children'> & {
+  readonly label: string;
+  readonly anchor: DOMRect;
+};
+
+/** An open menu beside something that the user has clicked. It takes the focus, and returns it on closing. */
+export function ContextMenu({ label, ...panel }: ContextMenuProps) {
+  const [opener] = useState(document.activeElement);
+  const canFocus = opener instanceof HTMLElement || opener instanceof SVGElement;
+  return (
+    <div class="menu context-menu" role="dialog" aria-label={label}>
+      <MenuPanel {...panel} isOpen getOpener={() => (canFocus ? opener : null)} />
+    </div>
+  );
+}
+
+const OpenSubmenu = createContext<readonly [id: string | null, setId: (id: string | null) => void]>([
+  null,
+  () => undefined,
+]);
+
+/** A menu item that replaces the menu's content with its children. Submenus cannot be nested. */
+export function Submenu({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ComponentChildren;
+}) {
+  const id = useId();
+  const [openId, setOpenId] = useContext(OpenSubmenu);
+  const isOpen = openId === id;
+  useLayoutEffect(() => (isOpen ? () => setOpenId(null) : undefined), [isOpen]);
+  return (
+    <div class={isOpen ? 'submenu open' : 'submenu'}>
+      <button
+        type="button"
+        class="button keeps-menu-open"
+        aria-expanded={isOpen}
+        onClick={() => setOpenId(isOpen ? null : id)}
+      >
+        {title}
+        <span aria-hidden="true">{isOpen ? '‹' : '›'}</span>
+      </button>
+      {isOpen && children}
+    </div>
+  );
+}
+
+type PanelProps = {
+  readonly isOpen: boolean;
+  /** What the panel is placed beside. Without it, the panel drops down from its opener. */
+  readonly anchor?: DOMRect;
+  readonly getOpener: () => HTMLElement | SVGElement | null;
+  readonly onClose: (reason: 'chosen' | 'dismissed') => void;
+  readonly children: ComponentChildren;
+};
+
+function MenuPanel(props: PanelProps) {
+  const panel = useRef<HTMLDivElement>(null);
+  const submenu = useState<string | null>(null);
+  const [openId, setOpenId] = submenu;
+  useLayoutEffect(() => {
+    if (props.isOpen && panel.current !== null) return trackOpenMenu(panel.current, props);
+    return setOpenId(null);
+  }, [props.isOpen, props.anchor]);
+  return (
+    <div ref={panel} class={openId === null ? 'panel' : 'panel shows-submenu'} tabIndex={-1}>
+      <OpenSubmenu.Provider value={submenu}>{props.children}</OpenSubmenu.Provider>
+    </div>
+  );
+}
+
+/** Keeps an open menu's panel in place, and reports when it should close. Returns a function that stops doing so. */
+function trackOpenMenu(panel: HTMLElement, { anchor, getOpener, onClose }: PanelProps): () => void {
   const listeners = new AbortController();
-  const options = { capture: true, signal: listeners.signal };
-  const position = (): void => positionPanel(button, panel);
-  const closeAndRefocus = (): void => {
-    button.focus();
-    close();
+  const { signal } = listeners;
+  const options = { capture: true, signal };
+  const opener = getOpener();
+  const position = (): void => {
+    if (anchor !== undefined) positionPanel(panel, anchor, placeMenuBeside);
+    else if (opener !== null) positionPanel(panel, opener.getBoundingClientRect(), placeMenu);
   };
+  let isChosen = false;
   const closeIfOutside = ({ target }: Event): void => {
-    if (target instanceof Node && !button.contains(target) && !panel.contains(target)) close();
+    if (!isChosen && target instanceof Node && !panel.parentElement?.contains(target)) onClose('dismissed');
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape') return;
+    if (event.key !== 'Escape') return moveFocus(panel, event);
     // Otherwise a dialog around the menu would close too.
     event.preventDefault();
-    closeAndRefocus();
+    onClose('dismissed');
+    listeners.abort();
+    opener?.focus();
   };
   const onClick = ({ target }: Event): void => {
     const item = target instanceof Element ? target.closest('button, a') : null;
-    if (item?.closest('[aria-disabled="true"]') === null) closeAndRefocus();
+    isChosen = item?.closest('[aria-disabled="true"], .keeps-menu-open') === null;
+    if (isChosen) opener?.focus();
   };
   position();
+  if (anchor !== undefined) panel.focus({ preventScroll: true });
   addEventListener('resize', position, options);
   addEventListener('scroll', position, options);
   addEventListener('pointerdown', closeIfOutside, options);
   addEventListener('focusin', closeIfOutside, options);
   addEventListener('keydown', onKey, options);
-  // In the capture phase, so that the item's own handler can still move the focus.
+  // The focus returns before the item's own handler runs, which may move it. The menu closes afterwards.
   panel.addEventListener('click', onClick, options);
+  panel.addEventListener('click', () => isChosen && onClose('chosen'), { signal });
   const contentChanges = new MutationObserver(position);
   contentChanges.observe(panel, { childList: true, subtree: true, attributeFilter: ['open'] });
   return () => {
@@ -87,10 +159,20 @@ function trackOpenMenu(button: HTMLElement, panel: HTMLElement, close: () => voi
   };
 }
 
-function positionPanel(button: HTMLElement, panel: HTMLElement): void {
+/** Moves the focus between a menu's items with the up and down arrows. */
+function moveFocus(panel: HTMLElement, event: KeyboardEvent): void {
+  const focused = document.activeElement;
+  if (!['ArrowDown', 'ArrowUp'].includes(event.key) || focused?.matches('input, select')) return;
+  event.preventDefault();
+  const items = [...panel.querySelectorAll<HTMLElement>('button, a')].filter((item) => item.offsetWidth > 0);
+  const current = focused instanceof HTMLElement ? items.indexOf(focused) : -1;
+  items.at(event.key === 'ArrowUp' ? Math.max(current, 0) - 1 : (current + 1) % items.length)?.focus();
+}
+
+function positionPanel(panel: HTMLElement, anchor: DOMRect, place: typeof placeMenu): void {
   const { clientWidth, clientHeight } = document.documentElement;
-  const { left, top, maxHeight } = placeMenu(
-    button.getBoundingClientRect(),
+  const { left, top, maxHeight } = place(
+    anchor,
     { width: panel.offsetWidth, height: panel.scrollHeight + panel.offsetHeight - panel.clientHeight },
     { width: clientWidth, height: clientHeight },
   );

@@ -21,3 +21,14 @@ export function placeMenu(button: Edges, menu: Size, viewport: Size): Placement 
     maxHeight: opensUpwards ? spaceAbove : spaceBelow,
   };
 }
+
+/** Returns the position of a menu beside its anchor, on the side with more space and entirely in the window. */
+export function placeMenuBeside(anchor: Edges, menu: Size, viewport: Size): Placement {
+  const left =
+    anchor.left + anchor.right > viewport.width ? anchor.left - gapPx - menu.width : anchor.right + gapPx;
+  return {
+    left: Math.max(gapPx, Math.min(left, viewport.width - gapPx - menu.width)),
+    top: Math.max(gapPx, Math.min(anchor.top, viewport.height - gapPx - menu.height)),
+    maxHeight: viewport.height - 2 * gapPx,
+  };
+}

@@ -6,15 +6,14 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
+import { performAction } from '../../screens/actions/action.js';
 import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
-import { equivocationScenario } from '../scenarios/byzantine/scenario.js';
-import { midBroadcastCrashScenario } from '../scenarios/mid-broadcast-crash/scenario.js';
-import { startScenario } from '../scenarios/scenario.js';
+import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
 beforeEach(() => stubBrowser());
 
@@ -74,11 +73,9 @@ test('the on-screen headline keeps reporting an agreement violation after later 
 test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, stores, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.speed.set(1 / 20));
-  await advanceTimeUntilFound(
-    'the button is enabled',
-    () => equivocationScenario.disabledReason?.(stores) === null,
-  );
-  stores.commands.act(() => startScenario(equivocationScenario, stores));
+  await app.sim.waitFor(app.quorate.broadcast('pizza'));
+  await app.sim.waitFor(app.quorate.byzantine.add(leader, 'equivocating'));
+  stores.commands.sendMessage('tea');
   const event = await advanceTimeUntilFound('the equivocation is seen', () =>
     narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
   );
@@ -105,7 +102,7 @@ test.each(['best-effort', 'reliable'])(
   async (protocol) => {
     const { app, stores } = await start(protocol, 5);
     await app.sim.waitFor(app.quorate.speed.set(1 / 20));
-    stores.commands.act(() => startScenario(midBroadcastCrashScenario, stores));
+    performAction(crashWhileBroadcasting(app.sim.host.id), stores);
     const seen = (await headlinesDuring(stores, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
     expect(seen).toMatch(/relays|gossips|can still arrive/);

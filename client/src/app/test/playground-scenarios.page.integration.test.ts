@@ -1,5 +1,3 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';
@@ -18,7 +16,6 @@ import { describeMemberState, getClusterMembers } from '../../screens/members.js
 import { reducers } from '../../screens/reducers.js';
 import { createStores } from '../../stores/index.js';
 import { loadedReducers } from '../../stores/view-store.js';
-import { scenarios } from '../scenarios/all.js';
 
 beforeEach(() => stubBrowser());
 
@@ -48,27 +45,6 @@ async function openStage(protocol: string, options?: Json) {
   };
   return { stores, stage: new Stage(cluster, { advance, waitFor: (call) => cluster.waitFor(call) }) };
 }
-
-test.each([
-  // Paxos has no leader to crash or partition until a node proposes.
-  ...listProtocolNames()
-    .filter((protocol) => protocol !== 'paxos')
-    .filter((protocol) => isFull || (protocol !== 'zab' && protocol !== 'multi-paxos'))
-    .map((protocol) => [protocol, getChosenOptions(protocol)] as const),
-  ['raft', { preVote: true, checkQuorum: true }] as const,
-])('%s with %j: every available scenario completes without a room', async (protocol, options) => {
-  const { stores: first } = await openRun(protocol, options);
-  const available = scenarios.filter(
-    ({ isAvailable, disabledReason }) =>
-      (isAvailable?.(first) ?? true) && (disabledReason?.(first) ?? null) === null,
-  );
-  expect(available).not.toEqual([]);
-  for (const scenario of available) {
-    const { stage, stores } = await openStage(protocol, options);
-    await scenario.setUp(stage, stores);
-    expect(stores.commands.actionError.value, scenario.name).toBeNull();
-  }
-});
 
 test('Raft: the headline names all candidates of the same term', async () => {
   const { stage, stores } = await openStage('raft');

@@ -43,10 +43,7 @@ function makeStores() {
     status.value = { ...status.value, run };
   };
   selectRun('first');
-  const start = (protocol: string): void => {
-    status.value = { ...status.value, protocol };
-  };
-  return { stores, selectRun, answers, start, observed, groups };
+  return { stores, selectRun, answers, observed, groups };
 }
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
@@ -80,11 +77,9 @@ test('discards the command results of the previous run, including those that arr
 });
 
 test('subscribes to other nodes’ trace events only while the current screen needs them', () => {
-  const { stores, start, observed } = makeStores();
-  for (const view of ['lobby', 'cluster', 'my-node'] as const) stores.navigation.chosenView.value = view;
-  start('gossip');
-  start('raft');
-  expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
+  const { stores, observed } = makeStores();
+  for (const view of ['lobby', 'cluster'] as const) stores.navigation.chosenView.value = view;
+  expect(observed.slice(-2)).toEqual(['nothing', 'run']);
 });
 
 test('clears the selected node when the next run starts', () => {

@@ -135,7 +135,7 @@ export function createStartAction(
     perform: (stores) => {
       const room = requireRoom(stores.room);
       stores.navigation.overlay.value = null;
-      stores.commands.setScenario(null);
+      stores.commands.setScript(null);
       stores.timeline.goToNow();
       latestTeachingSession.value?.end();
       // A new lesson must not inherit the example commands of the one that it replaces.

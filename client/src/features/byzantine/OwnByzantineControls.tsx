@@ -19,7 +19,6 @@ import {
 } from './ByzantineControls.js';
 import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
-import '../../screens/phone/my-node.css';
 import './byzantine.css';
 
 type Props = { readonly member: ClusterMember };

@@ -2,7 +2,6 @@ import { toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
 import { ByzantineControls, canMakeOwnNodeByzantine } from './ByzantineControls.js';
 import { EvidenceBanner, EvidenceList } from './Evidence.js';
-import { FaultNotice } from './FaultNotice.js';
 import { OwnByzantineControls } from './OwnByzantineControls.js';
 
 /** Lets users make nodes Byzantine, and shows the evidence against nodes that have equivocated. */
@@ -16,9 +15,5 @@ export const byzantine: Feature = {
     ownFault: (stores, { member }) =>
       toleratesByzantine(stores.cluster) &&
       canMakeOwnNodeByzantine(stores) && <OwnByzantineControls member={member} />,
-    aboveCommandInput: ({ cluster, navigation, roster: { self } }) =>
-      navigation.view.value === 'my-node' &&
-      toleratesByzantine(cluster) &&
-      self !== undefined && <FaultNotice self={self.id} />,
   },
 };

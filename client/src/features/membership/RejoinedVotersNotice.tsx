@@ -6,7 +6,6 @@ import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { canRestoreVoters, restoreVoters } from './actions.js';
 import { membershipText } from './text.js';
-import '../../screens/cluster/diagram/cluster.css';
 
 /**
  * A notice about voters that lost their identity and rejoined as new nodes, with a button for the host to
@@ -19,7 +18,7 @@ export function RejoinedVotersNotice() {
   const rejoined = findRejoinedVoters(roster.tabs, status.value.voters);
   if (rejoined.size === 0 || navigation.isProjector || viewStore.past.shown.value !== null) return null;
   return (
-    <div class="cluster-note" role="status">
+    <div class="prompt" role="status">
       <p class="hint">
         <Sentence text={text.rejoined([...rejoined.values()].map(({ name }) => markUpNodeName(name)))} />{' '}
         {canControl(cluster) && !canRestoreVoters({ cluster, roster }) && text.stopFirst}

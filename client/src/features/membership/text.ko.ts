@@ -4,11 +4,6 @@ import type { membershipText } from './text.js';
 
 export const membership: typeof membershipText.value = {
   button: '멤버십',
-  title: '멤버십과 리더',
-  voters: '투표 노드',
-  oldVoters: '이전 구성',
-  newVoters: '새 구성',
-  learners: '학습자(learner)',
   transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
   removeVoter: (name) => `${name} 투표권 회수`,
   replace: (gone, next) =>
@@ -22,7 +17,6 @@ export const membership: typeof membershipText.value = {
     `${appendKoreanParticle(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
   cancel: '취소',
   jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
-  allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
   majorityGone: (here, all) =>
     `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없다면 실행을 종료하고 다시 시작하세요. 새 실행은 빈 로그에서 시작합니다.`,
   rejoined: (who) =>

@@ -4,11 +4,6 @@ import { pluralize } from '../../ui/text/sentence.js';
 
 export const membershipText = defineText('membership', {
   button: 'Membership',
-  title: 'Membership and leader',
-  voters: 'Voters',
-  oldVoters: 'Old voters',
-  newVoters: 'New voters',
-  learners: 'Learners',
   transferLeadership: (name: string) => `Make ${name} leader`,
   removeVoter: (name: string) => `Remove voter ${name}`,
   replace: (offline: string, next: string) => `Replace ${offline} with ${next}`,
@@ -20,7 +15,6 @@ export const membershipText = defineText('membership', {
   catchingUp: (names: string) => `Waiting for ${names} to catch up with the log before voting.`,
   cancel: 'Cancel',
   jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
-  allVote: 'Every tab is a voter. Tabs that join later are listed here.',
   majorityGone: (here: number, all: number) =>
     `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. If they are permanently lost, stop the run and start a new one, which begins with an empty log.`,
   rejoined: (who: readonly string[]) =>

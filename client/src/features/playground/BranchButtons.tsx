@@ -3,7 +3,7 @@ import type { Action } from '../../screens/actions/action.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
-import { Menu } from '../../ui/Menu.js';
+import { Submenu } from '../../ui/Menu.js';
 import { describeAction } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';
@@ -24,33 +24,23 @@ export const undoLastAction: Action = {
   perform: ({ cluster, commands }) => commands.act(async () => cluster.rewind?.undo()),
 };
 
-/**
- * The controls that create a branch (an alternative history) of the simulation: from the displayed time while
- * that is in the past, and otherwise by taking back one of the user's actions.
- */
-export function BranchButtons({ rewind }: { readonly rewind: ClusterRewind }) {
-  const { viewStore, commands } = useStores();
-  const text = branchesText.value;
-  const past = viewStore.past.shown.value;
-  if (past === null) return <UndoMenu rewind={rewind} />;
-  return (
-    <div class="branch-here">
-      <Button kind="main" onClick={() => commands.act(() => rewind.branchAt(past.localMs))}>
-        {text.branchHere}
-      </Button>
-      <p class="hint">{text.branchHereHint}</p>
-    </div>
-  );
-}
+/** Creates a branch (an alternative history) of the simulation from the displayed time. */
+export const branchHere: Action = {
+  label: () => branchesText.value.branchHere,
+  title: () => branchesText.value.branchHereHint,
+  isAvailable: ({ cluster, viewStore }) => cluster.rewind !== null && viewStore.past.shown.value !== null,
+  perform: ({ cluster, viewStore }) => cluster.rewind?.branchAt(viewStore.localNowMs()),
+};
 
-function UndoMenu({ rewind }: { readonly rewind: ClusterRewind }) {
+/** The submenu that takes back one of the user's actions in a new branch. */
+export function UndoMenu({ rewind }: { readonly rewind: ClusterRewind }) {
   const stores = useStores();
   const text = branchesText.value;
   const actions = rewind.actions.value;
   if (actions.length === 0) return null;
   const listed = actions.filter(({ action }) => action.type !== 'stop').slice(-maxListedActions);
   return (
-    <Menu title={text.undoMenu}>
+    <Submenu title={text.undoMenu}>
       <ActionButton action={undoLastAction} />
       <p class="hint">{text.undoHint}</p>
       <hr />
@@ -60,6 +50,6 @@ function UndoMenu({ rewind }: { readonly rewind: ClusterRewind }) {
           {text.leftOut(describeAction(stores, each.action))}
         </Button>
       ))}
-    </Menu>
+    </Submenu>
   );
 }

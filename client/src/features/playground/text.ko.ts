@@ -83,8 +83,6 @@ export const playgroundSetup: typeof playgroundSetupText.value = {
   toggleVoter: '노드를 누르면 역할이 바뀝니다.',
   stopFirst: '노드 수나 역할을 바꾸려면 먼저 실행을 중지하세요.',
   nodeCount: '노드 수',
-  ownNode: '내 노드',
-  ownNodeTitle: '명령과 메시지를 이 노드에서 보냅니다',
   isGone: '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
   openRecording: '실행 기록 열기',
 };

@@ -87,8 +87,6 @@ export const playgroundSetupText = defineText('playgroundSetup', {
   toggleVoter: 'Select a node to change its role.',
   stopFirst: 'Stop the run to change the nodes or their roles.',
   nodeCount: 'Number of nodes',
-  ownNode: 'Your node',
-  ownNodeTitle: 'Your commands and messages are sent from this node',
   isGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
   openRecording: 'Open a recording',
 });

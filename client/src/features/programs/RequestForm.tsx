@@ -3,7 +3,6 @@ import { QuorateError } from '../../api/error.js';
 import type { Json } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getProgramId } from '../../protocols/custom/problem.js';
-import { commandFieldId } from '../../screens/commands/TextLineInput.js';
 import { commandText } from '../../screens/commands/text.js';
 import { type Stores, useStores } from '../../stores/index.js';
 import { canManageRoom, canTypeFreely } from '../../stores/room.js';
@@ -93,7 +92,6 @@ export function RequestForm() {
 }
 
 const codeAttributes = {
-  id: commandFieldId,
   class: 'mono',
   autocapitalize: 'off',
   autocomplete: 'off',

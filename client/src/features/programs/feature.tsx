@@ -15,18 +15,23 @@ export const programs: Feature = {
       stores.room !== null &&
       !isRunActive(stores.cluster) &&
       getLobbyProtocol(stores) === 'custom' && <ProgramChoice />,
-    clusterButtons: ({ cluster }) =>
-      cluster.rewind !== null &&
-      getProtocolKind(cluster) === 'custom' && (
-        <EditLink assignment={Object(cluster.status.value.options).assignment} />
-      ),
-    menuItems: () => <OfferButton />,
+    menuItems: ({ cluster }) => (
+      <>
+        {cluster.rewind !== null && getProtocolKind(cluster) === 'custom' && (
+          <EditLink assignment={Object(cluster.status.value.options).assignment} />
+        )}
+        <OfferButton />
+      </>
+    ),
     dialog: (_, { name }) =>
       name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />,
-    aboveCommandInput: ({ room, cluster }) =>
-      room !== null && isRunActive(cluster) && getProtocolKind(cluster) === 'custom' && <RunningCode />,
-    commandInput: ({ cluster }) =>
-      getProtocolKind(cluster) === 'custom' && <RequestForm key={cluster.status.value.run} />,
+    commandInput: ({ room, cluster }) =>
+      getProtocolKind(cluster) === 'custom' && (
+        <>
+          {room !== null && <RunningCode />}
+          <RequestForm key={cluster.status.value.run} />
+        </>
+      ),
   },
 };
 

@@ -8,8 +8,8 @@ export type LinkFaultKind = 'cut' | 'delay' | 'drop';
 
 type ClockInput = Extract<Fault, { readonly kind: 'clock' }>;
 
-/** The clock faults that the UI offers: a slow or fast rate, or a single jump ahead or back. */
-export type ClockFaultPreset = 'slow' | 'fast' | 'ahead' | 'back';
+/** The clock faults that the UI offers: a lease-breaking, slow or fast rate, or a single jump ahead or back. */
+export type ClockFaultPreset = 'crawl' | 'slow' | 'fast' | 'ahead' | 'back';
 const clockRates = { slow: 0.5, fast: 2 } as const;
 /**
  * The size of an injected clock jump, in real-time ms. It is long enough for the other nodes to elect a new
@@ -22,6 +22,7 @@ const clockJumpMs = 8_000;
  * time to cluster time.
  */
 export function createClockFault(preset: ClockFaultPreset, node: string, speed: number): ClockInput {
+  if (preset === 'crawl') return createLeaseBreakingClockFault(node, speed);
   if (preset === 'slow' || preset === 'fast') return { kind: 'clock', node, rate: clockRates[preset] };
   return { kind: 'clock', node, clockOffsetMs: (preset === 'ahead' ? 1 : -1) * clockJumpMs * speed };
 }

@@ -38,7 +38,9 @@ export function installKeyboardShortcuts(stores: Stores, getActions: () => reado
 
 /** Returns whether the focused element handles this key itself. */
 function takesKey(focused: Element, key: string, isClicked: boolean): boolean {
-  if (key === 'Escape') return focused.closest('.menu[open]') !== null;
+  const isInMenu = focused.closest('.menu[open], .context-menu') !== null;
+  if (key === 'Escape') return isInMenu;
+  if (isInMenu && key.startsWith('Arrow')) return true;
   if (focused.matches(fields)) return true;
   if (key === ' ') return !isClicked && focused.matches(buttons);
   // These keys scroll a dialog, such as a lesson's source code.

@@ -1,7 +1,7 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
-import { getAssignment, getHostName, isSpectator } from '../../stores/room.js';
+import { getAssignment, getHostName } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { setTheme, theme } from '../../ui/theme.js';
@@ -41,14 +41,6 @@ export const toggleProjector: Action = {
   perform: ({ navigation: { isProjectorMode } }) => {
     isProjectorMode.value = !isProjectorMode.value;
   },
-};
-
-const showView: Action = {
-  label: ({ room }) => shortcutText.value[room === null ? 'showStandaloneView' : 'showView'],
-  shortcut: { keys: ['1', '2', '3'], when: ({ room }, key) => key !== '3' || !isSpectator(room) },
-  isAvailable: ({ viewStore }) => !viewStore.isFinished,
-  perform: ({ navigation }, key) =>
-    navigation.show(key === '1' ? 'lobby' : key === '2' ? 'cluster' : 'my-node'),
 };
 
 export const toggleRoomCode = {
@@ -104,7 +96,6 @@ export function getPageActions(
   const roomActions = [
     togglePause,
     toggleProjector,
-    showView,
     toggleRoomCode,
     ...features.value.flatMap(({ actions = [] }) => actions),
   ];

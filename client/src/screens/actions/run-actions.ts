@@ -1,28 +1,26 @@
-import { getRunId } from '../../cluster/cluster.js';
+import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../model/membership/tabs.js';
 import { computeReplayRange, type ReplayRange } from '../../model/timeline/timeline-position.js';
 import type { Stores } from '../../stores/index.js';
-import { getRoomInfo } from '../../stores/room.js';
+import { canTypeFreely, getRoomInfo } from '../../stores/room.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { safetyText } from '../cluster/safety/text.js';
 import { runControlsText } from '../cluster/text.js';
-import { commandFieldId } from '../commands/TextLineInput.js';
 import type { Action } from './action.js';
 import { controlRun } from './action.js';
+import { actionText } from './action.text.js';
 import { shortcutText } from './text.js';
 
 /* The actions of the screens that show a run. */
 
-const focusCommandInput: Action = {
-  label: () => shortcutText.value.focusCommand,
+export const typeCommand: Action = {
+  label: ({ cluster }) => actionText.value[getProtocolKind(cluster) === 'custom' ? 'request' : 'type'],
   shortcut: { keys: ['c'] },
-  isAvailable: ({ cluster }) => cluster.control !== null,
-  perform: () => {
-    const field = document.getElementById(commandFieldId);
-    const folded = field?.closest('details') ?? null;
-    if (folded !== null) folded.open = true;
-    field?.focus();
-  },
+  isAvailable: ({ cluster, room }) =>
+    cluster.control !== null && (canTypeFreely(room) || getProtocolKind(cluster) === 'custom'),
+  disabledReason: ({ cluster, commands }) =>
+    getProtocolKind(cluster) === 'custom' ? null : commands.sendDisabledReason(),
+  perform: ({ navigation }) => navigation.toggleOverlay('command'),
 };
 
 const selectAdjacentNode: Action = {
@@ -89,7 +87,7 @@ export const goToNow: Action = {
   perform: ({ timeline }) => timeline.goToNow(),
 };
 
-export const runActions: readonly Action[] = [focusCommandInput, selectAdjacentNode, stepBack, goToNow];
+export const runActions: readonly Action[] = [typeCommand, selectAdjacentNode, stepBack, goToNow];
 
 // This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
 export const clearFaults: Action = {
@@ -101,7 +99,7 @@ export const clearFaults: Action = {
   },
   disabledReason: ({ commands }) => commands.hostOnlyReason(),
   perform: controlRun((control, run, { commands }) => {
-    commands.setScenario(null);
+    commands.setScript(null);
     return control.clearFaults(run);
   }),
 };

@@ -1,4 +1,5 @@
-import { Slot } from '../feature.js';
+import { ActionBar } from '../actions/ActionBar.js';
+import { SubjectMenu } from '../actions/SubjectMenu.js';
 import { ClusterPanel } from './diagram/ClusterPanel.js';
 import { HeadlineBar } from './headline/HeadlineBar.js';
 import { ResultsPane } from './results/ResultsPane.js';
@@ -11,7 +12,8 @@ export function ClusterView() {
       <HeadlineBar />
       <ClusterPanel hasInspector />
       <div class="cluster-view-footer">
-        <Slot name="clusterButtons" />
+        <ActionBar />
+        <SubjectMenu />
       </div>
       <ResultsPane />
     </main>

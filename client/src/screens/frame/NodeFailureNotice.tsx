@@ -18,14 +18,12 @@ const joinAsNewNode: Action = {
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {
-  const { room, connection, navigation } = useStores();
+  const { room, connection } = useStores();
   const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = nodeFailureText.value;
   const { kind, reason } = failure;
   const isDiskUnreadable = kind === 'unreadable-disk';
-  // That screen explains a program's error in the user's language, and has its own restart button.
-  if (kind === 'program' && navigation.view.value === 'my-node') return null;
   return (
     <section class="prompt">
       <div role="alert">

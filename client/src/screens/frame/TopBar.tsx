@@ -37,7 +37,6 @@ import { getInvitation } from '../lobby/invite/invite.js';
 import { openMembersDialog } from '../lobby/members/MembersDialog.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
-import { openNodeDetails } from '../phone/NodeDetails.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
@@ -56,7 +55,7 @@ export function TopBar() {
   const hasTabs = !useIsPageReplaced();
   const hasRunControls = showsRunControls(stores);
   const hasSpeed = hasRunControls && !isNarrow;
-  const views = listViews(stores, hasSpeed);
+  const views: readonly ViewName[] = getCurrentGroup(room) === null ? ['lobby', 'cluster'] : [];
   const isCrowded = hasRunControls || isNarrow;
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
@@ -72,8 +71,6 @@ export function TopBar() {
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
         {hasRunControls && isNarrow && <RunSpeed />}
-        {hasSpeed && hasTabs && <ActionButton action={showOwnNode} />}
-        {isNarrow && hasTabs && <ActionButton action={openNodeDetails} />}
         {isCrowded && otherPage}
         {connection === null && <EditorLink />}
         <ActionButton action={toggleRoomCode} />
@@ -98,12 +95,6 @@ const openProjector: Action = {
     const page = window.open(formatRoute('watch', getInvitation(room)), 'quorate-projector');
     if (page === null) commands.actionError.value = lobbyText.peek().blocked;
   },
-};
-
-const showOwnNode: Action = {
-  isAvailable: ({ room }) => getCurrentGroup(room) === null,
-  label: () => viewsText.value['my-node'],
-  perform: ({ navigation }) => navigation.show('my-node'),
 };
 
 function RunChip() {
@@ -142,13 +133,6 @@ function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) 
   return parts
     .filter((part) => part !== false)
     .map((part, i) => <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>);
-}
-
-function listViews({ room }: Stores<'room'>, hasSpeed: boolean): readonly ViewName[] {
-  const group = getCurrentGroup(room);
-  if (group !== null) return group.own ? ['cluster', 'my-node'] : ['cluster'];
-  // The speed slider takes the place of the tab for the user's own node.
-  return hasSpeed ? ['lobby', 'cluster'] : ['lobby', 'cluster', 'my-node'];
 }
 
 function ViewTabs({ views }: { readonly views: readonly ViewName[] }) {

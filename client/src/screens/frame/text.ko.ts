@@ -10,7 +10,6 @@ export const views: typeof viewsText.value = {
   lobby: '방',
   setup: '준비',
   cluster: '클러스터',
-  'my-node': '내 노드',
   label: '화면',
   notLoaded:
     '서버가 업데이트되었거나 응답하지 않아 이 화면을 불러오지 못했습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',

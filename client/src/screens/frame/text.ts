@@ -11,7 +11,6 @@ export const viewsText = defineText('views', {
   lobby: 'Room',
   setup: 'Setup',
   cluster: 'Cluster',
-  'my-node': 'My node',
   label: 'Views',
   notLoaded:
     'This screen did not load, because the server was updated or unreachable. When the server is running, reload this tab.',

@@ -19,7 +19,7 @@ export const common: typeof commonText.value = {
   notCopied: '브라우저가 복사를 차단했습니다. 위의 내용을 선택해서 직접 복사하세요.',
   defaultPresets: {
     topic: '점심은 무엇으로 할까요?',
-    values: ['김밥', '불고기', '피자', '국수'],
+    values: ['피자', '녹차', '국밥'],
     allowFreeText: false,
   },
 };

@@ -23,7 +23,7 @@ export const commonText = defineText('common', {
    */
   defaultPresets: {
     topic: 'What is for lunch?',
-    values: ['kimbap', 'bulgogi', 'pizza', 'noodles'],
+    values: ['pizza', 'tea', 'soup'],
     allowFreeText: false,
   },
 });

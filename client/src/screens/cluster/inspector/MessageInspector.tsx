@@ -46,11 +46,7 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
         <div class="part faults">
           <h3>{text.thisMessage}</h3>
           <div class="buttons">
-            <Slot name="messageButtons" props={{ message: inFlight }}>
-              {messageStepKinds.map((how) => (
-                <ActionButton key={how} action={stepMessage(how, inFlight)} />
-              ))}
-            </Slot>
+            <MessageStepButtons message={inFlight} />
           </div>
           {inFlight.endMs !== null && (
             <p class="hint">
@@ -63,14 +59,28 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
         <div class="part faults">
           <h3>{text.laterMessages(from, to)}</h3>
           <div class="buttons">
-            {linkFaults.map((kind) => (
-              <ActionButton key={kind} action={toggleOneWayFault(kind, message)} />
-            ))}
+            <LinkFaultButtons message={message} />
           </div>
         </div>
       )}
     </>
   );
+}
+
+/** The buttons that deliver, duplicate, delay or drop a message while the run is paused. */
+export function MessageStepButtons({ message }: { readonly message: TrackedMessage }) {
+  return (
+    <Slot name="messageButtons" props={{ message }}>
+      {messageStepKinds.map((how) => (
+        <ActionButton key={how} action={stepMessage(how, message)} />
+      ))}
+    </Slot>
+  );
+}
+
+/** The buttons that toggle a fault for all later messages on a message's link. */
+export function LinkFaultButtons({ message }: { readonly message: TrackedMessage }) {
+  return linkFaults.map((kind) => <ActionButton key={kind} action={toggleOneWayFault(kind, message)} />);
 }
 
 /**

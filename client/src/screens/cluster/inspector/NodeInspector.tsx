@@ -20,25 +20,22 @@ import type { ClusterMember } from '../../members.js';
 import { describeMemberState, useClusterMembers } from '../../members.js';
 import { runControlsText } from '../text.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
-import { NodeFaultControls } from './NodeFaultControls.js';
-import { removeFaults, submitFromNode } from './node-actions.js';
+import { removeFaults } from './node-actions.js';
 import { PendingEventsSection } from './PendingEvents.js';
 import { faultsText, inspectorText } from './text.js';
 import '../../../ui/styles/diagram.css';
 import './inspector.css';
 
 /**
- * The inspector's content for a node: its controls, its pending messages and timers, and its full state.
+ * The inspector's content for a node: its pending messages and timers, and its full state.
  * Frequently changing content has a fixed height, so that the buttons do not move.
  */
 export function NodeInspector({ node }: { readonly node: string }) {
-  const { cluster } = useStores();
   const member = useClusterMembers().find(({ id }) => id === node);
   if (member === undefined) return <p class="part empty">{faultsText.value.hasLeft}</p>;
   return (
     <>
       <NodeHead member={member} />
-      {cluster.control !== null && <NodeFaultControls member={member} />}
       <PendingEventsSection node={member.id} name={member.name} />
       <NodeStateFields member={member} />
       <ActiveFaults />
@@ -69,7 +66,6 @@ function NodeHead(props: { readonly member: ClusterMember }) {
         <h2 class="clip">{member.name}</h2>
         <p>{about}</p>
       </div>
-      <ActionButton action={submitFromNode(member)} />
     </div>
   );
 }

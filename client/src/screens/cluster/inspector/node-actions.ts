@@ -1,7 +1,8 @@
 import { getOwn } from '@quorate/shared/core';
 import { anyNodeWildcard } from '@quorate/shared/faults';
 import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
-import type { ActiveFault, Fault, ManualStepRequest } from '../../../api/types.js';
+import { formatCommandText } from '@quorate/shared/store';
+import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../../api/types.js';
 import {
   canControl,
   getProtocolKind,
@@ -18,45 +19,40 @@ import {
   presetDelayMs,
   presetDropRate,
 } from '../../../model/faults/node-faults.js';
+import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { isNextMessageOnLink } from '../../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { Stores } from '../../../stores/index.js';
-import { getPresets, getRoomInfo } from '../../../stores/room.js';
+import { getRoomInfo } from '../../../stores/room.js';
 import { errorsText } from '../../../stores/text.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRun } from '../../actions/action.js';
+import { actionText } from '../../actions/action.text.js';
 import type { ClusterMember } from '../../members.js';
 import { getRunProtocolText } from '../../run-protocol.js';
 import { stepText } from '../playback/text.js';
-import { faultsText, inspectorText, messageText } from './text.js';
+import { faultsText, messageText } from './text.js';
 
 /* The actions on one node, one message or one timer. */
 
 /** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
 export function crashOrRestart(member: ClusterMember): Action {
-  const isRestart = (stores: Stores): boolean =>
-    !isNodeShownAsRunning(member.look) && crashDeniedReason(stores, member) === null;
+  const isRestart = !isNodeShownAsRunning(member.look);
   return {
-    label: (stores) => faultsText.value[isRestart(stores) ? 'restart' : 'crash'],
-    kind: (stores) => (isRestart(stores) ? 'main' : 'fault'),
-    disabledReason: (stores) =>
-      isRestart(stores)
-        ? cannotRestartReason(member)
-        : (crashDeniedReason(stores, member) ?? nodeDownDisabledReason(member)),
-    perform: controlRun((control, _, stores) =>
-      isRestart(stores) ? control.restart(member.id) : control.crash(member.id),
-    ),
+    label: () => faultsText.value[isRestart ? 'restart' : 'crash'],
+    kind: () => (isRestart ? 'main' : 'plain'),
+    isAvailable: (stores) => canCrash(stores, member),
+    disabledReason: () => (isRestart ? cannotRestartReason(member) : null),
+    perform: controlRun((control) => (isRestart ? control.restart(member.id) : control.crash(member.id))),
   };
 }
 
-/** Returns why this tab may not crash or restart the node, or null if it may. */
-export function crashDeniedReason({ cluster, room, commands }: Stores, member: ClusterMember): string | null {
-  const isPast = commands.historyDisabledReason();
-  if (isPast !== null || canControl(cluster)) return isPast;
-  if (!member.isSelf) return faultsText.value.notYours;
-  return getRoomInfo(room)?.studentPermissions === 'nothing' ? faultsText.value.notAllowed : null;
+/** Returns whether this tab may crash the node and cut its links. */
+function canCrash({ cluster, room }: Stores, { isSelf }: ClusterMember): boolean {
+  if (cluster.control === null) return false;
+  return canControl(cluster) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
 }
 
 /** Returns the reason to show on a disabled button if the node has crashed or left, and null otherwise. */
@@ -71,12 +67,38 @@ function cannotRestartReason({ look, tab }: ClusterMember): string | null {
   return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
 }
 
-export function isolateNode(member: ClusterMember): Action {
-  const alreadyIsolated = ({ cluster, roster }: Stores): string | null =>
-    isNodeIsolated(member.id, roster.nodes.value, cluster.faults.value) ? faultsText.value.alreadyCut : null;
+/** Cuts all of a node's links, or restores them. Students may do this to their own node. */
+export function cutOrRestoreLinks(member: ClusterMember): Action {
+  const { id, isSelf } = member;
+  const findCuts = ({ cluster, roster }: Stores): readonly ActiveFault[] => {
+    const faults = cluster.faults.value;
+    return canControl(cluster) && isNodeIsolated(id, roster.nodes.value, faults)
+      ? faults.filter(({ fault }) => fault.kind === 'cut' && [fault.from, fault.to].includes(id))
+      : findActiveFaultsBetween(faults, 'cut', id, anyNodeWildcard);
+  };
+  const isCut = (stores: Stores): boolean => findCuts(stores).length > 0;
   return {
-    ...toggleLinkFault('cut', member, anyNodeWildcard, alreadyIsolated),
-    label: () => faultsText.value.isolate,
+    label: (stores) => actionText.value[isCut(stores) ? 'restore' : isSelf ? 'cutOwn' : 'cut'],
+    kind: (stores) => (isCut(stores) ? 'main' : 'plain'),
+    isAvailable: (stores) => canCrash(stores, member),
+    perform: toggleFaults(findCuts, () => createBidirectionalFaults('cut', id, anyNodeWildcard)).perform,
+  };
+}
+
+/** Separates some nodes from all others. The partition replaces all earlier cuts. */
+export function partitionNodes(side: readonly string[]): Action {
+  const listRest = ({ roster }: Stores) => roster.nodes.value.filter((id) => !side.includes(id));
+  return {
+    label: () => actionText.value.partition,
+    kind: () => 'fault',
+    disabledReason: (stores) => (listRest(stores).length === 0 ? actionText.value.needsOtherSide : null),
+    perform: controlRun(({ faults }, run, stores) => {
+      const kept = stores.cluster.faults.value.flatMap(({ fault }) => (fault.kind === 'cut' ? [] : fault));
+      return faults.set(
+        [...kept, ...createPartitionFaults(side, listRest(stores), stores.roster.clients)],
+        run,
+      );
+    }),
   };
 }
 
@@ -119,19 +141,14 @@ export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Acti
 }
 
 /** Toggles a fault on both directions of a link. An active fault can be removed even if the node is down. */
-function toggleLinkFault(
-  kind: LinkFaultKind,
-  member: ClusterMember,
-  other: string,
-  cannotAddReason: (stores: Stores) => string | null = () => null,
-): Omit<Action, 'label'> {
+function toggleLinkFault(kind: LinkFaultKind, member: ClusterMember, other: string): Omit<Action, 'label'> {
   const findActive = ({ cluster }: Stores) =>
     findActiveFaultsBetween(cluster.faults.value, kind, member.id, other);
   return {
     ...toggleFaults(findActive, () => createBidirectionalFaults(kind, member.id, other)),
     disabledReason: (stores) =>
       stores.commands.controlsDisabledReason() ??
-      (findActive(stores).length > 0 ? null : (nodeDownDisabledReason(member) ?? cannotAddReason(stores))),
+      (findActive(stores).length > 0 ? null : nodeDownDisabledReason(member)),
   };
 }
 
@@ -160,21 +177,28 @@ export function removeFaults(ids: readonly string[]): Action {
   };
 }
 
-/** Makes a node submit, broadcast or propose a preset value. Neighbouring nodes get different values. */
-export function submitFromNode(member: ClusterMember): Action {
-  const getValue = ({ room, roster }: Stores): string => {
-    const { values } = getPresets(room);
-    return values.at(roster.nodes.value.indexOf(member.id) % values.length) ?? member.name;
-  };
+/** Makes a node submit, broadcast or propose a value. */
+export function submitValueVia({ id, isSelf }: ClusterMember, value: string): Action {
   return {
-    label: (stores) => inspectorText.value.submit(redact(getValue(stores))),
-    isAvailable: ({ cluster }) => canControl(cluster) && getProtocolKind(cluster) !== 'custom',
-    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? nodeDownDisabledReason(member),
-    perform: controlRun((control, run, stores) =>
-      getProtocolKind(stores.cluster) === 'decision'
-        ? control.propose(member.id, getValue(stores), run)
-        : control.broadcast(member.id, getValue(stores), run),
-    ),
+    label: () => redact(value),
+    perform: controlRun(async (control, run, { cluster, commands }) => {
+      if (isSelf) commands.sendMessage(value);
+      else if (getProtocolKind(cluster) === 'decision') await control.propose(id, value, run);
+      else await control.broadcast(id, value, run);
+    }),
+  };
+}
+
+/** Makes a node submit a store command. Another tab's node reports the result only in its trace. */
+export function submitCommandVia({ id }: ClusterMember, command: Command): Action {
+  return {
+    label: () => redact(formatCommandText(command)),
+    isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'log',
+    perform: controlRun(async (control, run, { commands }) => {
+      const client = control.clientOf(id);
+      if (client === null) await control.submit(id, command, run);
+      else commands.submit(command, client);
+    }),
   };
 }
 
@@ -227,9 +251,31 @@ export function toggleOneWayFault(kind: 'delay' | 'duplicate' | 'cut', { from, t
 }
 
 export function fireTimer(node: string, timer: string): Action {
-  const describe = ({ cluster }: Stores) =>
-    stepText.value.fireTitle(getOwn(getRunProtocolText(cluster).timers, timer) ?? timer);
-  return { ...step({ node, fire: timer }), label: () => stepText.value.fire, title: describe };
+  return {
+    ...step({ node, fire: timer }),
+    label: () => stepText.value.fire,
+    title: (stores) => describeFiring(stores, timer),
+  };
+}
+
+/** Fires a timer whether or not the run is paused. */
+export function expireTimer(node: string, timer: string): Action {
+  return {
+    label: (stores) => describeFiring(stores, timer),
+    perform: controlRun(async (control, run, { cluster }) => {
+      const { paused } = cluster.readStatus();
+      if (!paused) await control.pause(run);
+      try {
+        await control.step({ node, fire: timer }, run);
+      } finally {
+        if (!paused) await control.resume(run);
+      }
+    }),
+  };
+}
+
+function describeFiring({ cluster }: Stores, timer: string): string {
+  return stepText.value.fireTitle(getOwn(getRunProtocolText(cluster).timers, timer) ?? timer);
 }
 
 /** Returns the name of a message's type in the running protocol's terms. */

@@ -1,15 +1,10 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { epochColourIndex } from '../../../model/layout/diagram-style.js';
 import { useCluster, useStores } from '../../../stores/index.js';
-import { canTypeFreely } from '../../../stores/room.js';
 import { elideCommonPrefix } from '../../../ui/abbreviate.js';
 import { redact } from '../../../ui/redaction/redact.js';
-import { commonText } from '../../../ui/text/common.text.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { MessageStatusLine, PresetButtons } from '../../commands/MessageControls.js';
-import { ProtocolInput } from '../../commands/ProtocolInput.js';
-import { commandText } from '../../commands/text.js';
-import { findPanel, getAvailablePanels, Slot } from '../../feature.js';
+import { findPanel, getAvailablePanels } from '../../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { UserText } from '../../UserText.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
@@ -26,12 +21,11 @@ import './results.css';
  * new commands below it.
  */
 export function ResultsPane() {
-  const { cluster, selection } = useStores();
+  const { selection } = useStores();
   return (
     <div class="panel results-pane">
       <ViolationAlert />
       {selection.inspected.value === null ? <SelectedPanel /> : <Inspector />}
-      {cluster.control !== null && <CommandInput />}
     </div>
   );
 }
@@ -70,26 +64,6 @@ function SelectedPanel() {
 
 /** The names of the panels below which the list of committed commands is shown. */
 const logPanels = ['history', 'nodes'];
-
-/** A text input, or buttons with preset values if this tab may not type its own. */
-function CommandInput() {
-  const { room, roster } = useStores();
-  return (
-    <div class="results-input">
-      <Slot name="aboveCommandInput" />
-      <Slot name="commandInput">
-        {canTypeFreely(room) ? (
-          <ProtocolInput title={commandText.value.title(roster.self?.name ?? commonText.value.you)} />
-        ) : (
-          <div>
-            <PresetButtons />
-            <MessageStatusLine />
-          </div>
-        )}
-      </Slot>
-    </div>
-  );
-}
 
 /** Renders the state of each node, such as its log. */
 export function NodeStates() {

@@ -9,39 +9,26 @@ import { SlotPicture, useRunEvents } from '../../../features/byzantine/manual/Sl
 import { readSlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
 import { phaseNames } from '../../../features/byzantine/manual/text.js';
 import { type Action, ActionButton, controlRun } from '../../../screens/actions/action.js';
-import type { Panel } from '../../../screens/feature.js';
-import { type Stores, useCluster } from '../../../stores/index.js';
-import { createScenarioAction } from '../scenario.js';
+import { useCluster } from '../../../stores/index.js';
+import { runScript } from '../run-script.js';
 import { text } from './text.js';
 import './manual-play.css';
 
 /** The positions of the replicas that the user can play. */
 const roles = { primary: [0], backup: [1], both: [0, 1] };
 
-function isAvailable({ cluster }: Stores): boolean {
-  return cluster.rewind !== null && toleratesByzantine(cluster);
-}
-
-/** The playground's panel for playing Byzantine PBFT replicas by hand. */
-export const manualPlayPanel: Panel = {
-  name: 'manual-play',
-  label: () => text.value.label,
-  isAvailable,
-  Content: ManualPlayPanel,
-};
-
 export const openManualPlay: Action = {
   label: () => text.value.open,
-  isAvailable,
-  perform: ({ navigation }) => {
-    navigation.panel.value = manualPlayPanel.name;
-  },
+  isAvailable: ({ cluster }) => cluster.rewind !== null && toleratesByzantine(cluster),
+  perform: ({ navigation }) => navigation.toggleOverlay('manual-play'),
 };
 
-function ManualPlayPanel() {
+/** The playground's dialog for playing Byzantine PBFT replicas by hand. */
+export function ManualPlayDialog() {
   const slot = useCluster().byzantineNodes.value.find(({ play, ended }) => play && !ended)?.play?.slot;
   return (
-    <section class="panel manual-play" aria-label={text.value.label}>
+    <section class="manual-play" aria-label={text.value.label}>
+      <h2>{text.value.label}</h2>
       {slot !== undefined && <CurrentPhase slot={slot} />}
       <p class="muted">{slot === undefined ? text.value.introduction : text.value.again}</p>
       <div class="buttons">
@@ -85,21 +72,21 @@ function CurrentPhase({ slot }: { readonly slot: ContestedSlot }) {
 
 /** Starts a new run of four replicas in which the user has the role. */
 function startAs(role: keyof typeof roles): Action {
-  return createScenarioAction({
-    name: `play-${role}`,
+  return {
     label: () => text.value.roles[role],
     disabledReason: ({ cluster }) => (cluster.nodes.value.length < 4 ? text.value.needsFour : null),
-    setUp: async (stage) => {
-      const { speed } = stage.status;
-      const replicas = takeNodes(4, stage.nodes);
-      await stage.stop();
-      await startContestedSlot(
-        stage,
-        replicas,
-        replicas.filter((_, i) => roles[role].includes(i)),
-        { isSecret: false },
-      );
-      await stage.setSpeed(speed);
-    },
-  });
+    perform: (stores) =>
+      runScript(stores, async (stage) => {
+        const { speed } = stage.status;
+        const replicas = takeNodes(4, stage.nodes);
+        await stage.stop();
+        await startContestedSlot(
+          stage,
+          replicas,
+          replicas.filter((_, i) => roles[role].includes(i)),
+          { isSecret: false },
+        );
+        await stage.setSpeed(speed);
+      }),
+  };
 }

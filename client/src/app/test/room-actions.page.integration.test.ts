@@ -2,30 +2,30 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/interrupted-proposal.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
-import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { Stage } from '../../activities/stage/stage.js';
-import { getPoll } from '../../classroom/polls/poll-state.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { findLeaders } from '../../model/narration/current-state.js';
-import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { type Action, isActionAvailable, performAction } from '../../screens/actions/action.js';
 import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
+import {
+  crashOrRestart,
+  cutOrRestoreLinks,
+  expireTimer,
+  partitionNodes,
+  skewClock,
+  submitCommandVia,
+} from '../../screens/cluster/inspector/node-actions.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
+import { getClusterMembers } from '../../screens/members.js';
 import type { Stores } from '../../stores/index.js';
-import { getPresets, requireRoom } from '../../stores/room.js';
-import { scenarios } from '../scenarios/all.js';
-import { leaderCrashScenario } from '../scenarios/leader-crash/scenario.js';
-import { getShownLeader, needsLeader } from '../scenarios/preconditions.js';
-import { createScenarioAction, type Scenario, scenarioDelay, startScenario } from '../scenarios/scenario.js';
+import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
-/*
- * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
- * screen, in a simulated room.
- */
+/* Performs the actions of the bar and the menus in a simulated room. */
 
 beforeEach(() => stubBrowser());
 
@@ -37,8 +37,8 @@ function connectionOf({ connection }: Stores): SimulatedConnection {
 const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
 
 /**
- * Starts a protocol in slow motion and returns the UI model of the host's tab, or that of a student with full
- * permissions. The first five tabs vote. Waits until they are running and any leader has been elected.
+ * Starts a protocol in slow motion and returns the UI model of the host's tab, or that of a student.
+ * The first five tabs vote. Waits until they are running and any leader has been elected.
  */
 async function openScreen(
   protocol: string,
@@ -49,7 +49,6 @@ async function openScreen(
   await (role === 'host' ? app.host('Ada') : app.join(simulatedRoomCode, 'Ada'));
   const stores = createTabStores(app);
   const { quorate } = app.sim.host;
-  if (role === 'student') await app.sim.waitFor(quorate.setStudentPermissions('everything'));
   const voters = app.sim.tabs.slice(0, 5).map(({ id }) => id);
   await app.sim.waitFor(quorate.start({ protocol, voters, options: getChosenOptions(protocol) }));
   await app.sim.waitFor(quorate.speed.set(1 / 20));
@@ -87,22 +86,28 @@ async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['
   expect(stores.commands.actionError.value).toBeNull();
 }
 
-function scenarioNamed(name: string): Scenario {
-  return scenarios.find((each) => each.name === name) ?? expect.fail(`there is no scenario ${name}`);
+function getMember(stores: Stores, node = stores.roster.self?.id) {
+  return getClusterMembers(stores).find(({ id }) => id === node) ?? expect.fail(`${node} is not shown`);
 }
 
-function press(stores: Stores, name: string): void {
-  const action = createScenarioAction(scenarioNamed(name));
-  expect([action.isAvailable?.(stores), action.disabledReason?.(stores)]).toEqual([true, null]);
-  action.perform(stores, null);
+const crashOwnBroadcast = ({ roster }: Stores) => crashWhileBroadcasting(roster.self?.id ?? '');
+
+/** Performs an action that must be on offer, and waits until it has succeeded. */
+async function press(stores: Stores, action: Action): Promise<void> {
+  expect([isActionAvailable(action, stores), action.disabledReason?.(stores) ?? null]).toEqual([true, null]);
+  const onSettled = vi.fn();
+  stores.commands.act(() => Promise.resolve(action.perform(stores, null)).finally(onSettled));
+  await advanceTimeUntilFound('the action ends', () => onSettled.mock.calls.length > 0);
+  await vi.advanceTimersByTimeAsync(300);
+  expect(stores.commands.actionError.value).toBeNull();
 }
 
-test.each(isFull ? ['raft', 'multi-paxos', 'zab', 'pbft'] : ['raft'])(
-  '%s: another leader is elected after the scenario has crashed the leader',
+test.each(isFull ? ['raft', 'multi-paxos', 'zab'] : ['raft'])(
+  '%s: another leader is elected after its menu has crashed the leader',
   async (protocol) => {
     const stores = await openScreen(protocol, 4);
     const [leader] = findLeaders(narrationOf(stores));
-    press(stores, 'crash');
+    await press(stores, crashOrRestart(getMember(stores, leader)));
     expect(await waitForEvent(stores, 'crashed')).toMatchObject({ leader });
     await advanceTimeUntilFound('another node leads', () =>
       findLeaders(narrationOf(stores)).some((node) => node !== leader),
@@ -110,37 +115,13 @@ test.each(isFull ? ['raft', 'multi-paxos', 'zab', 'pbft'] : ['raft'])(
   },
 );
 
-test('a student with full permissions cannot start the scenarios that act as other nodes', async () => {
-  const listDisabled = async (protocol: string): Promise<readonly string[]> => {
-    const stores = await openScreen(protocol, 4, 'student');
-    await advanceTimeUntilFound('the screen shows the leader', () => needsLeader(stores) === null);
-    return scenarios
-      .filter((each) => each.isAvailable?.(stores) && createScenarioAction(each).disabledReason?.(stores))
-      .map(({ name }) => name);
-  };
-  expect(await listDisabled('multi-paxos')).toEqual(['stale-read']);
-  expect(await listDisabled('pbft')).toContain('equivocation');
-});
-
-test('the slow-clock scenario cannot be started while too few followers are running to elect a leader', async () => {
-  const stores = await openScreen('multi-paxos', 3);
-  const { sim, quorate } = connectionOf(stores);
-  const [leader] = findLeaders(narrationOf(stores));
-  await sim.waitFor(quorate.crash(sim.tabs.find(({ id }) => id !== leader)?.id));
-  expect(
-    await advanceTimeUntilFound('it is disabled', () => scenarioNamed('stale-read').disabledReason?.(stores)),
-  ).toBe('Too few voters are running to elect another leader.');
-});
-
-test('starting a scenario dismisses the previous poll result', async () => {
+test('firing a follower’s election timer makes it the leader, and leaves the run running', async () => {
   const stores = await openScreen('raft', 3);
-  const { sim, quorate } = connectionOf(stores);
-  await sim.waitFor(quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }));
-  stores.commands.act(() => requireRoom(stores.room).api.polls.reveal(0));
-  await advanceTimeUntilFound('the result is revealed', () => getPoll(stores.room)?.phase === 'revealed');
-  await advanceTimeUntilFound('the screen shows the leader', () => needsLeader(stores) === null);
-  press(stores, 'minority');
-  await advanceTimeUntilFound('the poll is dismissed', () => getPoll(stores.room) === null);
+  await vi.advanceTimersByTimeAsync(3_000);
+  const follower = stores.roster.nodes.value.find((id) => !findLeaders(narrationOf(stores)).includes(id));
+  await press(stores, expireTimer(follower ?? '', 'election'));
+  await advanceTimeUntilFound('it leads', () => findLeaders(narrationOf(stores)).join() === follower);
+  expect(stores.cluster.readStatus().paused).toBe(false);
 });
 
 test('the on-screen headline reports that the leader is not responding when its tab freezes', async () => {
@@ -170,9 +151,22 @@ test('the on-screen headline reports that the leader is not responding when its 
   );
 });
 
-test('the slow-clock scenario makes the old leader serve a stale read', async () => {
+test('an almost stopped clock and a partition make the old leader serve a stale read', async () => {
   const stores = await openScreen('multi-paxos', 3);
-  press(stores, 'stale-read');
+  const leader = getMember(stores, findLeaders(narrationOf(stores))[0]);
+  const writer = getMember(
+    stores,
+    stores.roster.nodes.value.find((id) => id !== leader.id),
+  );
+  const path = '/lunch';
+  await press(stores, submitCommandVia(writer, { op: 'put', path, value: 'pizza' }));
+  await press(stores, skewClock(leader, 'crawl'));
+  // A person takes a few seconds between the menus.
+  await vi.advanceTimersByTimeAsync(3_000);
+  await press(stores, partitionNodes([leader.id]));
+  await press(stores, submitCommandVia(writer, { op: 'put', path, value: 'tea' }));
+  await vi.advanceTimersByTimeAsync(3_000);
+  await press(stores, submitCommandVia(leader, { op: 'get', path }));
   await advanceTimeUntilFound('an invariant is violated', () =>
     connectionOf(stores)
       .quorate.safety()
@@ -181,25 +175,9 @@ test('the slow-clock scenario makes the old leader serve a stale read', async ()
   await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
-test('the Byzantine scenario makes the primary equivocate', async () => {
-  const stores = await openScreen('pbft', 4);
-  const [leader = ''] = findLeaders(narrationOf(stores));
-  press(stores, 'equivocation');
-  expect(await waitForEvent(stores, 'equivocation')).toMatchObject({ node: leader });
-  await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
-});
-
-test('the Byzantine scenario works in a room with a single preset word', async () => {
-  const stores = await openScreen('pbft', 4);
-  const { sim, quorate } = connectionOf(stores);
-  await sim.waitFor(quorate.setPresets({ ...getPresets(stores.room), values: ['pizza'] }));
-  press(stores, 'equivocation');
-  expect(await waitForEvent(stores, 'equivocation')).toMatchObject({ node: sim.host.id });
-});
-
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const stores = await openScreen('best-effort', 5);
-  press(stores, 'mid-broadcast-crash');
+  await press(stores, crashOwnBroadcast(stores));
   await resumeAfterCrash(stores);
   const { sim, quorate } = connectionOf(stores);
   await sim.waitFor(quorate.restart());
@@ -210,48 +188,42 @@ test.each(['reliable', 'gossip'])(
   '%s broadcast delivers to all nodes even if the sender crashes part-way',
   async (protocol) => {
     const stores = await openScreen(protocol, 5);
-    press(stores, 'mid-broadcast-crash');
+    await press(stores, crashOwnBroadcast(stores));
     await resumeAfterCrash(stores);
     await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
   },
 );
 
-const classScenarios = [
-  ['best-effort', 'mid-broadcast-crash', 14],
-  ['reliable', 'mid-broadcast-crash', 9],
-  ['reliable', 'mid-broadcast-crash', 14],
-  ['gossip', 'mid-broadcast-crash', 12],
-  ['raft', 'crash', 14],
-  ['multi-paxos', 'stale-read', 14],
-  ['pbft', 'equivocation', 14],
+const classSizes = [
+  ['best-effort', 14],
+  ['reliable', 9],
+  ['reliable', 14],
+  ['gossip', 12],
 ] as const;
 
-test.each(isFull ? classScenarios : classScenarios.slice(0, 1))(
-  '%s: the %s scenario completes in a room of %i tabs with non-voters',
-  async (protocol, scenario, tabs) => {
+test.each(isFull ? classSizes : classSizes.slice(0, 1))(
+  '%s: a mid-broadcast crash completes in a room of %i tabs with non-voters',
+  async (protocol, tabs) => {
     const stores = await openScreen(protocol, tabs);
-    const onSettled = vi.fn();
-    stores.commands.act(() => startScenario(scenarioNamed(scenario), stores).finally(onSettled));
-    await advanceTimeUntilFound('the scenario ends', () => onSettled.mock.calls.length > 0);
-    expect(stores.commands.actionError.value).toBeNull();
+    await press(stores, crashOwnBroadcast(stores));
   },
 );
 
 if (isFull)
   test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
     const stores = await openScreen('gossip', 13);
-    expect(scenarioNamed('mid-broadcast-crash').disabledReason?.(stores)).toContain('gossip lesson');
+    expect(crashOwnBroadcast(stores).disabledReason?.(stores)).toContain('gossip lesson');
     connectionOf(stores).sim.tab(12).close();
     await advanceTimeUntilFound(
       'it is enabled',
-      () => scenarioNamed('mid-broadcast-crash').disabledReason?.(stores) === null,
+      () => crashOwnBroadcast(stores).disabledReason?.(stores) === null,
     );
   });
 
 test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
   const stores = await openScreen('best-effort', 3);
   const { sim, quorate } = connectionOf(stores);
-  press(stores, 'mid-broadcast-crash');
+  performAction(crashOwnBroadcast(stores), stores);
   await advanceTimeUntilFound('the message is sent', () => narrationOf(stores).broadcasts.size > 0);
   await sim.waitFor(quorate.stop());
   await sim.waitFor(quorate.start({ protocol: 'best-effort' }));
@@ -276,47 +248,12 @@ test('the Paxos timeline shows both phases of an interrupted proposal and of the
   await expectTimeline(stores, 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 
-/** Sets up the named UI fixture, adds a new tab that does not vote, and returns that tab's UI model. */
-async function lateJoinerScreen(name: string): Promise<Stores> {
-  vi.stubGlobal('innerWidth', 390);
-  const app = new SimulatedConnection(6, 5);
-  await app.join(simulatedRoomCode, 'Jun');
-  await app.rejoinAfter((sim) => setUpUiFixture(name, sim));
-  return createTabStores(app);
-}
-
-const recaps = [
-  ['leader-crashed', ['committed', 'crashed']],
-  ['healed', ['elected', 'committed']],
-  ['two-leaders', ['cut', 'elected', 'committed']],
-] as const;
-
-test.each(isFull ? recaps : recaps.slice(0, 1))(
-  '%s: a device that joins late sees a summary of earlier events',
-  async (name, kinds) => {
-    const stores = await lateJoinerScreen(name);
-    const summary = await advanceTimeUntilFound('the summary is available', () => {
-      const lateJoin = stores.timeline.lateJoin;
-      const events =
-        lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(stores), lateJoin.value.joinedMs);
-      return events.length === kinds.length && events;
-    });
-    expect(summary.map(({ kind }) => kind)).toEqual(kinds);
-  },
-);
-
-test('Crash the leader names a leader that ignores the command, and continues without it', async () => {
+test('cutting its links replaces a leader that ignores remote commands', async () => {
   const stores = await openScreen('raft', 5);
-  const leader = getShownLeader(stores);
+  const [leader] = findLeaders(narrationOf(stores));
   pranks.disobey(connectionOf(stores).sim.tabs.find(({ id }) => id === leader) ?? expect.fail('no leader'));
-  const first = startScenario(leaderCrashScenario, stores);
-  await vi.advanceTimersByTimeAsync(20_000);
-  expect(scenarioDelay.value?.nodes).toEqual([leader]);
-  const second = scenarioDelay.value?.continueWithout();
-  await advanceTimeUntilFound(
-    'another leader is elected',
-    () => needsLeader(stores) === null && getShownLeader(stores) !== leader,
+  await press(stores, cutOrRestoreLinks(getMember(stores, leader)));
+  await advanceTimeUntilFound('another node leads', () =>
+    findLeaders(narrationOf(stores)).some((node) => node !== leader),
   );
-  await Promise.all([first, second]);
-  expect(scenarioDelay.value).toBeNull();
 });

@@ -1,5 +1,0 @@
-import { defineText } from '../../../ui/text/language.js';
-
-export const text = defineText('equivocationScenario', {
-  label: 'Secret Byzantine node',
-});

@@ -1,8 +1,0 @@
-import { defineText } from '../../../ui/text/language.js';
-
-export const text = defineText('midBroadcastCrashScenario', {
-  label: 'Crash sender mid-broadcast',
-  title: 'Your node broadcasts a message and crashes after reaching only some of the others',
-  tooManyTabs: (limit: number) => `With more than ${limit} tabs, use the gossip lesson instead.`,
-  message: 'hello',
-});
