@@ -1,12 +1,13 @@
-import { computed } from '@preact/signals';
+import { computed, type ReadonlySignal } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { ClusterStatus } from '../api/types.js';
-import { useStores } from '../stores/index.js';
+import { rootFontPx, smallFontPx } from '../ui/font.js';
 import { useSize } from '../ui/hooks/useSize.js';
 import { drawFigure, type Figure, fitCanvas } from './figure.js';
-import { ShapeView } from './ShapeView.js';
-import { fontSize, type Shape } from './shapes.js';
+import { type SelectHandler, ShapeView } from './ShapeView.js';
+import { clamp, fontSize, type Shape, type Size } from './shapes.js';
 import { figureText } from './text.js';
 import './figure.css';
 
@@ -17,39 +18,67 @@ type Props = {
   /** Returns the figure. It may throw, because the trace comes from other tabs. */
   readonly getFigure: () => Figure | null;
   readonly label: string;
-  readonly canInspect: boolean;
+  readonly onSelect?: SelectHandler | undefined;
+  /** The run whose speed and pauses the markers of messages follow. */
+  readonly playback?: ReadonlySignal<ClusterStatus>;
+  /**
+   * For a figure that adapts to any canvas: the size beyond which it is magnified. Such a figure is never scaled
+   * below the page's smallest text.
+   */
+  readonly preferredSize?: Size;
+  /** Renders the moving shapes, behind the others. `scale` is in CSS pixels per figure unit. */
+  readonly renderMotion?: (shapes: readonly Shape[], size: Size, scale: number) => ComponentChildren;
 };
 
 /** Shows a figure at the size of its container, which the figure never changes. */
-export function FigureView({ getFigure, label, canInspect }: Props) {
-  const { cluster, selection } = useStores();
+export function FigureView({ getFigure, label, onSelect, playback, preferredSize, renderMotion }: Props) {
   const { ref, size } = useSize<HTMLElement>();
-  const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-  const canvas = fitCanvas(size, (maxFontSizeRem * remPx) / fontSize);
+  const canvas = useMemo(() => chooseCanvas(size, preferredSize), [size, preferredSize]);
   // As a signal, the style follows each pause without redrawing the figure.
-  const style = useMemo(() => computed(() => formatPlaybackStyle(cluster.status.value)), [cluster]);
+  const style = useMemo(() => computed(() => playback && formatPlaybackStyle(playback.value)), [playback]);
   const shapes = useShapes(() => {
     const figure = size.width > 0 && size.height > 0 ? getFigure() : null;
-    return figure === null
-      ? []
-      : drawFigure(figure, canvas).filter(({ type }) => canInspect || type !== 'target');
+    return figure === null ? [] : drawFigure(figure, canvas);
   });
   return (
     <figure class="figure" ref={ref} style={style}>
       {shapes === null && <p class="muted">{figureText.value.failed}</p>}
       {shapes !== null && shapes.length > 0 && (
-        <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`} font-size={fontSize} aria-label={label}>
-          {shapes.map((shape, i) => (
-            <ShapeView
-              key={shape.type === 'marker' ? shape.key : i}
-              shape={shape}
-              onInspect={(subject) => selection.inspect(subject)}
-            />
-          ))}
-        </svg>
+        <>
+          {renderMotion?.(shapes, size, size.width / canvas.width)}
+          <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`} font-size={fontSize} aria-label={label}>
+            {[...new Map(shapes.map((shape) => [getKey(shape), shape]))].map(([key, shape]) => (
+              <ShapeView key={key} shape={shape} onSelect={onSelect} />
+            ))}
+          </svg>
+        </>
       )}
     </figure>
   );
+}
+
+function chooseCanvas(element: Size, preferred: Size | undefined): Size {
+  const maxScale = (maxFontSizeRem * rootFontPx()) / fontSize;
+  if (preferred === undefined) return fitCanvas(element, maxScale);
+  const fit = Math.min(element.width / preferred.width, element.height / preferred.height);
+  const scale = clamp(fit, smallFontPx() / fontSize, maxScale);
+  return { width: element.width / scale, height: element.height / scale };
+}
+
+/** Identifies a shape across drawings, so that a button keeps the focus and an unchanged shape is not repainted. */
+function getKey(shape: Shape): string {
+  switch (shape.type) {
+    case 'path':
+      return shape.paint + shape.d;
+    case 'text':
+      return `${shape.x} ${shape.y} ${shape.text}`;
+    case 'target':
+      return `${shape.box.x} ${shape.box.y}`;
+    case 'marker':
+      return shape.key;
+    case 'moving':
+      return shape.type;
+  }
 }
 
 function formatPlaybackStyle({ speed, paused }: ClusterStatus): string {

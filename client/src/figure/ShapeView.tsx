@@ -5,10 +5,13 @@ import './figure.css';
 
 const colourTokens = { plain: 'text', muted: 'muted', fault: 'fault', good: 'good', inverse: 'on-epoch' };
 
-type Props = { readonly shape: Shape; readonly onInspect: (subject: InspectorSubject) => void };
+/** Handles a click on a node or a message. `anchor` is its position in the window. */
+export type SelectHandler = (subject: InspectorSubject, anchor: DOMRect) => void;
+
+type Props = { readonly shape: Shape; readonly onSelect?: SelectHandler | undefined };
 
 /** Renders one shape as an SVG element. */
-export function ShapeView({ shape, onInspect }: Props) {
+export function ShapeView({ shape, onSelect }: Props) {
   switch (shape.type) {
     case 'path':
       return (
@@ -38,10 +41,13 @@ export function ShapeView({ shape, onInspect }: Props) {
       const style = { color: getColour(tone), '--travel': `${to.x - from.x}px ${to.y - from.y}px` };
       return <circle class="figure-marker" cx={from.x} cy={from.y} r={5} style={style} />;
     }
+    case 'moving':
+      return null;
     case 'target':
+      if (onSelect === undefined) return null;
       return (
         <foreignObject {...shape.box} class="figure-target">
-          <button type="button" aria-label={shape.label} onClick={() => onInspect(shape.subject)} />
+          <button type="button" aria-label={shape.label} onClick={({ currentTarget }) => onSelect(shape.subject, currentTarget.getBoundingClientRect())} />
         </foreignObject>
       );
   }

@@ -33,7 +33,17 @@ export type TextStyle = {
 
 export type TextShape = Point & TextStyle & { readonly type: 'text'; readonly text: string };
 
+/** An interval of cluster time, in ms. */
+export type Interval = { readonly fromMs: number; readonly untilMs: number };
+
+/** A shape that depends on the cluster's clock. It is painted on a canvas, so that the rest is not drawn again. */
+export type MovingShape = { readonly type: 'moving'; readonly during: Interval } & (
+  | { readonly kind: 'timer'; readonly centre: Point; readonly radius: number }
+  | { readonly kind: 'message'; readonly from: Point; readonly to: Point; readonly tone: Tone; readonly isFaint: boolean }
+);
+
 export type Shape =
+  | MovingShape
   | TextShape
   | { readonly type: 'path'; readonly d: string; readonly paint: Paint; readonly tone: Tone }
   /** A dot that travels along a link in one message delay. */
@@ -44,7 +54,7 @@ export type Shape =
       readonly to: Point;
       readonly tone: Tone;
     }
-  /** An invisible button that opens the inspector. */
+  /** An invisible button that selects a node or a message. */
   | {
       readonly type: 'target';
       readonly box: Box;
@@ -64,10 +74,17 @@ const advances: readonly (readonly [RegExp, number])[] = [
   [/[\x20-\u024f]/, 0.67],
 ];
 
+const asciiAdvances = Array.from({ length: 128 }, (_, code) => getAdvance(String.fromCharCode(code)));
+
+function getAdvance(letter: string): number {
+  if (/\p{Extended_Pictographic}/u.test(letter)) return 1.3;
+  return advances.find(([pattern]) => pattern.test(letter))?.[1] ?? 0.95;
+}
+
 /** Estimates the width of a line of text. It needs no browser, so unit tests can check a layout. */
 export function estimateWidth(text: string): number {
   let ems = 0;
-  for (const letter of text) ems += advances.find(([pattern]) => pattern.test(letter))?.[1] ?? 0.95;
+  for (const letter of text) ems += asciiAdvances[letter.charCodeAt(0)] ?? getAdvance(letter);
   return ems * fontSize;
 }
 

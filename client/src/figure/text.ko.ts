@@ -5,6 +5,8 @@ export const figure: typeof figureText.value = {
   client: '클라이언트',
   crashed: '다운',
   byzantine: '비잔틴',
+  you: '나',
+  others: (count) => `외 ${count}개`,
   healed: '파티션 복구됨',
   partition: '파티션',
   count: (count, total) => `${total}표 중 ${count}표`,

@@ -5,6 +5,8 @@ export const figureText = defineText('figure', {
   client: 'Client',
   crashed: 'crashed',
   byzantine: 'Byzantine',
+  you: 'you',
+  others: (count: number) => `${count} more`,
   healed: 'partition healed',
   partition: 'partition',
   count: (count: number, total: number) => `${count} of ${total}`,

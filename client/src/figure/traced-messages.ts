@@ -1,5 +1,6 @@
 import { clientInstanceName, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { getContentKey } from '../model/view-state/flights.js';
 import type { TrackedMessage } from '../model/view-state/state.js';
 
 /**
@@ -61,10 +62,6 @@ export function listTracedMessages(
     ...waiting,
     ...events.flatMap((event) => (event.type === 'sentLocally' ? describeLocal(event) : [])),
   ].sort((a, b) => a.clock - b.clock);
-}
-
-function getContentKey({ node, incarnation, to, info }: EventOf<'sent' | 'held'>): string {
-  return JSON.stringify([node, incarnation, to, info]);
 }
 
 function describe({

@@ -9,6 +9,12 @@ export const idleView: ProtocolView = {
     combineText({ name: '', description: '', diagramNote: '', columns: [], stateTitle: '' }),
   ),
   trace: {},
+  figure: {
+    describeNode: () => ({ role: '' }),
+    describeMessage: () => ({ label: '' }),
+    getLog: () => ({ length: 0, getCell: () => ({}) }),
+    getLogHeading: () => '',
+  },
   diagram: plainDiagram,
   describeRun: () => null,
   describeNode: () => ({ number: 0, isPending: false, role: '' }),

@@ -8,6 +8,7 @@ import type { QuorumConfig } from '../model/membership/voters.js';
 import type { TraceRules } from '../model/trace-rules.js';
 import type { TrackedMessage, ViewState } from '../model/view-state/state.js';
 import type { HeadlineRules } from './common/log/headline.js';
+import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';
 
 /**
@@ -17,6 +18,7 @@ import type { ProtocolText } from './protocol-text.js';
 export type ProtocolView = {
   readonly text: ReadonlySignal<ProtocolText>;
   readonly trace: TraceRules;
+  readonly figure: ProtocolFigure;
   readonly diagram: DiagramStyle;
   /** Returns the headline for the current state of the run, or null if there is nothing to report. */
   readonly describeRun: (run: NarratedRun) => ExplainedSentence | null;

@@ -6,6 +6,8 @@ import {
   drawPath,
   drawText,
   formatArc,
+  type Interval,
+  type Paint,
   type Point,
   type Shape,
   type Tone,
@@ -23,21 +25,32 @@ export type Actor = {
   readonly value?: string | undefined;
   /** The colour of the circle. Without one, the circle is hollow. */
   readonly tone?: Tone | undefined;
+  /** Draws the circle dashed, because the node does not know that its value is final. */
+  readonly isTentative?: boolean | undefined;
+  /** Whether this is the viewer's node. */
+  readonly isSelf?: boolean;
   readonly isLeader?: boolean;
+  /** Whether the node does not respond, although it is not known to have crashed. */
+  readonly isSilent?: boolean;
   readonly isCrashed?: boolean;
   readonly isByzantine?: boolean;
-  /** The remaining fraction of a timeout, shown as a ring. */
-  readonly timer?: number | undefined;
+  /** A timeout, shown as a ring: the fraction that remains, or the interval over which it runs out. */
+  readonly timer?: number | Interval | undefined;
   /** The lines under the name. False and undefined are skipped. */
   readonly details?: readonly (Detail | string | false | undefined)[];
+  /** Replaces the whole caption. */
+  readonly caption?: readonly Detail[];
 };
 
 export const nodeRadius = 25;
+/** The smallest circle that shows its value. */
+export const minValueRadius = 21;
 export const crownHeight = 14;
 export const crownWidth = 16;
 
 /** Returns the lines of an actor's caption: its name, its faults and its details. */
-export function listCaptionLines({ name, isCrashed, isByzantine, details = [] }: Actor): readonly Detail[] {
+export function listCaptionLines({ name, isCrashed, isByzantine, details = [], caption }: Actor): readonly Detail[] {
+  if (caption !== undefined) return caption;
   const { crashed, byzantine } = figureText.value;
   const faults = [isCrashed && crashed, isByzantine && byzantine];
   return [
@@ -47,30 +60,33 @@ export function listCaptionLines({ name, isCrashed, isByzantine, details = [] }:
   ];
 }
 
-/** Draws a client as a laptop, or a node as a circle. Only a circle of the full radius shows its value. */
+/** Draws a client as a laptop, or a node as a circle. */
 export function drawActor(actor: Actor, centre: Point, radius = nodeRadius): readonly Shape[] {
   if (actor.isClient) return drawLaptop(centre, radius);
-  const { id, name, tone, timer, isCrashed } = actor;
-  const value = radius < nodeRadius ? undefined : actor.value;
-  const isFilled = tone !== undefined && !isCrashed;
-  const shapes = [
-    isCrashed
-      ? drawCircle(centre, radius, 'dashed', 'fault')
-      : drawCircle(centre, radius, isFilled ? 'solid' : 'outline', tone ?? 'muted'),
-  ];
+  const { id, name, timer, isCrashed } = actor;
+  const value = radius < minValueRadius ? undefined : actor.value;
+  const [paint, circleTone, textTone] = getCircleStyle(actor);
+  const shapes = [drawCircle(centre, radius, paint, circleTone)];
   if (value !== undefined)
-    shapes.push(
-      drawText(truncate(value, 2 * radius), centre, { tone: isFilled ? 'inverse' : 'muted', isBold: true }),
-    );
+    shapes.push(drawText(truncate(value, 2 * radius), centre, { tone: textTone, isBold: true }));
   else if (isCrashed) shapes.push(drawCross(centre, radius / 3));
   if (actor.isByzantine) shapes.push(drawCircle(centre, radius + 3, 'thick', 'fault'));
-  if (timer !== undefined && timer > 0) shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
+  if (typeof timer === 'object')
+    shapes.push({ type: 'moving', kind: 'timer', centre, radius: radius + 4, during: timer });
+  else if (timer !== undefined && timer > 0) shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
   if (actor.isLeader && !isCrashed)
     shapes.push(
-      drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid', tone),
+      drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid'),
     );
   const box = centreBox(centre, { width: 2 * radius, height: 2 * radius });
   return [...shapes, { type: 'target', box, label: name, subject: { node: id } }];
+}
+
+function getCircleStyle({ tone, isCrashed, isSilent, isTentative }: Actor): readonly [Paint, circle: Tone, text: Tone | 'inverse'] {
+  if (isCrashed) return ['dashed', 'fault', 'muted'];
+  if (isSilent) return ['dashed', 'muted', 'muted'];
+  if (tone === undefined) return ['outline', 'muted', 'muted'];
+  return isTentative ? ['dashed', tone, tone] : ['solid', tone, 'inverse'];
 }
 
 function drawLaptop({ x, y }: Point, radius: number): readonly Shape[] {

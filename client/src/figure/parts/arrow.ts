@@ -9,6 +9,7 @@ import {
   drawText,
   estimateWidth,
   getDirection,
+  type Interval,
   interpolate,
   lineHeight,
   type Point,
@@ -23,6 +24,10 @@ import type { TracedMessage } from '../traced-messages.js';
 export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked'> & {
   readonly label?: string | undefined;
   readonly tone?: Tone | undefined;
+  /** Whether this is routine traffic, such as a heartbeat. Between nodes, it is only a small moving dot. */
+  readonly isFaint?: boolean;
+  /** When a message in flight leaves and arrives. By default, it takes one message delay from when it is drawn. */
+  readonly during?: Interval | undefined;
 };
 
 /** How far along its link a message gets that does not arrive. */
@@ -34,7 +39,13 @@ const unsentDistance = 9;
  * Draws a message: solid once delivered, and dashed on its way. A lost message ends in a cross. One that was
  * never sent has a cross at its sender, and no arrowhead.
  */
-export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: Point): readonly Shape[] {
+export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[] {
+  const { id, fate, tone = 'muted', during, isFaint = false } = arrow;
+  const marker: Shape =
+    during === undefined
+      ? { type: 'marker', key: id, from, to, tone }
+      : { type: 'moving', kind: 'message', from, to, tone, during, isFaint };
+  if (isFaint && during !== undefined) return [marker];
   if (fate === 'lost') {
     const end = interpolate(from, to, lossFraction);
     return [drawLine(from, end, 'dashed-line', tone), drawCross(end)];
@@ -50,7 +61,7 @@ export function drawArrow({ id, fate, tone = 'muted' }: Arrow, from: Point, to: 
   return [
     drawLine(from, to, 'dashed-line', tone),
     drawPath(head, 'outline', tone),
-    fate === 'inFlight' ? { type: 'marker', key: id, from, to, tone } : drawCircle(from, 4, 'solid', tone),
+    fate === 'inFlight' ? marker : drawCircle(from, 4, 'solid', tone),
   ];
 }
 
@@ -71,7 +82,7 @@ export function measureLabel(lines: readonly string[]): Size {
   return { width: Math.max(...lines.map(estimateWidth)) + 14, height: lines.length * lineHeight + 4 };
 }
 
-/** Draws a message's label in a rounded box, which opens the message in the inspector. */
+/** Draws a message's label in a rounded box, which selects the message. */
 export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
   const { tone = 'muted', tracked } = arrow;
   const lines = listLabelLines(arrow);

@@ -1,9 +1,11 @@
 import {
+  drawBox,
   drawCircle,
   drawPath,
   drawText,
   estimateWidth,
   formatArc,
+  getCentre,
   type Point,
   type Shape,
   type Tone,
@@ -16,11 +18,14 @@ export type Detail = {
   readonly tone?: Tone | undefined;
   readonly isBold?: boolean;
   readonly isStruck?: boolean;
+  /** Draws the text on a solid background, which marks the viewer's own node. */
+  readonly isBadge?: boolean;
   readonly icon?: { readonly width: number; draw(left: Point): readonly Shape[] };
 };
 
 const iconGap = 4;
 const voteWidth = 11;
+const badgePadding = 7;
 
 /** Returns a count such as "2 of 3" after a dot for each voter. It is green from `quorum` votes. */
 export function voteCount(
@@ -55,12 +60,18 @@ export function disk(text: string, tone: Tone = 'plain'): Detail {
   return { text, tone, icon: { width: 14, draw } };
 }
 
-export function measureDetail({ text, icon }: Detail): number {
+export function measureDetail({ text, icon, isBadge }: Detail): number {
+  if (isBadge) return estimateWidth(text) + 2 * badgePadding;
   return estimateWidth(text) + (icon === undefined ? 0 : icon.width + iconGap);
 }
 
 /** Draws a detail to the right of a point. */
-export function drawDetail({ text, icon, tone = 'muted', ...style }: Detail, left: Point): readonly Shape[] {
+export function drawDetail(detail: Detail, left: Point): readonly Shape[] {
+  const { text, icon, isBadge, tone = 'muted', ...style } = detail;
+  if (isBadge) {
+    const box = { x: left.x, y: left.y - 7.5, width: measureDetail(detail), height: 15 };
+    return [drawBox(box, 'solid', tone, 8), drawText(text, getCentre(box), { ...style, tone: 'inverse' })];
+  }
   const x = left.x + (icon === undefined ? 0 : icon.width + iconGap);
   return [...(icon?.draw(left) ?? []), drawText(text, { x, y: left.y }, { ...style, tone, align: 'start' })];
 }

@@ -28,11 +28,15 @@ const maxRepeatCost = 15;
 /** Maximum number of equal messages that may each have a label. */
 const maxRepeats = 3;
 
-/** Draws each distinct label where it hides least, and repeats it on equal messages that have space for it. */
+/**
+ * Draws each distinct label where it hides least, and repeats it on equal messages that have space for it. With
+ * `mayOmit`, a label that would cover an obstacle or another label is left out.
+ */
 export function drawLabels(
   routes: readonly Route[],
   obstacles: readonly Box[],
   bounds: Box,
+  mayOmit = false,
 ): readonly Shape[] {
   const chosen: Candidate[] = [];
   const strokes = new Map(routes.map((route) => [route, sampleRoute(route)]));
@@ -49,7 +53,7 @@ export function drawLabels(
         cost: rank / 2 + 10 * sumOverlaps(box, taken) + sumOverlaps(box, lines),
       }));
     });
-    return candidates.toSorted((a, b) => a.cost - b.cost)[0];
+    return candidates.filter(({ box }) => !mayOmit || sumOverlaps(box, taken) === 0).toSorted((a, b) => a.cost - b.cost)[0];
   };
   const getText = ({ arrow }: Route): string => listLabelLines(arrow).join();
   const texts = [...new Set(routes.map(getText))].filter((text) => text !== '');

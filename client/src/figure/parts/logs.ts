@@ -30,6 +30,7 @@ export type LogCell = {
 export type LogRow = {
   readonly name: string;
   readonly isCrashed?: boolean;
+  readonly isSelf?: boolean;
   readonly cells: readonly LogCell[];
   /** Shown after the last column, such as the state that results from the log. */
   readonly note?: Detail | undefined;
@@ -46,11 +47,17 @@ export type Logs = {
   /** Reserves a line in each row for overwritten and skipped entries. */
   readonly hasHistory?: boolean;
   readonly noteWidth?: number;
+  /** The width of each column, if they differ. A column that is too narrow for text shows only colours. */
+  readonly widths?: readonly number[];
+  readonly nameWidth?: number;
 };
 
-const nameWidth = 60;
 const cellWidths = { min: 62, max: 96 };
 const cellHeight = 19;
+export const logRowHeight = cellHeight + 2.5;
+const minTextWidth = 24;
+/** The extra width of a column in which overwritten entries stand beside their replacements. */
+export const overwrittenWidth = 42;
 
 /** Returns a panel with a row of numbered entries for each node, as in Figure 6 of the Raft paper. */
 export function logs(spec: Logs): Panel {
@@ -58,15 +65,19 @@ export function logs(spec: Logs): Panel {
     rows,
     columns,
     noteWidth = 0,
+    nameWidth = 60,
+    widths,
     heading = figureText.value.index,
     legend = getDefaultLegend(rows),
   } = spec;
   const headings =
     typeof columns === 'number' ? Array.from({ length: columns }, (_, i) => `${i + 1}`) : columns;
   const fixed = { width: nameWidth + noteWidth, height: (legend === null ? 1 : 2) * lineHeight };
-  const minRowHeight = cellHeight + (spec.hasHistory ? lineHeight + 3 : 2.5);
+  const minRowHeight = spec.hasHistory ? cellHeight + lineHeight + 3 : logRowHeight;
+  const sumWidths = (count: number, cellWidth: number): number =>
+    widths?.slice(0, count).reduce((sum, width) => sum + width, 0) ?? count * cellWidth;
   const getSize = (cellWidth: number, rowHeight: number) => ({
-    width: fixed.width + headings.length * cellWidth,
+    width: fixed.width + sumWidths(headings.length, cellWidth),
     height: fixed.height + rows.length * rowHeight,
   });
   const draw = (bounds: Box): readonly Shape[] => {
@@ -74,14 +85,14 @@ export function logs(spec: Logs): Panel {
     const rowHeight = Math.min(minRowHeight + 12, (bounds.height - fixed.height) / rows.length);
     const height = cellHeight + (rowHeight - minRowHeight) / 2;
     const box = centreBox(getCentre(bounds), getSize(width, rowHeight));
-    const getX = (column: number): number => box.x + nameWidth + column * width;
-    const drawRow = ({ name, isCrashed, cells, note }: LogRow, row: number): readonly Shape[] => {
+    const getX = (column: number): number => box.x + nameWidth + sumWidths(column, width);
+    const drawRow = ({ name, isCrashed, isSelf = false, cells, note }: LogRow, row: number): readonly Shape[] => {
       const y = box.y + lineHeight + row * rowHeight + 1;
       const tone = isCrashed ? 'fault' : 'plain';
       return [
-        drawText(name, { x: box.x, y: y + height / 2 }, { align: 'start', isBold: true, tone }),
+        ...drawDetail({ text: name, isBold: true, isBadge: isSelf, tone }, { x: box.x, y: y + height / 2 }),
         ...headings.flatMap((_, i) =>
-          drawMarkedCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: width - 4, height }, spec),
+          drawMarkedCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: getX(i + 1) - getX(i) - 4, height }, spec),
         ),
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];
@@ -90,7 +101,7 @@ export function logs(spec: Logs): Panel {
     const committed = rows.flatMap(({ cells }) => cells).find(({ isCommitted }) => isCommitted);
     return [
       drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),
-      ...headings.map((text, i) => drawText(text, { x: getX(i + 0.5), y }, { tone: 'muted' })),
+      ...headings.map((text, i) => drawText(text, { x: (getX(i) + getX(i + 1)) / 2, y }, { tone: 'muted' })),
       ...rows.flatMap(drawRow),
       ...(legend !== null && committed !== undefined ? drawLegend(legend, committed.tone ?? 1, box) : []),
     ];
@@ -105,6 +116,13 @@ function getDefaultLegend(rows: readonly LogRow[]): string {
 
 function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {
   const frame = centreBox(getCentre(box), { width: box.width + 4, height: box.height + 4 });
+  const { text, overwritten } = cell;
+  if (box.width < minTextWidth) return drawCell(cell, box, spec).filter(({ type }) => type !== 'text');
+  if (spec.widths !== undefined && text !== undefined && overwritten !== undefined)
+    return [
+      ...drawCell({ overwritten }, { ...box, width: overwrittenWidth - 2 }, spec),
+      ...drawCell(cell, { ...box, x: box.x + overwrittenWidth, width: box.width - overwrittenWidth }, spec),
+    ];
   return [...drawCell(cell, box, spec), ...(cell.isMarked ? [drawBox(frame, 'thick', 'plain', 6)] : [])];
 }
 

@@ -32,6 +32,10 @@ export type Network = {
   readonly arrows?: readonly Arrow[];
   /** Numbers the labels in the order of `arrows`. Labels with the same first line share a number. */
   readonly isNumbered?: boolean;
+  /** Omits the labels for which there is no free space. */
+  readonly mayOmitLabels?: boolean;
+  /** Pairs of actors that are neighbours in an overlay network. */
+  readonly links?: readonly (readonly [string, string])[];
   /** Pairs of actors whose link is cut. */
   readonly cuts?: readonly (readonly [string, string])[];
   /** The position of a vertical partition line, as a fraction of the width. */
@@ -66,7 +70,7 @@ type PlacedActor = {
 
 /** Distance between parallel arrows. */
 const laneWidth = 14;
-const captionGap = 6;
+export const captionGap = 6;
 
 /** Returns a panel of nodes and clients with labelled messages between them. */
 export function network(spec: Network): Panel {
@@ -74,23 +78,23 @@ export function network(spec: Network): Panel {
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {
-  const { actors, cuts = [], radius = nodeRadius } = spec;
+  const { actors, links = [], cuts = [], radius = nodeRadius } = spec;
   const arrows = listArrows(spec);
+  const drawn = arrows.filter(({ isFaint }) => !isFaint);
   const placed = actors.map((actor) => placeActor(actor, radius, box));
   const findEnds = (...ids: readonly string[]) =>
     ids.map((id) => placed.find(({ actor }) => actor.id === id));
   const routes = arrows.flatMap((arrow): readonly Route[] => {
     const [from, to] = findEnds(arrow.from, arrow.to);
     if (from === undefined || to === undefined || from === to) return [];
-    const offset = getLaneOffset(arrow, arrows);
+    const offset = arrow.isFaint ? 0 : getLaneOffset(arrow, drawn) * Math.min(1, radius / 12);
     return [{ arrow, offset, ...connect(from, to, offset, radius) }];
   });
-  const cutLinks = cuts.flatMap((ids) => {
+  const findLine = (ids: readonly string[]) => {
     const [a, b] = findEnds(...ids);
-    if (a === undefined || b === undefined) return [];
-    const { from, to } = connect(a, b, 0, radius);
-    return [drawLine(from, to, 'dashed-line', 'fault'), drawCross(interpolate(from, to, 0.5))];
-  });
+    return a === undefined || b === undefined ? [] : connect(a, b, 0, radius);
+  };
+  const cutLinks = cuts.flatMap(findLine).flatMap(({ from, to }) => [drawLine(from, to, 'dashed-line', 'fault'), drawCross(interpolate(from, to, 0.5))]);
   const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
   const obstacles = [
     ...placed.flatMap(({ body, caption }) => [body, caption]),
@@ -100,10 +104,11 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
   ];
   return [
     ...background,
+    ...links.flatMap(findLine).map(({ from, to }) => drawLine(from, to, 'guide')),
     ...cutLinks,
     ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
     ...placed.flatMap((each) => [...drawActor(each.actor, each.centre, radius), ...drawCaption(each)]),
-    ...drawLabels(routes, obstacles, box),
+    ...drawLabels(routes.filter(({ arrow }) => !arrow.isFaint), obstacles, box, spec.mayOmitLabels),
   ];
 }
 
@@ -128,7 +133,7 @@ function placeActor(actor: Actor & Place, radius: number, box: Box): PlacedActor
   };
   const lines = listCaptionLines(actor);
   const centred = centreBox(centre, {
-    width: Math.max(...lines.map(measureDetail)),
+    width: Math.max(0, ...lines.map(measureDetail)),
     height: lines.length * lineHeight,
   });
   const shifts = {

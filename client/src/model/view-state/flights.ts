@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { MessageFaultKind, MessageId, MessageLossReason, TraceEvent } from '@quorate/shared/trace';
 import { maxCompletedMessages, maxInFlightMessages, type TrackedMessage, type ViewState } from './state.js';
 
@@ -17,11 +17,21 @@ const maxTransitMs = 2500;
 /** Maximum number of faults recorded per message. More markers would be illegible. */
 const maxFaultMarks = 16;
 
+const maxHeldMessages = 100;
+
 type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
+
+const open = { endMs: null, end: 'in-transit', reason: null, appliedFaults: [] } as const;
+
+/** Identifies a held message, which gets an id only when it is sent. */
+export function getContentKey({ node, incarnation, to, info }: Of<'sent' | 'held'>): string {
+  return JSON.stringify([node, incarnation, to, info]);
+}
 
 /** Updates the status of messages (sent, queued, delivered or lost) from one batch of trace events. */
 export class InFlightMessageTracker {
   readonly #flights: Map<MessageId, TrackedMessage>;
+  readonly #held: Map<string, TrackedMessage>;
   readonly #completed: TrackedMessage[] = [];
   readonly #before: readonly TrackedMessage[];
   /** The ids of the messages that were recently delivered or lost, computed on first use. */
@@ -29,18 +39,26 @@ export class InFlightMessageTracker {
 
   constructor(state: ViewState) {
     this.#flights = new Map(state.flights);
+    this.#held = new Map(state.held);
     this.#before = state.completed;
+  }
+
+  held(event: Of<'held'>, atMs: number, nowMs: number): void {
+    const { node: from, to, instance, info } = event;
+    const id = getContentKey(event);
+    this.#held.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });
+    evictOldest(this.#held, maxHeldMessages);
   }
 
   sent(event: Of<'sent'>, atMs: number, nowMs: number): void {
     const { message: id, node: from, to, instance, info } = event;
+    if (this.#held.size > 0) this.#held.delete(getContentKey(event));
     if (this.#hasEnded(id)) return;
     const known = this.#flights.get(id);
     if (known !== undefined) {
       this.#flights.set(id, { ...known, sentMs: Math.min(atMs, known.sentMs) });
       return;
     }
-    const open = { endMs: null, end: 'in-transit', reason: null, appliedFaults: [] } as const;
     this.#flights.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });
   }
 
@@ -87,14 +105,15 @@ export class InFlightMessageTracker {
     this.#flights.set(id, { ...flight, appliedFaults: [...flight.appliedFaults, by] });
   }
 
-  /** Marks the messages queued at a crashed node as lost. */
+  /** Marks the messages queued at a crashed node as lost, and discards those that it had yet to send. */
   inboxLost(node: NodeId, atMs: number): void {
+    for (const { id, from } of this.#held.values()) if (from === node) this.#held.delete(id);
     for (const flight of this.#flights.values()) {
       if (flight.to === node && flight.end === 'waiting') this.ended(flight.id, 'lost', atMs, 'crashed');
     }
   }
 
-  finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'completed'> {
+  finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'held' | 'completed'> {
     for (const [id, flight] of this.#flights) if (isExpired(flight, nowMs)) this.#flights.delete(id);
     for (const [id, flight] of this.#flights) {
       const tooMany = this.#flights.size > maxInFlightMessages;
@@ -108,7 +127,7 @@ export class InFlightMessageTracker {
       this.#completed.length === 0
         ? this.#before
         : [...this.#before, ...this.#completed].slice(-maxCompletedMessages);
-    return { flights: this.#flights, completed };
+    return { flights: this.#flights, held: this.#held, completed };
   }
 }
 

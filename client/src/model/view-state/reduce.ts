@@ -32,6 +32,7 @@ import {
   type TrafficRate,
   type ViewState,
 } from './state.js';
+import { trackOverwrites } from './log-entries.js';
 import { alignPausedTimers, convertTimers } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
@@ -190,6 +191,9 @@ class ViewStateDraft {
       case 'sent':
         if (!isBackgroundProcess(event.instance)) this.#sent += 1;
         this.#flights.sent(event, atMs, seenMs);
+        return true;
+      case 'held':
+        this.#flights.held(event, atMs, seenMs);
         return true;
       case 'arrived':
         this.#flights.arrived(event, atMs, atMs + event.dueAtMs - event.atMs, seenMs);
@@ -353,6 +357,7 @@ class ViewStateDraft {
         incarnation: event.incarnation,
         sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
         epochs: withSpan(node.epochs, atMs, epoch),
+        overwritten: trackOverwrites(node, change.observation),
         leases: updateLeaseSpans(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
       };
     });

@@ -35,6 +35,8 @@ export type NodeView = {
   readonly pausedAtMs?: number | undefined;
   readonly epochs: readonly EpochSpan[];
   readonly leases: LeaseSpans;
+  /** The epochs of the entries that the node has most recently overwritten or truncated, by log index. */
+  readonly overwritten?: ReadonlyMap<number, number> | undefined;
 };
 
 /**
@@ -91,6 +93,8 @@ export type ViewState = {
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
   /** The messages that are in transit or in an inbox, oldest first. */
   readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
+  /** The messages that a breakpoint withholds at their senders, oldest first. */
+  readonly held: ReadonlyMap<string, TrackedMessage>;
   /** The messages that were delivered or lost, oldest first. */
   readonly completed: readonly TrackedMessage[];
   readonly deliveries: DeliveriesByNode;
@@ -125,6 +129,7 @@ export function emptyViewState(run: RunId | null): ViewState {
     clock: createDisplayClock(),
     nodes: new Map(),
     flights: new Map(),
+    held: new Map(),
     completed: [],
     deliveries: new Map(),
     stores: new Map(),

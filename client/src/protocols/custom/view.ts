@@ -10,6 +10,7 @@ import type { ExplainedSentence, NarratedRun, ProtocolView } from '../protocol-v
 import { describeFailure, isFieldHidden, OwnProgramState, ProgramsPanel } from './ProgramsPanel.js';
 import { getProgramId } from './problem.js';
 import { customText } from './text.js';
+import { customFigure } from './figure.js';
 
 const onlyRepeats = { kind: 'retries', keys: ['id', 'value'] } as const;
 
@@ -37,6 +38,7 @@ const trace: TraceRules = {
 export const customView: ProtocolView = {
   text: computed(() => combineText(customText.value)),
   trace,
+  figure: customFigure,
   diagram: {
     ...plainDiagram,
     shapes: { RequestVoteReply: 'vote' },

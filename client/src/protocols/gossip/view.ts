@@ -1,6 +1,7 @@
 import { createBroadcastView } from '../common/broadcast/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { getFirstCopyLinks, getOverlayLinks, getPassiveView } from './overlay.js';
+import { gossipFigure } from './figure.js';
 import { gossipText } from './text.js';
 
 export const gossipView: ProtocolView = {
@@ -12,6 +13,7 @@ export const gossipView: ProtocolView = {
         typeof message === 'string' && typeof round === 'number' ? { message, hops: round + 1 } : null,
     },
   }),
+  figure: gossipFigure,
   overlay: {
     getLinks: (members, completed) => getOverlayLinks(members) ?? getFirstCopyLinks(completed),
     getPassiveView,

@@ -6,6 +6,7 @@ import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { multiPaxosText } from './text.js';
+import { multiPaxosFigure } from './figure.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null {
   const found = findNodesInRole(narration, 'preparing');
@@ -26,7 +27,8 @@ export const multiPaxosView: ProtocolView = {
         'note:ballot-refused': { kind: 'reports', keys: ['to', 'ballot'] },
       },
     },
-    diagram: {
+    figure: multiPaxosFigure,
+  diagram: {
       ...plainDiagram,
       shapes: {
         Prepare: 'vote',

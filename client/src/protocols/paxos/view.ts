@@ -11,6 +11,7 @@ import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
 import { describePaxos, summariseBallots } from './describe.js';
 import { ballotsText, paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
+import { paxosFigure } from './figure.js';
 
 const { ofNode, ofCluster } = createPhaseGetters([['preparing', 'proposing']], (observation) => {
   if (getPaxosNodeState(observation).chosen !== null) return 'chosen';
@@ -21,6 +22,7 @@ const { ofNode, ofCluster } = createPhaseGetters([['preparing', 'proposing']], (
 export const paxosView: ProtocolView = {
   text: computed(() => combineText(paxosText.value, ballotFamilyText.value)),
   trace: paxosTraceRules,
+  figure: paxosFigure,
   diagram: {
     ...plainDiagram,
     arcTimer: 'ballot',

@@ -13,6 +13,7 @@ import { logPhaseChange } from './phase-changes.js';
 import { getClusterPhase, getReplicaPhase, isViewChanging } from './phases.js';
 import { OwnSequences, SequencesPanel } from './SequencesPanel.js';
 import { pbftText, sequencesText } from './text.js';
+import { pbftFigure } from './figure.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
   const found = findNodesInRole(narration, 'view-change');
@@ -43,7 +44,8 @@ export const pbftView: ProtocolView = {
       },
       logStateChange: logPhaseChange,
     },
-    diagram: {
+    figure: pbftFigure,
+  diagram: {
       ...plainDiagram,
       firstEpoch: 0,
       arcTimer: 'view',

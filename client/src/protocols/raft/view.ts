@@ -3,6 +3,7 @@ import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { explainHeadline, keepElectionNotes, raftHeadlineRules } from './narration.js';
 import { raftText } from './text.js';
+import { raftFigure } from './figure.js';
 
 export const raftView: ProtocolView = {
   ...createLogView({
@@ -22,7 +23,8 @@ export const raftView: ProtocolView = {
       },
       narrate: keepElectionNotes,
     },
-    diagram: {
+    figure: raftFigure,
+  diagram: {
       ...plainDiagram,
       shapes: {
         RequestPreVote: 'vote',

@@ -9,6 +9,7 @@ import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { NodeStatus, ProtocolView } from '../protocol-view.js';
 import { zabText } from './text.js';
+import { zabFigure } from './figure.js';
 
 /** Returns whether a node still acts as leader, although most of the running nodes no longer follow it. */
 function isAbandonedLeader({ role, leader }: Observation, running: readonly Observation[]): boolean {
@@ -67,7 +68,8 @@ export const zabView: ProtocolView = {
         'note:epoch-adopted': { kind: 'reports', keys: ['leader', 'epoch'] },
       },
     },
-    diagram: {
+    figure: zabFigure,
+  diagram: {
       ...plainDiagram,
       shapes: {
         Notification: 'vote',

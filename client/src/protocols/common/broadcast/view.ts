@@ -17,6 +17,7 @@ import { eventText } from '../text.js';
 import { DeliveriesPanel } from './DeliveriesPanel.js';
 import { computeBroadcastHeadline } from './headline.js';
 import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
+import { broadcastFigure } from './figure.js';
 
 /** The text that a broadcast protocol must define. */
 export type BroadcastText = Omit<ProtocolSpecificText, 'diagramNote' | 'columns' | 'stateTitle'> & {
@@ -42,7 +43,8 @@ export function createBroadcastView(
       return combineText({ ...family, stateTitle: deliveriesText.value.title, ...text.value }, family);
     }),
     trace: { narrate: trackDeliveries, ...trace },
-    diagram: {
+    figure: broadcastFigure,
+  diagram: {
       ...plainDiagram,
       legend: [
         { label: 'broadcast', kind: 'entries', entries: 1 },

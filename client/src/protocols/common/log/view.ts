@@ -13,7 +13,7 @@ import { OwnCommands } from './OwnCommands.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
-type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram' | 'hasElectionTimeout'> & {
+type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'diagram' | 'hasElectionTimeout'> & {
   readonly text: ReadonlySignal<LogText<Step>>;
   readonly trace: TraceRules & { readonly leaderRole: string };
   readonly headline: HeadlineRules<Step>;
@@ -39,6 +39,7 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
         ...trace.mergeRules,
       },
     },
+    figure: options.figure,
     diagram,
     hasElectionTimeout: options.hasElectionTimeout ?? false,
     headline,

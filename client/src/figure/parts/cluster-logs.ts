@@ -1,0 +1,98 @@
+import type { Panel } from '../figure.js';
+import { type Box, clamp, estimateWidth, fitName, lineHeight } from '../shapes.js';
+import { figureText } from '../text.js';
+import { type LogCell, type LogRow, logRowHeight, logs, overwrittenWidth } from './logs.js';
+
+/** A log of any length. Only the cells that are drawn are read. */
+export type LogSource = {
+  readonly length: number;
+  /** `index` starts at 1, and may exceed `length`. */
+  getCell(index: number): LogCell;
+};
+
+export type ClusterLogs = {
+  readonly rows: readonly (Omit<LogRow, 'cells' | 'note'> & LogSource)[];
+  readonly heading: string;
+  /** Fixed headings for the columns, which are otherwise numbered. */
+  readonly columns?: readonly string[] | undefined;
+};
+
+const nameWidth = 68;
+const widths = { text: 72, colour: 12 };
+/** Rows beyond this number get no space of their own where space is short. */
+const maxReservedRows = 5;
+const maxRowHeight = logRowHeight + 6;
+
+/** Returns the height that `clusterLogs` needs for this many nodes. */
+export function measureClusterLogs(count: number): number {
+  return lineHeight + Math.min(count, maxReservedRows) * logRowHeight + 1;
+}
+
+/**
+ * Returns a `logs` panel that fits any run. In a long log, the older entries keep only their colours. If there are
+ * too many nodes, those with equal logs share a row.
+ */
+export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
+  const draw = (box: Box) => {
+    const available = box.width - nameWidth - 2;
+    const shown = columns?.map((label, i) => ({ index: i + 1, label, width: available / columns.length })) ?? chooseColumns(rows, available);
+    const filled = rows.map((row) => ({ ...row, cells: shown.map(({ index }) => row.getCell(index)) }));
+    const fitted = fitRows(filled, Math.max(1, Math.floor((box.height - lineHeight) / logRowHeight)));
+    return logs({
+      rows: fitted,
+      columns: shown.map(({ label }) => label),
+      widths: shown.map(({ width }) => width),
+      heading,
+      nameWidth,
+      legend: null,
+    }).draw({ ...box, height: Math.min(box.height, lineHeight + fitted.length * maxRowHeight) });
+  };
+  return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
+}
+
+/** Returns consecutive columns that end with the newest entry, and that start at index 1 for as long as possible. */
+function chooseColumns(rows: ClusterLogs['rows'], available: number) {
+  const capacity = Math.max(1, Math.floor(available / widths.text));
+  const length = Math.max(1, ...rows.map((row) => row.length));
+  const getWidth = (index: number): number =>
+    widths.text + (rows.some((row) => row.getCell(index).overwritten !== undefined) ? overwrittenWidth : 0);
+  const wide: { index: number; width: number }[] = [];
+  let free = available;
+  const add = (index: number, reserved: number): boolean => {
+    const width = getWidth(index);
+    if (wide.length > 0 && width + reserved > free) return false;
+    wide.push({ index, width });
+    free -= width;
+    return true;
+  };
+  let older = length;
+  while (older > 0 && add(older, Math.min((older - 1) * widths.colour, available / 4))) older -= 1;
+  wide.reverse();
+  for (let index = length + 1; older === 0 && index <= capacity; index += 1) if (!add(index, 0)) break;
+  const count = clamp(Math.floor(free / widths.colour), 0, older);
+  const narrow = Array.from({ length: count }, (_, i) => {
+    const index = older - count + 1 + i;
+    return { index, width: widths.colour, label: older < 10 || (i === 0 && index < 100) ? `${index}` : '' };
+  });
+  const extra = (free - count * widths.colour) / wide.length;
+  return [...narrow, ...wide.map(({ index, width }) => ({ index, width: width + extra, label: `${index}` }))];
+}
+
+function fitRows(rows: readonly LogRow[], capacity: number): readonly LogRow[] {
+  const groups = new Map<string | number, { readonly row: LogRow; readonly size: number }>();
+  for (const [i, row] of rows.entries()) {
+    const key = rows.length <= capacity || row.isSelf ? i : JSON.stringify([row.cells, row.isCrashed]);
+    const { size = 0, row: first = row } = groups.get(key) ?? {};
+    groups.set(key, { row: first, size: size + 1 });
+  }
+  const all = [...groups.values()];
+  if (rows.length > capacity) all.sort((a, b) => Number(b.row.isSelf ?? 0) - Number(a.row.isSelf ?? 0) || b.size - a.size);
+  const omitted = all.length > capacity ? all.splice(capacity - 1).reduce((sum, { size }) => sum + size, 0) : 0;
+  const named = all.map(({ row, size }) => {
+    const suffix = size > 1 ? ` +${size - 1}` : '';
+    const others = rows.flatMap((other) => (other === row ? [] : other.name));
+    return { ...row, name: fitName(row.name, others, nameWidth - (row.isSelf ? 16 : 4) - estimateWidth(suffix)) + suffix };
+  });
+  const unknown = rows[0]?.cells.map((): LogCell => ({ text: '⋯', tone: 'muted' })) ?? [];
+  return omitted === 0 ? named : [...named, { name: figureText.value.others(omitted), cells: unknown }];
+}

@@ -1,0 +1,58 @@
+import type { Panel } from '../figure.js';
+import { type Box, estimateWidth, fitName, truncate } from '../shapes.js';
+import { figureText } from '../text.js';
+import type { Actor } from './actor.js';
+import { type ClusterLayout, layOutCluster } from './cluster-layout.js';
+import { type Detail, measureDetail } from './details.js';
+import { type Network, network } from './network.js';
+
+export type ClusterActor = Omit<Actor, 'details' | 'caption'> & {
+  /** Such as "leader, term 2". If space is short, what follows a comma is dropped. */
+  readonly role?: Detail | undefined;
+  /** What the node is waiting for, or a fault that affects it. If space is short, it replaces the role. */
+  readonly status?: Detail | undefined;
+};
+
+export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & { readonly actors: readonly ClusterActor[] };
+
+/** Returns a `network` panel that places any number of nodes itself, and drops detail until they fit. */
+export function cluster({ actors, ...spec }: ClusterSpec): Panel {
+  const draw = (box: Box) => {
+    const { places, lines, radius } = layOutCluster(actors.length, box);
+    const placed = actors.flatMap((actor, i) => {
+      const place = places[i];
+      const others = actors.flatMap((other) => (other === actor ? [] : other.name));
+      return place === undefined ? [] : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
+    });
+    return network({ ...spec, actors: placed, radius, mayOmitLabels: true }).draw(box);
+  };
+  return { minSize: { width: 300, height: 200 }, draw };
+}
+
+function fitCaption(actor: ClusterActor, others: readonly string[], lines: number, { captionWidth, side }: ClusterLayout['places'][number]): readonly Detail[] {
+  const name = formatName(actor, others, captionWidth);
+  const [role, status] = [actor.role, actor.status].map((detail) => detail?.text ? fitDetail(detail, captionWidth) : undefined);
+  if (lines === 0) return actor.isSelf ? [name] : [];
+  if (lines === 1) return [role?.tone === 'fault' || status?.tone === 'fault' ? { ...name, tone: 'fault' } : name];
+  // The status comes and goes, so it is furthest from the node, where it does not move the other lines.
+  const all = side === 'above' ? [status, name, role] : [name, role, status];
+  const shown = lines > 2 ? all : [name, role?.tone === 'fault' ? role : (status ?? role)];
+  return shown.filter((line) => line !== undefined);
+}
+
+const minNameWidth = 30;
+
+function formatName({ name, isSelf }: ClusterActor, others: readonly string[], maxWidth: number): Detail {
+  const style = { tone: 'plain', isBold: true } as const;
+  if (!isSelf) return { ...style, text: fitName(name, others, maxWidth - 4) };
+  const { you } = figureText.value;
+  const width = maxWidth - measureDetail({ text: ` · ${you}`, isBadge: true });
+  return { ...style, isBadge: true, text: width < minNameWidth ? you : `${fitName(name, others, width)} · ${you}` };
+}
+
+function fitDetail(detail: Detail, maxWidth: number): Detail {
+  if (measureDetail(detail) <= maxWidth) return detail;
+  const { icon: _, text, ...style } = detail;
+  const [head = ''] = text.split(', ');
+  return { ...style, text: estimateWidth(text) <= maxWidth ? text : truncate(head, maxWidth) };
+}

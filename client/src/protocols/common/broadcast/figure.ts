@@ -1,0 +1,65 @@
+import type { Detail } from '../../../figure/parts/details.js';
+import type { TrackedBroadcast } from '../../../model/narration/narration-state.js';
+import type { TrackedMessage } from '../../../model/view-state/state.js';
+import type { DrawnRun, ProtocolFigure, ReportedNode } from '../../protocol-figure.js';
+import { createValueCell, describeBackground, unknownValue } from '../figure.js';
+import { labelsText } from '../figure.text.js';
+
+export const broadcastFigure: ProtocolFigure = {
+  describeNode(node, run) {
+    const text = labelsText.value;
+    const latest = findLatest(run);
+    const progress = latest?.deliveredBy.has(node.id) ? text.delivered : text.notDelivered;
+    return {
+      role: latest === undefined ? '' : latest.origin === node.id ? text.sender : progress,
+      value: run.state.deliveries.get(node.id)?.shown.at(-1)?.preview,
+      status: describeSuspects(node, run),
+    };
+  },
+  describeMessage(message, run) {
+    const { kind, entries } = message.info;
+    return entries === 0 ? describeBackground(message) : { label: kind, value: findCarried(message, run)?.text };
+  },
+  getLog({ id }, { state }) {
+    const { before = 0, shown = [] } = state.deliveries.get(id) ?? {};
+    return {
+      length: before + shown.length,
+      getCell(index) {
+        if (index <= before) return { text: unknownValue, tone: 'muted', isCommitted: true };
+        const delivery = shown[index - before - 1];
+        return delivery === undefined ? {} : createValueCell(delivery.preview, true);
+      },
+    };
+  },
+  getLogHeading: () => labelsText.value.headings.delivered,
+  /** Returns the copy of the latest broadcast that reached each node first. */
+  listTrail(run) {
+    const latest = findLatest(run);
+    if (latest === undefined) return [];
+    const first = new Map<string, TrackedMessage>();
+    for (const message of run.state.completed) {
+      const { to, end, info } = message;
+      const isNew = info.entries > 0 && end === 'delivered' && to !== latest.origin && !first.has(to);
+      if (isNew && findCarried(message, run) === latest) first.set(to, message);
+    }
+    return [...first.values()];
+  },
+};
+
+function findLatest({ state }: DrawnRun): TrackedBroadcast | undefined {
+  return [...state.narration.broadcasts.values()].at(-1);
+}
+
+/** Returns the broadcast that a message carries. A message names it by its id, or by its origin and number. */
+function findCarried({ from, info }: TrackedMessage, { state }: DrawnRun): TrackedBroadcast | undefined {
+  const { broadcasts } = state.narration;
+  const { message, origin = from, sequence } = info.summary;
+  if (typeof message === 'string') return broadcasts.get(message);
+  return [...broadcasts].findLast(([id, each]) => each.origin === origin && id.endsWith(`/${sequence}`))?.[1];
+}
+
+function describeSuspects({ observation }: ReportedNode, { state, nameOf }: DrawnRun): Detail | undefined {
+  const [first, ...others] = String(observation.detail['suspects']).split(' ').filter((id) => state.nodes.has(id));
+  if (first === undefined) return undefined;
+  return { text: labelsText.value.suspects(nameOf(first) + (others.length > 0 ? ` +${others.length}` : '')) };
+}

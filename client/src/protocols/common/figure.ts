@@ -1,0 +1,60 @@
+import { getOwn } from '@quorate/shared/core';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { type Detail, voteCount } from '../../figure/parts/details.js';
+import type { LogCell } from '../../figure/parts/logs.js';
+import { getValueTone } from '../../figure/value-tone.js';
+import type { TrackedMessage } from '../../model/view-state/state.js';
+import type { DrawnRun, MessageDescription, NodeDescription, ReportedNode } from '../protocol-figure.js';
+import { labelsText } from './figure.text.js';
+
+/** Stands for a value whose trace event this page has not received. */
+export const unknownValue = '⋯';
+
+/** Returns a node's role and epoch in the protocol's own terms. */
+export function describeRole({ observation }: ReportedNode, { text }: DrawnRun): NodeDescription {
+  const { role, epoch } = observation;
+  return { role: getOwn(text.roles, role) ?? role, epoch: text.wording.epochLabel(epoch) };
+}
+
+/** Returns a count such as "2/3 votes", with a dot for each member of the quorum. */
+export function countTowardsQuorum(what: keyof typeof labelsText.value.counts, count: number, needed: number): Detail {
+  const shown = Math.min(count, needed);
+  return voteCount(shown, needed, needed, labelsText.value.counts[what](`${shown}/${needed}`));
+}
+
+/** Returns the number of positive responses that a node has collected, or undefined if it collects none. */
+export function countVotes({ observation: { votes } }: ReportedNode): number | undefined {
+  return votes && Object.values(votes).filter((vote) => vote === 'yes').length;
+}
+
+/** Returns a cell in a value's colour. `prefix` is a number such as the entry's term. */
+export function createValueCell(value: string, isCommitted: boolean, prefix = ''): LogCell {
+  return { text: `${prefix} ${value}`.trim(), tone: getValueTone(value), isCommitted };
+}
+
+export function describeHeartbeat(): MessageDescription {
+  return { label: labelsText.value.heartbeat, routine: 'heartbeat' };
+}
+
+export function describeBackground({ info }: TrackedMessage): MessageDescription {
+  return { label: info.kind, routine: 'background' };
+}
+
+/** Returns whether a message was sent just after its sender received one that matches from its receiver. */
+export function isReplyTo({ from, to, sentMs }: TrackedMessage, { state }: DrawnRun, matches: (request: TrackedMessage['info']) => boolean): boolean {
+  return state.completed.some(
+    (each) =>
+      Math.abs(sentMs - (each.endMs ?? 0)) < slowMotionTransitMs / 2 &&
+      each.to === from &&
+      each.from === to &&
+      matches(each.info),
+  );
+}
+
+/** Returns whether a numeric field is higher than in the previous message on the same link that had it. */
+export function raisesField({ from, to, sentMs, info }: TrackedMessage, { state }: DrawnRun, field: string): boolean {
+  const isEarlier = (each: TrackedMessage): boolean =>
+    each.sentMs < sentMs && each.from === from && each.to === to && field in each.info.summary;
+  const previous = [...state.flights.values()].findLast(isEarlier) ?? state.completed.findLast(isEarlier);
+  return Number(info.summary[field]) > Number(previous?.info.summary[field]);
+}

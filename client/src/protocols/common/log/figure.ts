@@ -1,0 +1,90 @@
+import type { Epoch, Index } from '@quorate/shared/core';
+import type { LogSource } from '../../../figure/parts/cluster-logs.js';
+import type { Detail } from '../../../figure/parts/details.js';
+import type { LogCell } from '../../../figure/parts/logs.js';
+import { figureText } from '../../../figure/text.js';
+import type { CommandLogEntry } from '../../../model/narration/command-entry.js';
+import { getCommittedEntry } from '../../../model/narration/log-entries.js';
+import { findEntryEpoch, getLogLength } from '../../../model/view-state/log-entries.js';
+import type { TrackedMessage } from '../../../model/view-state/state.js';
+import type { DrawnRun, MessageDescription, ReportedNode } from '../../protocol-figure.js';
+import { countTowardsQuorum, createValueCell, describeBackground, unknownValue } from '../figure.js';
+import { labelsText } from '../figure.text.js';
+
+/* The parts of a figure that Raft, Multi-Paxos and ZAB share. */
+
+/** Returns the command that was written at an index in an epoch. Without an epoch, returns the committed one. */
+function findCommand({ state: { narration } }: DrawnRun, index: Index, epoch: Epoch | undefined): CommandLogEntry | undefined {
+  const committed = getCommittedEntry(narration, index);
+  if (epoch === undefined) return committed;
+  if (narration.internalEntries.get(index)?.has(epoch)) return undefined;
+  // A committed value can be proposed again in a later ballot.
+  return narration.uncommitted.get(`${index}/${epoch}`) ?? (committed !== undefined && committed.epoch <= epoch ? committed : undefined);
+}
+
+function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | undefined): string | undefined {
+  const kinds = state.narration.internalEntries.get(index);
+  const kind = epoch === undefined ? [...(kinds?.values() ?? [])].at(-1) : kinds?.get(epoch);
+  return kind && figureText.value.internalEntries[kind];
+}
+
+/** Returns a node's log. `formatId` returns what precedes an entry's command, such as its term. */
+export function getEntryLog({ observation, overwritten }: ReportedNode, run: DrawnRun, formatId: (epoch: Epoch, index: Index) => string): LogSource {
+  const getCell = (index: Index): LogCell => {
+    const epoch = findEntryEpoch(observation, index);
+    const lost = overwritten?.has(index) ? findCommand(run, index, overwritten.get(index)) : undefined;
+    if (epoch === undefined && index >= observation.firstIndex) return { overwritten: lost?.text };
+    const isCommitted = index <= observation.commitIndex;
+    const id = epoch === undefined ? '' : formatId(epoch, index);
+    const command = findCommand(run, index, epoch);
+    const cell: LogCell = command
+      ? createValueCell(command.text, isCommitted, id)
+      : { text: `${id} ${findInternalName(run, index, epoch) ?? unknownValue}`.trim(), tone: 'muted', isCommitted };
+    return {
+      ...cell,
+      isSkipped: isCommitted && run.state.narration.duplicates.has(index),
+      overwritten: lost?.text === command?.text ? undefined : lost?.text,
+    };
+  };
+  return { length: Math.max(getLogLength(observation), ...(overwritten?.keys() ?? [])), getCell };
+}
+
+/** Returns the last command that a node has applied. */
+export function findAppliedValue({ observation }: ReportedNode, run: DrawnRun): string | undefined {
+  let last = 0;
+  for (const index of run.state.narration.committed.keys())
+    if (index <= observation.appliedIndex) last = Math.max(last, index);
+  return findCommand(run, last, findEntryEpoch(observation, last))?.text;
+}
+
+/** Returns how many voters a leader knows to store its first uncommitted entry, or undefined if it has none. */
+export function countCopies({ id, observation }: ReportedNode, { quorum }: DrawnRun, what: 'copies' | 'acks'): Detail | undefined {
+  const { leader, lastIndex, commitIndex, progress } = observation;
+  if (leader !== id || lastIndex <= commitIndex) return undefined;
+  const holders = quorum.voters.filter((voter) => voter === id || (progress?.[voter]?.match ?? 0) > commitIndex);
+  return countTowardsQuorum(what, holders.length, quorum.needed);
+}
+
+/** Describes a message that carries or acknowledges its sender's entry at `index`. */
+export function describeEntryMessage(label: string, index: Index, { from, info }: TrackedMessage, run: DrawnRun): MessageDescription {
+  const sender = run.state.nodes.get(from)?.observation;
+  // The sender may since have overwritten the entry with one from a later epoch.
+  const epoch = Math.min(info.epoch, (sender && findEntryEpoch(sender, index)) ?? info.epoch);
+  const internal = findInternalName(run, index, epoch);
+  return internal === undefined ? { label, value: findCommand(run, index, epoch)?.text } : { label: `${label}, ${internal}` };
+}
+
+/** Describes a message with the entries from index `first`, as in "Append 2–3, tea". */
+export function describeEntries(name: string, first: Index, message: TrackedMessage, run: DrawnRun): MessageDescription {
+  const last = first + message.info.entries - 1;
+  return describeEntryMessage(`${name} ${last > first ? `${first}–${last}` : first}`, last, message, run);
+}
+
+/** Describes a message between a client and a server. Any other message gets the name of its kind. */
+export function describeOtherMessage(message: TrackedMessage): MessageDescription {
+  const text = labelsText.value;
+  const { kind, answer } = message.info;
+  if (kind === 'ClientRequests' || kind === 'ControlRequest') return { label: text.request };
+  if (kind === 'ClientResponses') return { label: answer === 'yes' ? text.reply : text.redirect };
+  return kind === 'ClusterServers' ? describeBackground(message) : { label: kind };
+}

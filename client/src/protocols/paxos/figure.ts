@@ -1,0 +1,63 @@
+import type { Detail } from '../../figure/parts/details.js';
+import type { LogCell } from '../../figure/parts/logs.js';
+import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole } from '../common/figure.js';
+import { labelsText } from '../common/figure.text.js';
+import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
+import { getPaxosNodeState } from './ballots.js';
+import { paxosText } from './text.js';
+
+export const paxosFigure: ProtocolFigure = {
+  describeNode(node, run) {
+    const { accepted, chosen } = getPaxosNodeState(node.observation);
+    const { role, epoch } = describeRole(node, run);
+    return {
+      ...(node.observation.votes === undefined ? { role } : { role: paxosText.value.roles.proposer, epoch }),
+      value: (chosen ?? accepted?.value)?.text,
+      isTentative: chosen === null,
+      status: chosen === null ? describeProgress(node, run) : undefined,
+      timer: 'ballot',
+    };
+  },
+  describeMessage(message, run) {
+    const text = labelsText.value;
+    const { kind, epoch, summary } = message.info;
+    switch (kind) {
+      case 'Ask':
+        return describeBackground(message);
+      case 'Propose':
+        return { label: text.request };
+      case 'Refused':
+        return { label: `${text.rejected} ${epoch}` };
+      case 'Prepare':
+        return { label: `${kind} ${epoch}` };
+      default:
+        return { label: `${kind} ${epoch}`, value: findProposedValue(run, Number(summary['accepted'] ?? epoch)) };
+    }
+  },
+  getLog({ observation }) {
+    const { promised, accepted, chosen } = getPaxosNodeState(observation);
+    const cells: readonly LogCell[] = [
+      promised > 0 ? { text: `${promised}`, tone: 'muted' } : {},
+      accepted ? createValueCell(accepted.value.text, false, `${accepted.ballot},`) : {},
+      chosen ? createValueCell(chosen.text, true) : {},
+    ];
+    return { length: cells.length, getCell: (index) => cells[index - 1] ?? {} };
+  },
+  getLogHeading: () => '',
+  getLogColumns: () => labelsText.value.paxosColumns,
+  isLeaderless: true,
+};
+
+function describeProgress(node: ReportedNode, { quorum }: DrawnRun): Detail | undefined {
+  const { role, detail: { wanted } } = node.observation;
+  const votes = countVotes(node);
+  if (votes === undefined) return typeof wanted === 'string' ? { text: labelsText.value.wants(wanted) } : undefined;
+  // If some voters only propose, the quorum is smaller than a majority of all voters.
+  const needed = Math.min(quorum.needed, getPaxosNodeState(node.observation).quorum);
+  return countTowardsQuorum(role === 'preparing' ? 'promises' : 'accepts', votes, needed);
+}
+
+function findProposedValue({ state }: DrawnRun, ballot: number): string | undefined {
+  const proposal = state.narration.events.findLast((event) => event.kind === 'proposes' && event.epoch === ballot);
+  return proposal?.kind === 'proposes' ? proposal.value : undefined;
+}

@@ -1,0 +1,106 @@
+import type { Detail } from '../../figure/parts/details.js';
+import type { LogCell } from '../../figure/parts/logs.js';
+import { figureText } from '../../figure/text.js';
+import type { TrackedMessage } from '../../model/view-state/state.js';
+import { countMissingEvents } from '../../model/view-state/trace-counts.js';
+import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole, unknownValue } from '../common/figure.js';
+import { labelsText } from '../common/figure.text.js';
+import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
+import { findBlockingSequenceNumber } from './blocking-sequence.js';
+
+/** How many executed sequence numbers are searched for a replica's latest value. */
+const maxLookBack = 16;
+
+export const pbftFigure: ProtocolFigure = {
+  describeNode(node, run) {
+    const executed = node.observation.slots?.executed ?? 0;
+    let value: string | undefined;
+    for (let back = 0; back < Math.min(executed, maxLookBack); back += 1) value ??= findSlotValue(node, run, executed - back);
+    return { ...describeRole(node, run), value, status: describeProgress(node, run), timer: 'view' };
+  },
+  describeMessage(message, run) {
+    const { kind, epoch } = message.info;
+    const name = kind.replace(/\B[A-Z]/g, '-$&').toUpperCase();
+    switch (kind) {
+      case 'PrePrepare':
+      case 'Prepare':
+      case 'Commit':
+        return describeVote(name, message, run);
+      case 'ViewChange':
+      case 'NewView':
+        return { label: `${name} ${epoch}` };
+      case 'Request':
+      case 'Read':
+        return { label: labelsText.value.request };
+      case 'Reply':
+      case 'ReadReply':
+        return { label: labelsText.value.reply };
+      case 'Status':
+        return describeBackground(message);
+      default:
+        return { label: name };
+    }
+  },
+  getLog: (node, run) => ({ length: node.observation.slots?.last ?? 0, getCell: (sequence) => getCell(node, run, sequence) }),
+  getLogHeading: () => labelsText.value.headings.sequence,
+};
+
+/** Returns the commands of the batch with this digest, which are empty for the null request, or undefined if unknown. */
+function findBatch({ state }: DrawnRun, digest: unknown): string | undefined {
+  for (const proposal of state.narration.proposals.values())
+    if (proposal.digest === digest) return proposal.commands.map(({ text }) => text).join(', ');
+  return undefined;
+}
+
+function findSlotDigest({ id, observation: { slots } }: ReportedNode, { state }: DrawnRun, sequence: number): string | undefined {
+  if (sequence > (slots?.executed ?? 0)) return slots?.shown.find((slot) => slot.sequence === sequence)?.digest;
+  const own = state.batches.get(id)?.get(sequence);
+  if (own !== undefined) return own;
+  // A state transfer has covered this number, or the page has opened since.
+  const proposals = [...state.narration.proposals.values()].filter((each) => each.sequence === sequence);
+  return proposals.every(({ digest }) => digest === proposals[0]?.digest) ? proposals[0]?.digest : undefined;
+}
+
+function findSlotValue(node: ReportedNode, run: DrawnRun, sequence: number): string | undefined {
+  return findBatch(run, findSlotDigest(node, run, sequence)) || undefined;
+}
+
+function getCell(node: ReportedNode, run: DrawnRun, sequence: number): LogCell {
+  const { executed = 0, shown = [] } = node.observation.slots ?? {};
+  const slot = shown.find((each) => each.sequence === sequence);
+  if (slot === undefined && sequence > executed) return {};
+  const isCommitted = sequence <= executed || slot?.phase === 'committed';
+  const digest = findSlotDigest(node, run, sequence);
+  const value = findBatch(run, digest);
+  const replaced = [...run.state.narration.proposals.values()].findLast(
+    (each) => each.sequence === sequence && each.digest !== digest && each.acceptedBy.has(node.id),
+  );
+  const overwritten = digest === undefined ? undefined : replaced?.commands[0]?.text;
+  if (value) return { ...createValueCell(value, isCommitted), overwritten };
+  const isNull = value === '' || slot?.isNull === true;
+  return { text: isNull ? figureText.value.internalEntries['no-op'] : unknownValue, tone: 'muted', isCommitted, overwritten };
+}
+
+/** Returns the count that a replica is waiting for: of a view change, or of its first unexecuted number. */
+function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Detail | undefined {
+  const votes = countVotes(node);
+  if (votes !== undefined) return countTowardsQuorum('votes', votes, quorum.needed);
+  const { executed = 0, shown = [] } = node.observation.slots ?? {};
+  const next = shown.find(({ sequence }) => sequence === executed + 1);
+  if (next?.phase === 'pre-prepared') return countTowardsQuorum('prepares', next.prepares, quorum.needed);
+  if (next?.phase === 'prepared' || next?.phase === 'tentative') return countTowardsQuorum('commits', next.commits, quorum.needed);
+  const missing = findBlockingSequenceNumber(state, quorum.voters, node.id);
+  return missing === null ? undefined : { text: labelsText.value.lacks(missing) };
+}
+
+function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): MessageDescription {
+  const { sequence, digest } = info.summary;
+  const label = `${name} ${sequence}`;
+  const value = findBatch(run, digest);
+  if (value) return { label, value };
+  if (value === '' || (info.kind === 'PrePrepare' && info.entries === 0)) return { label: `${label}, ${figureText.value.internalEntries['no-op']}` };
+  // A correct replica traces a proposal before it votes for it, but this page may have missed that event.
+  const { narration, tallies } = run.state;
+  const isMadeUp = info.kind !== 'PrePrepare' && countMissingEvents(tallies).reports === 0 && [...narration.proposals.values()].some((each) => each.sequence === sequence && each.epoch === info.epoch);
+  return isMadeUp ? { label: `${label}, ${labelsText.value.bogus}`, isFaulty: true } : { label };
+}

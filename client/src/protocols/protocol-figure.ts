@@ -1,0 +1,63 @@
+import type { NodeId, Observation } from '@quorate/shared/core';
+import type { Panel } from '../figure/figure.js';
+import type { LogSource } from '../figure/parts/cluster-logs.js';
+import type { Detail } from '../figure/parts/details.js';
+import type { QuorumConfig } from '../model/membership/voters.js';
+import type { NodeView, TrackedMessage, ViewState } from '../model/view-state/state.js';
+import type { ProtocolText } from './protocol-text.js';
+
+/** What a protocol contributes to the picture of any run. The screen adds names, faults and the layout. */
+export type ProtocolFigure = {
+  describeNode(node: ReportedNode, run: DrawnRun): NodeDescription;
+  describeMessage(message: TrackedMessage, run: DrawnRun): MessageDescription;
+  getLog(node: ReportedNode, run: DrawnRun): LogSource;
+  /** Returns the name of a position in the log, such as "index" or "slot". */
+  getLogHeading(): string;
+  /** Returns the headings of the log's columns, if they are not numbered. */
+  getLogColumns?(): readonly string[];
+  /** Returns the nodes to which a node has a link, if the protocol builds an overlay network. */
+  listNeighbours?(node: ReportedNode): readonly NodeId[];
+  /** Returns the messages that remain in the picture after they have arrived or been lost. */
+  listTrail?(run: DrawnRun): readonly TrackedMessage[];
+  /** Returns a panel to draw below the logs, at its minimum height. */
+  getFooter?(run: DrawnRun): Panel;
+  /** True if the node that drives a ballot gets no crown. */
+  readonly isLeaderless?: boolean;
+};
+
+/** A node that has reported its state. */
+export type ReportedNode = NodeView & { readonly observation: Observation };
+
+/** A run at the displayed time. */
+export type DrawnRun = {
+  readonly text: ProtocolText;
+  readonly state: ViewState;
+  readonly clusterMs: number;
+  readonly quorum: QuorumConfig;
+  readonly nameOf: (node: NodeId) => string;
+};
+
+export type NodeDescription = {
+  /** The node's latest value. */
+  readonly value?: string | undefined;
+  /** True if the node does not know that its value is final. */
+  readonly isTentative?: boolean;
+  readonly role: string;
+  /** The node's term, view or ballot, in words. */
+  readonly epoch?: string | undefined;
+  /** What the node is waiting for, such as a count towards a quorum. */
+  readonly status?: Detail | undefined;
+  /** The name of the timer to draw as a ring. */
+  readonly timer?: string | undefined;
+};
+
+export type MessageDescription = {
+  /** The message's kind and number, such as "Append 2". */
+  readonly label: string;
+  /** The value that the message carries or refers to. It follows the label, and gives the message its colour. */
+  readonly value?: string | undefined;
+  /** A `heartbeat` has an arrow while nothing else is in flight. `background` traffic never has one. */
+  readonly routine?: 'heartbeat' | 'background';
+  /** True if no correct node would send this message. */
+  readonly isFaulty?: boolean;
+};

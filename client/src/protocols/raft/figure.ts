@@ -1,0 +1,44 @@
+import { countTowardsQuorum, describeBackground, describeHeartbeat, describeRole, isReplyTo, raisesField } from '../common/figure.js';
+import { labelsText } from '../common/figure.text.js';
+import { countCopies, describeEntries, describeEntryMessage, describeOtherMessage, findAppliedValue, getEntryLog } from '../common/log/figure.js';
+import type { ProtocolFigure } from '../protocol-figure.js';
+
+export const raftFigure: ProtocolFigure = {
+  describeNode(node, run) {
+    const { votes, role } = node.observation;
+    // A candidate reports its own vote only once that is on disk.
+    const supporters = run.quorum.voters.filter((voter) => voter === node.id || votes?.[voter] === 'yes');
+    return {
+      ...describeRole(node, run),
+      value: findAppliedValue(node, run),
+      status: votes ? countTowardsQuorum('votes', supporters.length, run.quorum.needed) : countCopies(node, run, 'copies'),
+      timer: role === 'leader' ? undefined : 'election',
+    };
+  },
+  describeMessage(message, run) {
+    const text = labelsText.value;
+    const { kind, epoch, entries, answer, summary } = message.info;
+    switch (kind) {
+      case 'RequestVote':
+      case 'RequestPreVote':
+        return { label: `${kind}, ${run.text.wording.epochLabel(epoch)}` };
+      case 'RequestVoteResponse':
+      case 'RequestPreVoteResponse':
+        return { label: answer === 'yes' ? text.voteGranted : text.voteDenied };
+      case 'AppendEntries':
+        if (entries > 0) return describeEntries('Append', Number(summary['prevLogIndex']) + 1, message, run);
+        return raisesField(message, run, 'leaderCommit') ? { label: text.commit(Number(summary['leaderCommit'])) } : describeHeartbeat();
+      case 'AppendEntriesResponse': {
+        if (answer === 'no') return { label: text.rejected };
+        const index = Number(summary['matchIndex']);
+        return isReplyTo(message, run, (request) => request.entries > 0 && index > Number(request.summary['prevLogIndex']))
+          ? describeEntryMessage(text.stored(index), index, message, run)
+          : describeBackground(message);
+      }
+      default:
+        return describeOtherMessage(message);
+    }
+  },
+  getLog: (node, run) => getEntryLog(node, run, (term) => `t${term}`),
+  getLogHeading: () => labelsText.value.headings.index,
+};

@@ -1,0 +1,16 @@
+import type { pictureText } from './text.js';
+
+export const picture: typeof pictureText.value = {
+  nodes: '클러스터',
+  logs: '로그',
+  asTable: '표로 보는 클러스터',
+  columns: ['노드', '상태', '로그'],
+  uncommitted: (entry) => `${entry} (커밋 전)`,
+  overwritten: (entry) => `${entry} (덮어씀)`,
+  client: '클라이언트',
+  byzantine: (role) => `비잔틴, ${role}`,
+  forged: (label) => `위조된 ${label}`,
+  faults: { cut: '링크 끊김', delay: '링크 지연', drop: '메시지 유실', duplicate: '메시지 중복' },
+  slowClock: '느린 시계',
+  fastClock: '빠른 시계',
+};
