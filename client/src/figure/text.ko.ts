@@ -25,7 +25,6 @@ export const figure: typeof figureText.value = {
     repaired: (count, total) => `${total}개 중 ${count}개 복구`,
   },
   internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성' },
-  late: (label) => `${label} (늦게 도착)`,
   notSentYet: '(보내기 전)',
   fates: { held: '지연', lost: '유실', unsent: '보내지 못함' },
 };

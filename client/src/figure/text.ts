@@ -26,7 +26,6 @@ export const figureText = defineText('figure', {
     repaired: (count: number, total: number) => `repaired: ${count} of ${total}`,
   },
   internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config' },
-  late: (label: string) => `${label} (late)`,
   notSentYet: '(not sent yet)',
   fates: { held: 'delayed', lost: 'lost', unsent: 'never sent' },
 });

@@ -15,6 +15,7 @@ import type { LogCell, LogRow } from './parts/logs.js';
 import { fitName } from './shapes.js';
 import { figureText } from './text.js';
 import { getClientId, listTracedMessages, type TracedMessage } from './traced-messages.js';
+import { findValueTone } from './value-tone.js';
 
 export type TracedScene = Pick<Scene, 'facts' | 'task' | 'crashed'> & {
   /** True while the script is running to the next step. It may then restart any node. */
@@ -199,7 +200,7 @@ export class TracedRun {
     return { id: getClientId(node), name, isClient: true };
   }
 
-  /** Returns a node's log, coloured by epoch, with the entries that it has overwritten or truncated. */
+  /** Returns a node's log, with the entries that it has overwritten or truncated. */
   log(node: NodeId, format = (command: string, _epoch: number): string => command): LogRow {
     const [state, history] = [this.observe(node), this.history(node)];
     const length = history.reduce((max, { lastIndex }) => Math.max(max, lastIndex), state?.lastIndex ?? 0);
@@ -219,7 +220,7 @@ export class TracedRun {
       );
       return {
         text: getText(epoch),
-        tone: epoch,
+        tone: epoch === undefined ? undefined : (findValueTone(this.getCommand(index, epoch)) ?? 'muted'),
         isCommitted: index <= (state?.commitIndex ?? 0),
         overwritten: getText(earlier.map(getEpoch).findLast((of) => of !== undefined && of !== epoch)),
       };

@@ -1,5 +1,7 @@
 import { signal } from '@preact/signals';
 import { exampleValues, findExampleName } from '../ui/text/example-values.js';
+import type { Tone } from './shapes.js';
+import { figureText } from './text.js';
 
 /** Number of colours for values that are neither presets nor examples. */
 const otherToneCount = 11;
@@ -20,4 +22,10 @@ export function getValueTone(value: string): number {
   let hash = 0;
   for (let i = 0; i < value.length; i += 1) hash = (hash * 31 + value.charCodeAt(i)) % otherToneCount;
   return Math.max(3, presets.length) + 1 + hash;
+}
+
+/** Returns the colour of a command that may be unknown. An entry of the protocol itself, such as a no-op, is grey. */
+export function findValueTone(command: string | undefined): Tone | undefined {
+  if (command === undefined || command === '') return undefined;
+  return Object.values(figureText.value.internalEntries).includes(command) ? 'muted' : getValueTone(command);
 }

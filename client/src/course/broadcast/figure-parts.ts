@@ -5,9 +5,10 @@ import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { network, type Place } from '../../figure/parts/network.js';
-import { type Box, drawText, lineHeight, truncate } from '../../figure/shapes.js';
+import { type Box, drawText, lineHeight, type Tone, truncate } from '../../figure/shapes.js';
 import { keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone } from '../../figure/value-tone.js';
 import { getSuspects } from '../../protocols/reliable/view.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { broadcastFigureText } from './text.js';
@@ -19,6 +20,7 @@ export type TracedBroadcast = {
   readonly origin: NodeId;
   readonly sequence: number;
   readonly value: string;
+  readonly tone: Tone;
   readonly deliveries: readonly Delivery[];
 };
 
@@ -44,7 +46,8 @@ export function findBroadcast(run: TracedRun, origin: NodeId, sequence = 1): Tra
   const first = new Map(reported.toReversed().map((each) => [each.node, each]));
   const deliveries = reported.filter((each) => first.get(each.node) === each);
   const own = deliveries.find(({ node }) => node === origin);
-  return { origin, sequence, deliveries, value: own === undefined ? '' : formatValue(own) };
+  const tone = findValueTone(own?.preview) ?? 'muted';
+  return { origin, sequence, deliveries, tone, value: own === undefined ? '' : formatValue(own) };
 }
 
 export function hasDelivered({ deliveries }: TracedBroadcast, node: NodeId): boolean {
@@ -65,11 +68,11 @@ export function listCopies(run: TracedRun, { origin, sequence }: TracedBroadcast
 
 /** Returns the origin's first copy for each node. */
 export function describeCopies(run: TracedRun, broadcast: TracedBroadcast): readonly Arrow[] {
-  const { value, sequence } = broadcast;
+  const { value, tone } = broadcast;
   return keepFirst(listCopies(run, broadcast)).map((copy) =>
     copy.fate === 'held'
       ? markIfNotSentYet({ ...copy, label: value })
-      : { ...copy, label: value, tone: copy.fate === 'lost' || copy.fate === 'unsent' ? 'muted' : sequence },
+      : { ...copy, label: value, tone: copy.fate === 'lost' || copy.fate === 'unsent' ? 'muted' : tone },
   );
 }
 
@@ -102,9 +105,9 @@ export function drawBroadcast(
 
 function describeNode(run: TracedRun, id: NodeId, broadcast: TracedBroadcast, isOver: boolean): Actor {
   const text = broadcastFigureText.value;
-  const { origin, value, sequence } = broadcast;
+  const { origin, value, tone } = broadcast;
   const isDelivered = hasDelivered(broadcast, id);
-  const node = { ...run.node(id), ...(isDelivered && { value, tone: sequence }) };
+  const node = { ...run.node(id), ...(isDelivered && { value, tone }) };
   if (id === origin) return { ...node, details: [!node.isCrashed && text.sender] };
   const isSuspicious = getSuspects(run.observe(id)).includes(origin);
   const isViolation = without(run.voters, origin).some((other) => hasDelivered(broadcast, other));

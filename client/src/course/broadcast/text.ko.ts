@@ -8,7 +8,6 @@ export const broadcastFigure: typeof broadcastFigureText.value = {
   relay: (value) => `${value} 중계`,
   duplicate: '중복',
   suspects: (name) => `${name} 의심`,
-  legend: '채워진 칸: 전달됨',
   order: '순서',
   others: (count, total) => `그 밖의 탭: ${total}개 중 ${count}개에 전달됨`,
 };

@@ -8,7 +8,6 @@ export const broadcastFigureText = defineText('broadcastFigure', {
   relay: (value: string) => `relay ${value}`,
   duplicate: 'duplicate',
   suspects: (name: string) => `suspects ${name}`,
-  legend: 'filled: delivered',
   order: 'order',
   others: (count: number, total: number) => `Other tabs: ${count} of ${total} delivered`,
 });

@@ -5,6 +5,7 @@ import { disk } from '../../figure/parts/details.js';
 import type { Place } from '../../figure/parts/network.js';
 import { keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone, getValueTone } from '../../figure/value-tone.js';
 import { getPaxosNodeState } from '../../protocols/paxos/ballots.js';
 import { listChosenValues } from './set-up.js';
 import { paxosFigureText } from './text.js';
@@ -17,7 +18,7 @@ export function describeAcceptor(run: TracedRun, id: NodeId): Actor {
   return {
     ...node,
     value: accepted?.value.text,
-    tone: accepted === null ? undefined : getTone(run, accepted.value.by),
+    tone: findValueTone(accepted?.value.text),
     details: [
       promised === 0 && text.acceptor,
       // Accepting a proposal implies promising its number.
@@ -50,10 +51,10 @@ export function describeProposer(run: TracedRun, id: NodeId): Actor {
   return {
     ...run.node(id),
     details: [
-      wanted === undefined ? text.proposer : { text: text.wants(wanted), tone: getTone(run, id) },
+      wanted === undefined ? text.proposer : { text: text.wants(wanted), tone: getValueTone(wanted) },
       chosen != null && {
         text: text.chosen(chosen.text),
-        tone: listChosenValues(run.events).length > 1 ? 'fault' : 'good',
+        tone: listChosenValues(run.events).length > 1 ? 'fault' : getValueTone(chosen.text),
         isBold: true,
       },
     ],
@@ -70,17 +71,12 @@ export function describeMessage(run: TracedRun, message: TracedMessage): Arrow {
   if (value === undefined) return { ...message, label: `${kind} ${epoch}` };
   const content =
     kind === 'Promise' ? `\n${text.accepted(Number(summary['accepted']), value)}` : `, ${value}`;
-  return { ...message, tone: getTone(run, by), label: `${kind} ${epoch}${content}` };
+  return { ...message, tone: getValueTone(value), label: `${kind} ${epoch}${content}` };
 }
 
-function findWantedValue(run: TracedRun, proposer: NodeId): string | undefined {
+export function findWantedValue(run: TracedRun, proposer: NodeId): string | undefined {
   return run
     .history(proposer)
     .map(({ detail }) => detail['wanted'])
     .find((value) => typeof value === 'string');
-}
-
-/** Returns the colour of the value that a proposer has submitted. */
-function getTone({ voters }: TracedRun, proposer: NodeId): number {
-  return voters.indexOf(proposer) + 1;
 }

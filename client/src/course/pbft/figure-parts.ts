@@ -2,31 +2,33 @@ import { byzantineQuorumSize, type NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
+import { eventHeight, type LocalEvent } from '../../figure/parts/lanes.js';
 import { network } from '../../figure/parts/network.js';
-import { type Badge, badgeHeight, type Phase, phases } from '../../figure/parts/phases.js';
+import { type Phase, phases } from '../../figure/parts/phases.js';
+import type { Tone } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone, getValueTone } from '../../figure/value-tone.js';
 import { summarizeCommand } from '../../model/narration/command-entry.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { findSlot } from './queries.js';
 import { pbftFigureText } from './text.js';
 
-/** The colours of the two commands in every PBFT lesson. */
-export const tones = { pizza: 1, tea: 2 } as const;
-
 /** Returns the command with this digest. Pizza is the one to which the first primary's own log gives number 1. */
 export function describeRequest(
   run: TracedRun,
   digest: unknown,
-): { readonly text: string; readonly tone: number } {
+): { readonly text: string; readonly tone: Tone } {
   const first = findSlot(run.observe(run.voters[0] ?? ''), 1)?.digest ?? digest;
   const name = digest === first ? 'pizza' : 'tea';
   const accepted = run.eventsOf('proposed').find((event) => event.digest === digest);
   // The trace has a command's text only once some replica has accepted it.
-  if (accepted === undefined) return { text: run.getExample(name), tone: tones[name] };
-  const command = accepted.entries[0]?.[1] ?? figureText.value.internalEntries['no-op'];
-  return { text: redact(summarizeCommand(command)), tone: tones[name] };
+  const text =
+    accepted === undefined
+      ? run.getExample(name)
+      : redact(summarizeCommand(accepted.entries[0]?.[1] ?? figureText.value.internalEntries['no-op']));
+  return { text, tone: findValueTone(text) ?? 'muted' };
 }
 
 export function describeReplica(run: TracedRun, id: NodeId, view = 0): Actor {
@@ -77,14 +79,14 @@ export function describePhases(run: TracedRun, sequence = 1, view = 0): readonly
     const badges = progress
       .filter((slot) => slot[count] > 0 && (arrows.length > 0 || slot[count] >= quorum))
       .map(
-        ({ at, tone, [count]: votes }): Badge => ({
+        ({ at, tone, [count]: votes }): LocalEvent => ({
           at,
           tone,
           text: `${votes}`,
           paint: votes >= quorum ? 'solid' : 'outline',
         }),
       );
-    return { title: kind.toLowerCase(), width: 66, arrows, badges, badgeWidth: badgeHeight };
+    return { title: kind.toLowerCase(), width: 66, arrows, badges, badgeWidth: eventHeight };
   };
   const prePrepare: Phase = {
     title: 'pre-prepare',
@@ -104,7 +106,7 @@ export function drawContest(
   columns: readonly Phase[] = describePhases(run),
 ): Figure {
   const text = pbftFigureText.value;
-  const badges = listProgress(run, 1, view).map(({ at, tone, phase }): Badge => {
+  const badges = listProgress(run, 1, view).map(({ at, tone, phase }): LocalEvent => {
     if (phase === 'executed') return { at, tone, text: text.executed, paint: 'solid' };
     return phase === 'prepared' || phase === 'committed'
       ? { at, tone, text: text.prepared, paint: 'outline' }
@@ -125,7 +127,7 @@ export function drawRivalRequests(run: TracedRun): Figure {
   const clients = run.voters.slice(-2);
   const requests = (['pizza', 'tea'] as const).flatMap((name, i) =>
     listSent(run, 'Request', ({ from, to }) => from === getClientId(clients[i] ?? '') && to === primary).map(
-      (request) => ({ ...request, label: run.getExample(name), tone: tones[name] }),
+      (request) => ({ ...request, label: run.getExample(name), tone: getValueTone(name) }),
     ),
   );
   const prePrepares = listPhaseMessages(run, 'PrePrepare');
@@ -158,7 +160,7 @@ export function describeClientPhases(
       kind,
       ({ from, to, summary }) =>
         summary['number'] === number && to === receiver && [from, to].includes(client),
-    ).map((message) => ({ ...message, tone: sequence === 1 ? tones.pizza : tones.tea }));
+    ).map((message) => ({ ...message, tone: getValueTone(sequence === 1 ? 'pizza' : 'tea') }));
   return [
     { title: text.request, width: 52, arrows: list('Request', run.voters[0]) },
     { title: text.reply, width: 36, arrows: list('Reply', client) },

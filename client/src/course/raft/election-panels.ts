@@ -18,11 +18,7 @@ export function drawTimers(run: TracedRun): Panel {
     .messages('AppendEntries')
     .filter(({ from, to, epoch }) => run.isUp(from) && run.isUp(to) && epoch === getLatestTerm(run))
     .filter(({ fate }) => fate === 'delivered' || fate === 'inFlight');
-  const arrows = keepLatest(heartbeats).map((message) => ({
-    ...message,
-    tone: message.epoch,
-    label: text.heartbeat,
-  }));
+  const arrows = keepLatest(heartbeats).map((message) => ({ ...message, label: text.heartbeat }));
   return drawTriangle(run, arrows, (node) => {
     const leftMs = getTimeLeftMs(run, node);
     return leftMs === undefined
@@ -95,7 +91,6 @@ function drawTriangle(
     return {
       ...node,
       isLeader,
-      tone: state.epoch || undefined,
       // All rings have the same scale, so the shortest one runs out first.
       timer: (getTimeLeftMs(run, id) ?? 0) / timeoutRange.maxMs,
       details: [text.role(state.role, state.epoch), ...listDetails(id)],

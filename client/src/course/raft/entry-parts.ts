@@ -4,6 +4,7 @@ import type { Arrow } from '../../figure/parts/arrow.js';
 import type { LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone } from '../../figure/value-tone.js';
 import { describeLogs } from './figure-parts.js';
 
 /* Parts for the figures that follow log entries through several terms. */
@@ -25,7 +26,14 @@ export function describeCommand(
   const label = run.getCommand(index, term);
   if (label === undefined) return [];
   return [
-    { id: `command:${term}:${index}`, from: clientId, to: leader, fate: 'delivered', label, tone: 'plain' },
+    {
+      id: `command:${term}:${index}`,
+      from: clientId,
+      to: leader,
+      fate: 'delivered',
+      label,
+      tone: findValueTone(label),
+    },
   ];
 }
 
@@ -61,7 +69,7 @@ export function flagConflicts(rows: readonly LogRow[]): readonly LogRow[] {
   return rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell, i) => {
-      const differs = rows.some(({ cells }) => cells[i]?.isCommitted && cells[i].tone !== cell.tone);
+      const differs = rows.some(({ cells }) => cells[i]?.isCommitted && cells[i].text !== cell.text);
       return cell.isCommitted && differs ? { ...cell, tone: 'fault' } : cell;
     }),
   }));

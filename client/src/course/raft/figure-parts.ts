@@ -1,13 +1,14 @@
-import { majority, type NodeId } from '@quorate/shared/core';
+import { getEpochAtIndex, majority, type NodeId } from '@quorate/shared/core';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { voteCount } from '../../figure/parts/details.js';
 import type { LogRow } from '../../figure/parts/logs.js';
 import { keepLatest, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone } from '../../figure/value-tone.js';
 import { raftFigureText } from './text.js';
 
-/** Returns a node in the colour of its term, with its applied value, its role and a candidate's votes. */
+/** Returns a node with its applied value, its role, its term and a candidate's votes. */
 export function describeNode(run: TracedRun, id: NodeId): Actor {
   const [node, state] = [run.node(id), run.observe(id)];
   if (state === undefined || node.isCrashed) return node;
@@ -21,7 +22,7 @@ export function describeNode(run: TracedRun, id: NodeId): Actor {
   return {
     ...node,
     value,
-    tone: epoch,
+    tone: findValueTone(value),
     isLeader: role === 'leader',
     details: [
       raftFigureText.value.role(role, epoch),
@@ -55,7 +56,6 @@ export function describeElection(
       const lastEntry = text.lastEntry(Number(lastLogIndex), Number(lastLogTerm));
       return {
         ...request,
-        tone: request.epoch,
         label: showsLastEntry ? `RequestVote\n${lastEntry}` : 'RequestVote',
       };
     }),
@@ -63,7 +63,7 @@ export function describeElection(
       const isGranted = response.answer === 'yes';
       return {
         ...response,
-        tone: isGranted ? 'good' : 'plain',
+        tone: 'plain',
         label: isGranted ? text.granted : text.refused,
       };
     }),
@@ -77,11 +77,21 @@ export function describeAppends(run: TracedRun, leader: NodeId): readonly Arrow[
     .filter(({ from, to, entries }) => from === leader && entries > 0 && run.isUp(to));
   const { cells } = run.log(leader);
   // A retransmission is omitted once the follower has the entries.
-  const isNeeded = ({ to, fate, epoch }: TracedMessage) =>
-    fate === 'delivered' || run.log(to).cells[cells.length - 1]?.tone !== epoch;
+  const isNeeded = ({ to, fate, epoch }: TracedMessage) => {
+    const state = run.observe(to);
+    const hasEntries =
+      state !== undefined &&
+      state.lastIndex >= cells.length &&
+      getEpochAtIndex(state, cells.length) === epoch;
+    return fate === 'delivered' || !hasEntries;
+  };
   return keepLatest(appends.filter(isNeeded)).map((append) => {
     const first = Number(append.summary['prevLogIndex']);
     const commands = cells.slice(first, first + append.entries).map(({ text }) => text);
-    return { ...append, tone: append.epoch, label: `AppendEntries\n${commands.join(', ')}` };
+    return {
+      ...append,
+      tone: findValueTone(commands.at(-1)),
+      label: `AppendEntries\n${commands.join(', ')}`,
+    };
   });
 }

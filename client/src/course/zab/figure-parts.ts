@@ -7,6 +7,7 @@ import { type LogCell, logs } from '../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { findValueTone } from '../../figure/value-tone.js';
 import { rankVoters } from './set-up.js';
 import { zabFigureText } from './text.js';
 
@@ -68,24 +69,30 @@ function hasTruncated(run: TracedRun, node: NodeId, transaction: Transaction): b
   return notes.some(({ data }) => data['last'] === transaction.zxid);
 }
 
-/** Returns a node in the colour of the last epoch that it has accepted. */
+/** Returns a node with the last epoch that it has accepted. */
 export function describeNode(run: TracedRun, id: NodeId): Actor {
   const { epoch, role, detail } = run.observe(id) ?? {};
   // Until synchronization ends, the accepted epoch can differ from the current one.
   const format = zabFigureText.value[detail?.['phase'] === 'broadcast' ? 'epoch' : 'accepted'];
   const details = [epoch !== undefined && format(epoch)];
-  return { ...run.node(id), tone: epoch || undefined, isLeader: role === 'leading', details };
+  return {
+    ...run.node(id),
+    tone: findValueTone(run.getAppliedCommand(id)),
+    isLeader: role === 'leading',
+    details,
+  };
 }
 
-/** Returns arrows in the colours of their epochs, without retransmissions. */
+/** Returns arrows without retransmissions. They have the colour of `command` if they refer to one. */
 export function labelMessages(
   messages: readonly TracedMessage[],
   getLabel: (message: TracedMessage) => string,
+  command?: string,
 ): readonly Arrow[] {
   return keepFirst(messages).map((message) => ({
     ...message,
     label: getLabel(message),
-    tone: message.epoch,
+    tone: findValueTone(command),
   }));
 }
 
@@ -104,7 +111,7 @@ export function describeMessages(
   const messages = run
     .messages(kind)
     .filter((each) => each.epoch === epoch && each.summary['index'] === index);
-  return labelMessages(messages, () => `${name} ${command}`);
+  return labelMessages(messages, () => `${name} ${command}`, command);
 }
 
 /** Returns the client's request for a transaction and the leader's reply, as far as they have been sent. */
@@ -115,7 +122,7 @@ export function describeClientExchange(
 ): { readonly request: readonly Arrow[]; readonly reply: readonly Arrow[] } {
   // Requests and replies are batched and do not name their transactions, so the leader's state is used instead.
   const isApplied = run.history(leader).some((state) => state.epoch === epoch && state.appliedIndex >= index);
-  const arrow = { id: `${epoch} ${index}`, fate: 'delivered', tone: 'plain' } as const;
+  const arrow = { id: `${epoch} ${index}`, fate: 'delivered', tone: findValueTone(command) } as const;
   return {
     request: [{ ...arrow, from: clientId, to: leader, label: command }],
     reply: isApplied ? [{ ...arrow, from: leader, to: clientId, label: 'OK' }] : [],
@@ -141,16 +148,22 @@ export function countAcks(run: TracedRun, acks: readonly Arrow[]): Detail {
 }
 
 /** Returns the nodes' histories, with a column for each zxid. A truncated transaction is struck out. */
-export function drawHistories(run: TracedRun, nodes: readonly NodeId[], columnCount: number): Panel {
+export function drawHistories(
+  run: TracedRun,
+  nodes: readonly NodeId[],
+  columnCount: number,
+  { hasLegend = false } = {},
+): Panel {
   const transactions = listTransactions(run).slice(0, columnCount);
   const getCell = (node: NodeId, transaction: Transaction): LogCell => {
-    const [state, { index, epoch, command }] = [run.observe(node), transaction];
+    const [state, { index, command }] = [run.observe(node), transaction];
     if (hasTransaction(state, transaction))
-      return { text: command, tone: epoch, isCommitted: index <= (state?.commitIndex ?? 0) };
+      return { text: command, tone: findValueTone(command), isCommitted: index <= (state?.commitIndex ?? 0) };
     return hasTruncated(run, node, transaction) ? { overwritten: command, isMarked: true } : {};
   };
   return logs({
     heading: 'zxid',
+    ...(!hasLegend && { legend: null }),
     columns: Array.from({ length: columnCount }, (_, i) => transactions[i]?.zxid ?? ''),
     rows: nodes.map((node) => ({
       ...run.node(node),

@@ -7,23 +7,13 @@ import {
   drawText,
   getCentre,
   lineHeight,
-  type Paint,
-  type Point,
   type Shape,
-  type Tone,
   truncate,
 } from '../shapes.js';
 import { type Actor, listCaptionLines } from './actor.js';
-import { type Arrow, drawArrow } from './arrow.js';
+import { type Arrow } from './arrow.js';
 import { drawDetail } from './details.js';
-
-/** An actor's state at the end of a phase, such as its count of votes. */
-export type Badge = {
-  readonly at: string;
-  readonly text: string;
-  readonly tone: Tone;
-  readonly paint: Extract<Paint, 'solid' | 'outline' | 'dashed'>;
-};
+import { drawEvent, drawLifeline, drawMessage, type LocalEvent } from './lanes.js';
 
 export type Phase = {
   readonly title: string;
@@ -32,7 +22,8 @@ export type Phase = {
   /** The column's minimum width. Spare space is divided in proportion to it. */
   readonly width: number;
   readonly arrows?: readonly Arrow[];
-  readonly badges?: readonly Badge[];
+  /** The actors' states at the end of the phase, such as their counts of votes. */
+  readonly badges?: readonly LocalEvent[];
   /** The width to reserve for badges, where the arrows end. */
   readonly badgeWidth?: number;
   /** Shades the column. */
@@ -46,14 +37,13 @@ export type Phases = {
   readonly note?: string | undefined;
 };
 
-export const badgeHeight = 20;
 const captionWidth = 66;
 const headerHeight = 2 * lineHeight + 6;
 const noteHeight = lineHeight + 4;
 const laneHeights = { min: 20, max: 76 };
 const maxWidth = 760;
 
-/** Returns a space-time diagram like the PBFT paper's: a horizontal lane for each actor, and a column for each phase. */
+/** Returns a sequence diagram in the PBFT paper's layout: a horizontal lane for each actor, and a column for each phase. */
 export function phases({ actors, columns, note }: Phases): Panel {
   const sumWidths = (count: number) => columns.slice(0, count).reduce((sum, { width }) => sum + width, 0);
   const margins = headerHeight + noteHeight;
@@ -112,9 +102,7 @@ function drawLane(actor: Actor, box: Box): readonly Shape[] {
     subject: { node: actor.id },
   };
   return [
-    actor.isByzantine || actor.isCrashed
-      ? drawLine(from, to, 'dashed-line', 'fault')
-      : drawLine(from, to, 'guide'),
+    drawLifeline(from, to, actor.isByzantine || actor.isCrashed),
     ...lines.flatMap((line, i) =>
       drawDetail(line, { x: box.x, y: y + (i - (lines.length - 1) / 2) * lineHeight }),
     ),
@@ -129,7 +117,7 @@ function drawColumn(column: Phase, lanes: ReadonlyMap<string, number>, box: Box)
   const badgeX = arrows === undefined ? x : end + badgeWidth / 2;
   return [
     isMarked
-      ? drawBox(box, 'tint', 'muted')
+      ? drawBox(box, 'wash', 'muted')
       : drawLine({ x: box.x, y: box.y + headerHeight }, { x: box.x, y: box.y + box.height }, 'guide'),
     drawText(title, { x, y: box.y + 3 + lineHeight / 2 }),
     ...(subtitle === undefined
@@ -139,18 +127,12 @@ function drawColumn(column: Phase, lanes: ReadonlyMap<string, number>, box: Box)
       const [from, to] = [lanes.get(arrow.from), lanes.get(arrow.to)];
       if (from === undefined || to === undefined) return [];
       // Arrows from above and below end apart, so that both heads are visible.
-      return drawArrow(arrow, { x: box.x + 1, y: from }, { x: end, y: to + 3 * Math.sign(from - to) });
+      return drawMessage(arrow, { x: box.x + 1, y: from }, { x: end, y: to + 3 * Math.sign(from - to) });
     }),
     ...badges.flatMap((badge) => {
       const y = lanes.get(badge.at);
-      return y === undefined ? [] : drawBadge(badge, { x: badgeX, y }, badgeWidth);
+      const text = truncate(badge.text, badgeWidth);
+      return y === undefined ? [] : drawEvent({ ...badge, text, isBold: true }, { x: badgeX, y }, badgeWidth);
     }),
-  ];
-}
-
-function drawBadge({ text, tone, paint }: Badge, centre: Point, width: number): readonly Shape[] {
-  return [
-    drawBox(centreBox(centre, { width, height: badgeHeight }), paint, tone, badgeHeight / 2),
-    drawText(truncate(text, width), centre, { tone: paint === 'solid' ? 'inverse' : tone, isBold: true }),
   ];
 }

@@ -3,7 +3,7 @@ import { findFigureProblems } from '../../../testing/lessons/check-figure.js';
 import { type TreeNode, tree } from './tree.js';
 
 const findProblems = (nodes: readonly TreeNode[]) =>
-  findFigureProblems([tree({ title: 'pizza', nodes, otherCopies: [], rounds: 2, isOver: true })]);
+  findFigureProblems([tree({ tone: 1, title: 'pizza', nodes, otherCopies: [], rounds: 2, isOver: true })]);
 
 it.each([3, 8, 40, 60])('lays out %i nodes as a binary tree, as a chain, and as missed nodes', (length) => {
   const nodes = Array.from({ length }, (_, i) => ({ id: `${i}`, name: `Minji ${i}` }));

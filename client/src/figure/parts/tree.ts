@@ -26,6 +26,8 @@ export type TreeNode = Actor & {
 
 export type Tree = {
   readonly title: string;
+  /** The colour of the message. */
+  readonly tone: Tone;
   readonly nodes: readonly TreeNode[];
   /** The copies other than each node's first. Those that have arrived are duplicates. */
   readonly otherCopies: readonly Arrow[];
@@ -72,7 +74,7 @@ function drawTree(spec: Tree, box: Box): readonly Shape[] {
     const spot = spots.get(node.id);
     if (spot === undefined) return [];
     const { x, y, radius } = spot;
-    const tone = getTone(node);
+    const tone = node.round === undefined && node.parent === undefined ? undefined : spec.tone;
     return [
       ...drawActor({ ...node, tone }, spot, radius),
       ...(isOver && tone === undefined ? [drawCircle(spot, radius, 'thick', 'fault')] : []),
@@ -88,7 +90,13 @@ function drawTree(spec: Tree, box: Box): readonly Shape[] {
       .filter((arrow) => !isReplaced(arrow))
       .flatMap(drawCopy),
     ...nodes.flatMap((node) =>
-      drawCopy({ id: node.id, from: node.parent ?? '', to: node.id, fate: 'delivered', tone: getTone(node) }),
+      drawCopy({
+        id: node.id,
+        from: node.parent ?? '',
+        to: node.id,
+        fate: 'delivered',
+        tone: node.round === undefined ? 'plain' : spec.tone,
+      }),
     ),
     ...nodes.flatMap(drawNode),
     ...drawHeader(spec, columns.length, box),
@@ -106,11 +114,6 @@ function drawDuplicate(from: Point, to: Point): Shape {
     'tint',
     'muted',
   );
-}
-
-function getTone({ round, parent }: TreeNode): Tone | undefined {
-  if (round !== undefined) return 1;
-  return parent === undefined ? undefined : 'good';
 }
 
 /** Groups the nodes by round, in the order of their parents so that no branches cross. */
@@ -162,7 +165,11 @@ function getEdge(spot: Spot, towards: Point): Point {
   return { x: spot.x + x * (spot.radius + 2), y: spot.y + y * (spot.radius + 2) };
 }
 
-function drawHeader({ title, nodes, otherCopies }: Tree, columnCount: number, box: Box): readonly Shape[] {
+function drawHeader(
+  { title, tone: valueTone, nodes, otherCopies }: Tree,
+  columnCount: number,
+  box: Box,
+): readonly Shape[] {
   const text = figureText.value.tree;
   const at = (x: number, line: number): Point => ({
     x: box.x + x,
@@ -185,7 +192,7 @@ function drawHeader({ title, nodes, otherCopies }: Tree, columnCount: number, bo
   );
   return [
     drawText(title, at(2, 0), { align: 'start', isBold: true }),
-    ...drawKey(first, 2, 1),
+    ...drawKey(first, 2, valueTone),
     ...(duplicates > 0 ? drawKey(text.duplicate(duplicates), 140, 'muted') : []),
     drawText(text.round, at(2, 2), { align: 'start', tone: 'muted' }),
     ...numbered.map((i) => drawText(`${i}`, at((i + 0.5) * width, 2), { tone: 'muted' })),
@@ -196,10 +203,9 @@ function drawFooterLabel(nodes: readonly TreeNode[], isOver: boolean, box: Box):
   const text = figureText.value.tree;
   const at = { x: box.x + box.width / 2, y: box.y + box.height - lineHeight / 2 };
   const repaired = nodes.filter(({ parent }) => parent !== undefined).length;
-  if (repaired > 0)
-    return [drawText(text.repaired(repaired, nodes.length), at, { tone: 'good', isBold: true })];
+  if (repaired > 0) return [drawText(text.repaired(repaired, nodes.length), at, { isBold: true })];
   if (!isOver) return [drawText(text.waiting(nodes.length), at, { tone: 'muted' })];
   return [
-    drawText(text.missed(nodes.length), at, { tone: nodes.length > 0 ? 'fault' : 'good', isBold: true }),
+    drawText(text.missed(nodes.length), at, { tone: nodes.length > 0 ? 'fault' : 'plain', isBold: true }),
   ];
 }

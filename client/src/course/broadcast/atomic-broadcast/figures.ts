@@ -6,6 +6,7 @@ import { network, triangle } from '../../../figure/parts/network.js';
 import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import { getClientId, keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { findBroadcast, formatValue, listCopies } from '../figure-parts.js';
 import { broadcastFigureText } from '../text.js';
 import { text } from './text.js';
@@ -25,7 +26,7 @@ export function drawFifo(run: TracedRun): Figure {
     ...numbered
       .slice(0, gapEnd < 0 ? undefined : gapEnd + 1)
       .flatMap(({ number, ...copy }) => [
-        [{ ...copy, label: getLabel(number), tone: number }],
+        [{ ...copy, label: getLabel(number), tone: findBroadcast(run, sender, number).tone }],
         number > 1 && copy.fate === 'delivered'
           ? [{ at: receiver, text: labels.holdsBack(number), isBold: true }]
           : [],
@@ -33,14 +34,16 @@ export function drawFifo(run: TracedRun): Figure {
     ...run
       .eventsOf('delivery', receiver)
       .filter(({ origin }) => origin === sender)
-      .map((each) => [{ at: receiver, text: labels.delivers(getLabel(each.sequence)), tone: each.sequence }]),
+      .map((each) => [
+        { at: receiver, text: labels.delivers(getLabel(each.sequence)), tone: getValueTone(each.preview) },
+      ]),
   ];
   return [sequence({ actors: [run.node(sender), run.node(receiver)], rows, rowCount: 6, captionLines: 1 })];
 }
 
 /** Draws each replica's value, the messages, and the order of each replica's deliveries. */
 export function drawReplicas(run: TracedRun): Figure {
-  const { order, legend } = broadcastFigureText.value;
+  const { order } = broadcastFigureText.value;
   const orders = run.voters.map((node) => listCells(run, node));
   const values = orders.map((cells) => cells.findLast(({ isCommitted }) => isCommitted));
   const isComplete = orders.every((cells) => cells.filter(({ isCommitted }) => isCommitted).length === 2);
@@ -61,35 +64,35 @@ export function drawReplicas(run: TracedRun): Figure {
     run.protocol === 'raft' ? describeOrdering(run, orders[0] ?? []) : describeDirectCopies(run);
   const later = orders[0]?.length === 2 ? orders[0][1] : undefined;
   const arrows = messages.map((arrow) =>
-    arrow.to === run.voters[0] && arrow.tone === later?.tone
-      ? { ...arrow, label: `${later?.text}\n${text.value.figure.slower}` }
+    arrow.to === run.voters[0] && later !== undefined && arrow.tone === later.tone
+      ? { ...arrow, label: `${later.text}\n${text.value.figure.slower}` }
       : arrow,
   );
-  return [network({ actors, arrows }), logs({ rows, columns, heading: order, legend })];
+  return [network({ actors, arrows }), logs({ rows, columns, heading: order, legend: null })];
 }
 
-/** Returns a node's deliveries with a colour for each message, and then the entries that it has only stored. */
+/** Returns a node's deliveries, and then the entries that it has only stored. */
 function listCells(run: TracedRun, node: NodeId): readonly LogCell[] {
   const deliveries = run.eventsOf('delivery', node).filter(({ origin }) => run.voters.includes(origin));
   // A node whose tab is reopened reports its deliveries again.
-  const tones = new Map(deliveries.map((each) => [formatValue(each), run.voters.indexOf(each.origin)]));
+  const tones = new Map(deliveries.map((each) => [formatValue(each), getValueTone(each.preview)]));
   return [
-    ...[...tones].map(([value, tone], i) => ({
-      text: value,
-      tone: i < 2 ? tone : columns,
-      isCommitted: true,
-    })),
+    ...[...tones].map(([value, tone]) => ({ text: value, tone, isCommitted: true })),
     ...run
       .log(node)
       .cells.slice(tones.size)
-      .map((cell): LogCell => ({ text: cell.text, tone: 'muted' })),
+      .map((cell): LogCell => ({ text: cell.text, tone: cell.tone })),
   ];
 }
 
 function describeDirectCopies(run: TracedRun): readonly Arrow[] {
-  return run.voters.flatMap((sender, tone) => {
+  return run.voters.flatMap((sender) => {
     const broadcast = findBroadcast(run, sender);
-    return keepFirst(listCopies(run, broadcast)).map((copy) => ({ ...copy, tone, label: broadcast.value }));
+    return keepFirst(listCopies(run, broadcast)).map((copy) => ({
+      ...copy,
+      tone: broadcast.tone,
+      label: broadcast.value,
+    }));
   });
 }
 
@@ -98,15 +101,19 @@ function describeOrdering(run: TracedRun, log: readonly LogCell[]): readonly Arr
   const [leader = '', first = '', second = ''] = run.voters;
   // The last message is drawn on its own.
   const start = log.length === columns ? columns - 1 : 0;
-  const requests = (start > 0 ? [first] : [first, second]).flatMap((sender, i) => {
-    const cell = start > 0 ? log[start] : log.find(({ tone }) => tone === i + 1);
+  const requests = (start > 0 ? [first] : [first, second]).flatMap((sender) => {
+    const index = run
+      .eventsOf('entryText', leader)
+      .flatMap(({ entries }) => entries)
+      .find(([at, , author]) => at > start && author === sender)?.[0];
+    const cell = index === undefined ? undefined : log[index - 1];
     const sent = run
       .messages('ClientRequests')
       .filter(({ from, to }) => from === getClientId(sender) && to === leader);
     return keepLatest(sent).map((request) => ({
       ...request,
       from: sender,
-      tone: start + i + 1,
+      tone: cell?.tone,
       label: request.fate === 'delivered' ? cell?.text : undefined,
     }));
   });

@@ -11,7 +11,7 @@ export function drawRetransmission(run: TracedRun): Figure {
   const copies = describeCopies(run, broadcast);
   const resent = keepFirst(listCopies(run, broadcast).filter(({ fate }) => fate !== 'lost'))
     .filter(({ id }) => !copies.some((copy) => copy.id === id))
-    .map((copy) => ({ ...copy, tone: broadcast.sequence, label: broadcastFigureText.value.resent }));
+    .map((copy) => ({ ...copy, tone: broadcast.tone, label: broadcastFigureText.value.resent }));
   return drawBroadcast(run, broadcast, [...copies, ...resent]);
 }
 
@@ -27,11 +27,11 @@ export function drawDeliveries(run: TracedRun): Figure {
   const rows = run.voters.map((node) => ({
     ...run.node(node),
     cells: broadcasts.map((each) =>
-      hasDelivered(each, node) ? { text: each.value, tone: each.sequence, isCommitted: true } : {},
+      hasDelivered(each, node) ? { text: each.value, tone: each.tone, isCommitted: true } : {},
     ),
     note: broadcasts.every((each) => hasDelivered(each, node))
       ? undefined
       : ({ text: text.missed, tone: 'fault', isBold: true } as const),
   }));
-  return [logs({ rows, columns: 2, heading: text.order, legend: text.legend, noteWidth: 96 })];
+  return [logs({ rows, columns: 2, heading: text.order, legend: null, noteWidth: 96 })];
 }

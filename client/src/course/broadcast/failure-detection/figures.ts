@@ -23,7 +23,7 @@ export function drawDetector(run: TracedRun, timeoutMs: number): Figure {
   const actors = [
     ...watched.map((node, i) => ({
       ...run.node(node),
-      ...({ x: 0.14 + 0.36 * i, y: 0.28, side: 'above', tone: 1 } as const),
+      ...({ x: 0.14 + 0.36 * i, y: 0.28, side: 'above' } as const),
       details: [run.isUp(node) && labels.running],
     })),
     { ...run.node(observer), x: 0.5, y: 0.87, side: 'right', details: [labels.detector] } as const,
@@ -35,7 +35,6 @@ export function drawDetector(run: TracedRun, timeoutMs: number): Figure {
         .find(({ from }) => from === heartbeat.from);
       return {
         ...heartbeat,
-        tone: 1,
         label: delay === undefined ? labels.heartbeat : labels.delay(delay.ms),
       };
     },

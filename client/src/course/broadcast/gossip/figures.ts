@@ -12,7 +12,7 @@ export function drawSpread(run: TracedRun, isOver = false): Figure {
   const [first = '', second = ''] = run.voters;
   const later = findBroadcast(run, second);
   const broadcast = later.value === '' ? findBroadcast(run, first) : later;
-  const { origin, value } = broadcast;
+  const { origin, value, tone } = broadcast;
   const messages = run.messages('Gossip').filter(({ tracked, summary }) => tracked && !summary['isRepair']);
   const own = messages.filter(({ from, summary }) => from === origin && summary['round'] === 0);
   const arrivals = listFirstArrivals(run, broadcast);
@@ -30,25 +30,24 @@ export function drawSpread(run: TracedRun, isOver = false): Figure {
       summary['message'] === own[0]?.summary['message'] && !arrivals.some(({ message }) => message === id),
   );
   const title = own.length === 0 ? '' : text.value.figure.title(value, own.length, nodes.length);
-  return [tree({ title, nodes, otherCopies, isOver, rounds: Math.ceil(Math.log2(nodes.length + 1)) })];
+  return [tree({ title, tone, nodes, otherCopies, isOver, rounds: Math.ceil(Math.log2(nodes.length + 1)) })];
 }
 
 /** Draws one run, and the statistics of many once it has ended. */
 export function drawTrial(run: TracedRun, statistics: GossipStatistics | undefined): Figure {
   const labels = text.value.figure;
-  const describeRow = (label: string, count: number | undefined, total: number, tone: 1 | 'muted') => ({
+  const describeRow = (label: string, count: number | undefined, total: number) => ({
     label,
     value: count === undefined ? undefined : `${Math.round(10 * count) / 10} / ${total}`,
-    spans: [{ from: 0, to: (count ?? 0) / total, tone }],
+    spans: [{ from: 0, to: (count ?? 0) / total, tone: 'muted' as const }],
   });
   const rows = [
-    describeRow(labels.completeRuns, statistics?.completeRuns, sampleCount, 1),
-    describeRow(labels.meanReached, statistics?.meanReached, trialNodeCount, 1),
+    describeRow(labels.completeRuns, statistics?.completeRuns, sampleCount),
+    describeRow(labels.meanReached, statistics?.meanReached, trialNodeCount),
     describeRow(
       labels.meanCopies,
       statistics && Math.round(statistics.meanCopies),
       trialNodeCount * (trialNodeCount - 1),
-      'muted',
     ),
   ];
   return [drawSpread(run, statistics !== undefined)[0], bars({ range: [0, 1], rows })];

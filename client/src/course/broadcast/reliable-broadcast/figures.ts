@@ -29,7 +29,7 @@ export function drawHistory(run: TracedRun): Figure {
   const { useful, duplicates } = describeRelays(run, broadcast);
   const describeDeliveries = (arrows: readonly Arrow[]) =>
     arrows.flatMap(({ to }) =>
-      hasDelivered(broadcast, to) ? { at: to, text: text.delivered, tone: broadcast.sequence } : [],
+      hasDelivered(broadcast, to) ? { at: to, text: text.delivered, tone: broadcast.tone } : [],
     );
   const suspicions = receivers
     .filter((node) => run.history(node).some((state) => getSuspects(state).includes(sender)))
@@ -73,7 +73,7 @@ function describeRelays(
   return {
     useful: relays
       .filter(isFirst)
-      .map((relay) => ({ ...relay, tone: broadcast.sequence, label: text.relay(broadcast.value) })),
+      .map((relay) => ({ ...relay, tone: broadcast.tone, label: text.relay(broadcast.value) })),
     duplicates: relays
       .filter((relay) => !isFirst(relay))
       .map((relay) => ({ ...relay, tone: 'muted', label: text.duplicate })),

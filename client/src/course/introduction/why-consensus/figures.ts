@@ -7,6 +7,7 @@ import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { text } from './text.js';
 
@@ -21,29 +22,27 @@ const places = {
   middle: { x: 0.5, y: 0.46, side: 'above' },
 } as const;
 
-/** Draws two clients that send their writes straight to two replicas. Each value has its own colour. */
+/** Draws two clients that send their writes straight to two replicas. */
 export function drawDirectWrites(run: TracedRun): Figure {
   const [clientA = '', left = '', right = '', clientB = ''] = run.voters;
   const labels = text.value.figure;
-  const getTone = (origin: string, sequence: number) => (origin === clientA ? sequence : writeCount);
   const listWrites = (node: NodeId): readonly LogCell[] =>
     run
       .eventsOf('delivery', node)
       .filter(({ origin }) => origin === clientA || origin === clientB)
-      .map(({ origin, sequence, preview }) => ({
+      .map(({ preview }) => ({
         text: redact(preview),
-        tone: getTone(origin, sequence),
+        tone: getValueTone(redact(preview)),
         isCommitted: true,
       }));
   const replicas = [left, right];
   const arrows = keepLatest(run.messages('Broadcast').filter(({ to }) => replicas.includes(to))).map(
     (message) => {
-      const tone = getTone(message.from, Number(message.summary['sequence']));
-      return {
-        ...message,
-        tone,
-        label: labels.write(listWrites(message.from).find((cell) => cell.tone === tone)?.text ?? ''),
-      };
+      const write = run
+        .eventsOf('delivery', message.from)
+        .find(({ origin, sequence }) => origin === message.from && sequence === message.summary['sequence']);
+      const value = redact(write?.preview ?? '');
+      return { ...message, tone: findValueTone(value), label: labels.write(value) };
     },
   );
   const [leftEnd, rightEnd] = replicas.map((node) => listWrites(node)[writeCount - 1]);
@@ -64,7 +63,7 @@ export function drawDirectWrites(run: TracedRun): Figure {
 
 /** Draws both writes on their way through the leader, and the other replicas' replies. */
 export function drawAgreedWrites(run: TracedRun): Figure {
-  const order = listEntries(run, run.voters[0] ?? '').map((cell) => cell.text);
+  const order = run.log(run.voters[0] ?? '').cells.map((cell) => cell.text);
   const appends = keepLatest(run.messages('AppendEntries').filter(({ entries }) => entries > 0));
   const replies = run
     .messages('AppendEntriesResponse')
@@ -80,7 +79,7 @@ export function drawAgreedWrites(run: TracedRun): Figure {
 export function drawLastWrite(run: TracedRun): Figure {
   const [leader = '', ...others] = run.voters;
   const labels = text.value.figure;
-  const entry = listEntries(run, leader)[writeCount - 1];
+  const entry = run.log(leader).cells[writeCount - 1];
   if (entry === undefined) return drawConsensus(run, []);
   const appends = run
     .messages('AppendEntries')
@@ -110,17 +109,12 @@ export function drawLastWrite(run: TracedRun): Figure {
   );
 }
 
-/** Returns a Raft log in the colours of the first run, whose first value comes last here. */
-function listEntries(run: TracedRun, node: NodeId): readonly LogCell[] {
-  return run.log(node).cells.map((cell, i) => ({ ...cell, tone: ((i + 1) % writeCount) + 1 }));
-}
-
 function describeWrite(run: TracedRun, client: NodeId, index: number): readonly Arrow[] {
-  const entry = listEntries(run, run.voters[0] ?? '')[index - 1];
+  const entry = run.log(run.voters[0] ?? '').cells[index - 1];
   const request = { label: text.value.figure.write(entry?.text ?? ''), tone: entry?.tone };
   return run
     .getClientExchange(client)
-    .map((message, i) => (i === 0 ? { ...message, ...request } : { ...message, label: 'OK', tone: 'good' }));
+    .map((message, i) => (i === 0 ? { ...message, ...request } : { ...message, label: 'OK', tone: 'plain' }));
 }
 
 function describeReplica(run: TracedRun, node: NodeId, writes: readonly LogCell[]): Actor {
@@ -131,7 +125,7 @@ function describeReplica(run: TracedRun, node: NodeId, writes: readonly LogCell[
 function drawConsensus(run: TracedRun, arrows: readonly Arrow[], details: Actor['details'] = []): Figure {
   const [leader = '', left = '', right = ''] = run.voters;
   const { client } = text.value.figure;
-  const describe = (node: NodeId) => describeReplica(run, node, listEntries(run, node));
+  const describe = (node: NodeId) => describeReplica(run, node, run.log(node).cells);
   const actors = [
     { ...run.client(leader, client('A')), ...places.clientA },
     { ...run.client(left, client('B')), ...places.clientB },
@@ -139,7 +133,7 @@ function drawConsensus(run: TracedRun, arrows: readonly Arrow[], details: Actor[
     { ...describe(right), ...places.right },
     { ...describe(leader), ...places.middle, details },
   ];
-  return drawPanels(run, { actors, arrows }, [left, right, leader], (node) => listEntries(run, node));
+  return drawPanels(run, { actors, arrows }, [left, right, leader], (node) => run.log(node).cells);
 }
 
 function drawPanels(

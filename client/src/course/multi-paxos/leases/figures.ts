@@ -8,6 +8,7 @@ import { network } from '../../../figure/parts/network.js';
 import { figureText } from '../../../figure/text.js';
 import { keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { text } from './text.js';
 import { grantMs, leaseMs } from './timing.js';
 
@@ -52,7 +53,7 @@ export function drawDriftBound(): Figure {
   const describe = (label: string, rate: number): BarRow => {
     const endMs = Math.round(leaseMs / rate);
     const spans: Span[] = [
-      { from: 0, to: Math.min(endMs, grantMs), tone: 1 },
+      { from: 0, to: Math.min(endMs, grantMs), tone: 'muted' },
       { from: grantMs, to: endMs, tone: 'fault' },
     ];
     return { label, value: `${endMs} ms`, spans };
@@ -76,7 +77,7 @@ function describeNode(run: TracedRun, id: NodeId, dial?: Detail): Actor {
   return {
     ...run.node(id),
     value: run.getAppliedCommand(id),
-    tone: state?.appliedIndex || undefined,
+    tone: findValueTone(run.getAppliedCommand(id)),
     isLeader: state?.leader === id,
     details: [dial],
   };
@@ -138,7 +139,7 @@ function describeWrite(run: TracedRun): readonly Arrow[] {
   const label = text.value.figure.write(run.getCommand(2) ?? '');
   return run.getClientExchange(successor).map((message) => ({
     ...message,
-    tone: 2,
+    tone: findValueTone(run.getCommand(2)),
     label: message.to === successor ? label : 'OK',
   }));
 }
@@ -155,9 +156,9 @@ function drawTimeAxis(run: TracedRun): Panel {
     rows: [
       {
         label: labels.lease(run.nameOf(leader), Math.round(100 - 100 * getClockRate(run))),
-        spans: [{ from, to: getLeaseEndMs(run), tone: 1 }],
+        spans: [{ from, to: getLeaseEndMs(run), tone: 'muted' }],
       },
-      { label: labels.leads(run.nameOf(successor)), spans: [{ ...leading, tone: 2 }] },
+      { label: labels.leads(run.nameOf(successor)), spans: [{ ...leading, tone: 'muted' }] },
     ],
     marks: [
       overlap.to > overlap.from && describeRead(run).length > 0

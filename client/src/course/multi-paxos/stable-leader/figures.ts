@@ -2,12 +2,14 @@ import type { Figure, Panel } from '../../../figure/figure.js';
 import { bars } from '../../../figure/parts/bars.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { type Band, type Row, sequence } from '../../../figure/parts/sequence.js';
+import type { Tone } from '../../../figure/shapes.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { text } from './text.js';
 
-/** One round trip. Its phase is also its colour. */
-type Round = { readonly phase: 1 | 2; readonly requests: Row; readonly replies: Row };
+/** One round trip. Only phase 2 carries a value, and so has a colour. */
+type Round = { readonly phase: 1 | 2; readonly tone: Tone; readonly requests: Row; readonly replies: Row };
 
 const slotCount = 3;
 
@@ -18,14 +20,18 @@ export function drawRounds(run: TracedRun): Figure {
 /** Draws one row for each round trip, and compares their number with plain Paxos. */
 export function drawCost(run: TracedRun): Figure {
   const labels = text.value.figure;
-  const measured = listRounds(run).map(({ phase }) => phase);
-  const describeBar = (label: string, phases: readonly number[]) => ({
+  const measured = listRounds(run).map(({ tone }) => tone);
+  const values = Array.from({ length: slotCount }, (_, i) => findValueTone(run.getCommand(i + 1)) ?? 'plain');
+  const describeBar = (label: string, tones: readonly Tone[]) => ({
     label,
-    value: labels.roundTrips(phases.length),
-    spans: phases.map((tone, i) => ({ from: i, to: i + 0.9, tone })),
+    value: labels.roundTrips(tones.length),
+    spans: tones.map((tone, i) => ({ from: i, to: i + 0.9, tone })),
   });
   const rows = [
-    describeBar(labels.plain, Array.from({ length: slotCount }, () => [1, 2]).flat()),
+    describeBar(
+      labels.plain,
+      values.flatMap((tone) => ['muted', tone]),
+    ),
     describeBar('Multi-Paxos', measured),
   ];
   const comparison = { ...bars({ range: [0, 2 * slotCount], rows }), minSize: drawSlots(run).minSize };
@@ -36,7 +42,6 @@ function drawSequence(run: TracedRun, getRows: (round: Round) => readonly Row[])
   const nodes = run.voters.map((id) => ({ ...run.node(id), isLeader: run.observe(id)?.role === 'leading' }));
   const rows = listRounds(run).map(
     (round): Band => ({
-      tone: round.phase,
       label: text.value.figure.phase(round.phase),
       rows: getRows(round),
     }),
@@ -51,11 +56,8 @@ function drawSequence(run: TracedRun, getRows: (round: Round) => readonly Row[])
 }
 
 function drawSlots(run: TracedRun): Panel {
-  const { slot: heading, chosen: legend } = text.value.figure;
-  const rows = run.voters
-    .map((node) => run.log(node))
-    .map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, tone: 2 })) }));
-  return logs({ rows, columns: slotCount, heading, legend });
+  const rows = run.voters.map((node) => run.log(node));
+  return logs({ rows, columns: slotCount, heading: text.value.figure.slot, legend: null });
 }
 
 /** Maximum number of rounds to consider. A hostile node could report any number. */
@@ -69,27 +71,34 @@ function listRounds(run: TracedRun): readonly Round[] {
     .slice(0, maxRounds)
     .map(([key, { kind, from, epoch, summary }]) => {
       const phase = kind === 'Prepare' ? 1 : 2;
+      const slot = Number(summary['slot']);
+      const tone = findValueTone(run.getCommand(slot)) ?? 'muted';
       const select = (messages: readonly TracedMessage[], label: string): Row =>
         keepFirst(messages.filter((each) => getKey(each) === key)).map((each) => ({
           ...each,
           label,
-          tone: phase,
+          tone,
         }));
       if (phase === 1) {
         const label = labels.prepare(epoch, Number(summary['after']) + 1);
-        return { phase, requests: select(requests, label), replies: select(replies, `Promise ${epoch}`) };
+        return {
+          phase,
+          tone,
+          requests: select(requests, label),
+          replies: select(replies, `Promise ${epoch}`),
+        };
       }
-      const slot = Number(summary['slot']);
       const submission = {
         id: key,
         from: getClientId(''),
         to: from,
         fate: 'delivered',
         label: run.getCommand(slot),
-        tone: 'plain',
+        tone,
       } as const;
       return {
         phase,
+        tone,
         requests: [submission, ...select(requests, labels.accept(epoch, slot))],
         replies: select(replies, 'Accepted'),
       };

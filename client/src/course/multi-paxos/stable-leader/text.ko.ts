@@ -14,7 +14,6 @@ export const stableLeaderLesson: typeof text.value = {
     prepare: (ballot, slot) => `Prepare ${ballot}, 슬롯 ≥ ${slot}`,
     accept: (ballot, slot) => `Accept ${ballot}, 슬롯 ${slot}`,
     slot: '슬롯',
-    chosen: '선택된 값',
     plain: '기본 Paxos',
     roundTrips: (count) => `왕복 ${count}회`,
   },

@@ -14,7 +14,6 @@ export const text = defineText('stableLeaderLesson', {
     prepare: (ballot: number, slot: number) => `Prepare ${ballot}, slots ≥ ${slot}`,
     accept: (ballot: number, slot: number) => `Accept ${ballot}, slot ${slot}`,
     slot: 'slot',
-    chosen: 'chosen',
     plain: 'Plain Paxos',
     roundTrips: (count: number) => `round trips: ${count}`,
   },

@@ -5,6 +5,7 @@ import { voteCount } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
 import { describeMessage, describeProposer, listRounds, placeAcceptors } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
 import { paxosFigureText } from '../text.js';
@@ -54,7 +55,7 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     {
       ...run.node(learner),
       value: learned,
-      tone: learned === undefined ? undefined : 1,
+      tone: findValueTone(learned),
       details: [text.learner, countVotes('Accepted', learner)],
       x: 0.63,
       y: 0.11,
@@ -66,7 +67,7 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
   const regions = listChosenValues(run.events).map((value) => ({
     ids,
     label: text.chosen(value),
-    tone: 1,
+    tone: getValueTone(value),
     isLabelBelow: true,
   }));
   const arrows = messages.map((message) => {

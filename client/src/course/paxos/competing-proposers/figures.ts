@@ -1,11 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
-import { type LocalEvent, type Sequence, sequence } from '../../../figure/parts/sequence.js';
-import { figureText } from '../../../figure/text.js';
+import type { LocalEvent } from '../../../figure/parts/lanes.js';
+import { markDepartures, type Row, type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { describeAcceptor, describeMessage } from '../figure-parts.js';
+import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
+import { describeAcceptor, describeMessage, findWantedValue } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
 import { paxosFigureText } from '../text.js';
 import { text } from './text.js';
@@ -21,16 +22,14 @@ export function drawExchanges(run: TracedRun): Figure {
     const choice: LocalEvent = {
       at: request.to,
       text: paxosFigureText.value.chosen(String(value)),
-      tone: position > 0 ? 'fault' : 'good',
+      tone: position > 0 ? 'fault' : getValueTone(String(value)),
       isBold: true,
     };
     const outcome = position >= 0 ? choice : reply && describeMessage(run, reply);
-    const arrow = describeMessage(run, request);
-    // Rows are in order of arrival, and the script delays every Accept that is refused.
-    const isLate = request.kind === 'Accept' && reply?.kind === 'Refused';
     return [
-      [isLate ? { ...arrow, label: figureText.value.late(arrow.label ?? '') } : arrow],
+      [describeMessage(run, request)],
       outcome === undefined ? [] : [outcome],
+      markAcceptSent(run, reply),
     ];
   });
   return drawDuel(run, rows);
@@ -38,11 +37,22 @@ export function drawExchanges(run: TracedRun): Figure {
 
 /** Draws only the requests, so that several rounds fit. */
 export function drawRequests(run: TracedRun): Figure {
-  const rows = listExchanges(run).map(({ request, reply }) => {
+  const rows = listExchanges(run).flatMap(({ request, reply }) => {
     const label = text.value.figure.refused(`${request.kind} ${request.epoch}`);
-    return [{ ...describeMessage(run, request), ...(reply?.kind === 'Refused' && { label }) }];
+    return [
+      [{ ...describeMessage(run, request), ...(reply?.kind === 'Refused' && { label }) }],
+      markAcceptSent(run, reply),
+    ];
   });
   return drawDuel(run, rows);
+}
+
+/** Marks the Accept that a proposer sends on receiving a promise. The script delays it. */
+function markAcceptSent(run: TracedRun, reply: TracedMessage | undefined): Row {
+  if (reply?.kind !== 'Promise') return [];
+  return markDepartures(
+    run.messages('Accept').filter(({ epoch, to }) => epoch === reply.epoch && to === reply.from),
+  );
 }
 
 function drawDuel(run: TracedRun, rows: Sequence['rows']): Figure {
@@ -62,7 +72,7 @@ function describeRival(run: TracedRun, node: NodeId): Actor {
   const ballot = Number(run.notes('ballot-begun', node).at(-1)?.data['ballot'] ?? id);
   return {
     ...run.node(node),
-    tone: id,
+    tone: findValueTone(findWantedValue(run, node)),
     details: [`${ballot} = ${(ballot - id) / length}×${length} + id ${id}`],
   };
 }

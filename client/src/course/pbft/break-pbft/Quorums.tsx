@@ -6,9 +6,9 @@ import { manualText } from '../../../features/byzantine/manual/text.js';
 import { type Overlap, overlap } from '../../../figure/parts/overlap.js';
 import { ShapeView } from '../../../figure/ShapeView.js';
 import { fontSize } from '../../../figure/shapes.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { useRoster, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
-import { tones } from '../figure-parts.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
 import { text } from './text.js';
 import './break-pbft.css';
@@ -44,7 +44,7 @@ export function QuorumPicker({ facts, self, onAnswer }: RoundViewProps) {
       <OverlapView
         title={figure.quorums}
         actors={replicas.map((id) => ({ id, name: nameOf(id) }))}
-        sets={[describe(0, tones.pizza), describe(1, tones.tea)]}
+        sets={[describe(0, getValueTone('pizza')), describe(1, getValueTone('tea'))]}
         sharedLabel={figure.inBoth(both.length)}
       />
       {self !== null &&
@@ -92,8 +92,8 @@ function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly
       title={wasPlayed ? figure.bestAttack(count) : figure.suppose(count)}
       actors={replicas.map((id, i) => ({ id, name: nameOf(id), isByzantine: i < count }))}
       sets={[
-        describe(requests[0], tones.pizza, replicas.slice(count, split)),
-        describe(requests[1], tones.tea, replicas.slice(split)),
+        describe(requests[0], getValueTone('pizza'), replicas.slice(count, split)),
+        describe(requests[1], getValueTone('tea'), replicas.slice(split)),
       ]}
       sharedLabel={figure.votesTwice}
     />

@@ -1,5 +1,6 @@
 import type { Figure } from '../../../figure/figure.js';
-import { type Badge, badgeHeight, type Phase, phases } from '../../../figure/parts/phases.js';
+import { eventHeight, type LocalEvent } from '../../../figure/parts/lanes.js';
+import { type Phase, phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import {
   describePhases,
@@ -22,7 +23,7 @@ export function drawViewChange(run: TracedRun): Figure {
   const { figure } = text.value;
   const hasJoined = (node: string) =>
     run.notes('view-change', node).some(({ data }) => data['reason'] === 'others-left');
-  const prepared = run.voters.slice(1).map((at): Badge => {
+  const prepared = run.voters.slice(1).map((at): LocalEvent => {
     const slot = run.history(at).findLast(({ epoch }) => epoch === 0)?.slots?.shown[0];
     return slot?.phase === 'prepared'
       ? { ...describeRequest(run, slot.digest), at, paint: 'outline' }
@@ -33,7 +34,7 @@ export function drawViewChange(run: TracedRun): Figure {
   );
   const early = messages.filter(({ from }) => !hasJoined(from));
   const describeRound = (subtitle: string, arrows: typeof messages, counted: typeof messages): Phase => {
-    const badges = prepared.map(({ at }): Badge => {
+    const badges = prepared.map(({ at }): LocalEvent => {
       const known = counted.filter(
         ({ from, to, fate }) => from === at || (to === at && fate === 'delivered'),
       );
@@ -46,7 +47,7 @@ export function drawViewChange(run: TracedRun): Figure {
       width: 112,
       arrows,
       badges: arrows.length > 0 ? badges : [],
-      badgeWidth: badgeHeight,
+      badgeWidth: eventHeight,
     };
   };
   return [

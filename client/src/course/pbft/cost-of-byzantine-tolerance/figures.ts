@@ -5,7 +5,8 @@ import { network } from '../../../figure/parts/network.js';
 import { type Phase, phases } from '../../../figure/parts/phases.js';
 import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { describeClientPhases, describePhases, describeReplica, listSent, tones } from '../figure-parts.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import { describeClientPhases, describePhases, describeReplica, listSent } from '../figure-parts.js';
 import { listExecutedCommands } from '../queries.js';
 import { pbftFigureText } from '../text.js';
 import { type Costs, concernsFirstCommand, countMessages } from './message-counts.js';
@@ -24,7 +25,10 @@ export function drawRaftCost(run: TracedRun): Figure {
     withCount({
       title,
       width: 106,
-      arrows: listSent(run, kind, concernsFirstCommand).map((message) => ({ ...message, tone: tones.pizza })),
+      arrows: listSent(run, kind, concernsFirstCommand).map((message) => ({
+        ...message,
+        tone: getValueTone('pizza'),
+      })),
     });
   return [
     phases({
@@ -49,7 +53,7 @@ export function drawRaftCost(run: TracedRun): Figure {
 /** Draws the second entry that a Byzantine Raft leader sends to each follower, and the followers' logs. */
 export function drawRaftAttack(run: TracedRun): Figure {
   const [leader = '', ...followers] = run.voters;
-  const tea = { text: run.getCommand(2) ?? run.getExample('tea'), tone: tones.tea };
+  const tea = { text: run.getCommand(2) ?? run.getExample('tea'), tone: getValueTone('tea') };
   const noOp = { text: figureText.value.internalEntries['no-op'], tone: 'fault' as const };
   const getEntry = (node: string) => {
     const { length } = listExecutedCommands(run.events, node);
@@ -85,12 +89,13 @@ export function drawRaftAttack(run: TracedRun): Figure {
     const [row, entry] = [run.log(node), getEntry(node)];
     return {
       ...row,
-      cells: row.cells.map((cell, i) =>
-        i === 0 ? { ...cell, tone: tones.pizza } : { ...cell, ...entry, isMarked: entry === noOp },
-      ),
+      cells: row.cells.map((cell, i) => (i === 0 ? cell : { ...cell, ...entry, isMarked: entry === noOp })),
     };
   });
-  return [network({ actors, arrows: [...request, ...appends], radius: 16 }), logs({ rows, columns: 2 })];
+  return [
+    network({ actors, arrows: [...request, ...appends], radius: 16 }),
+    logs({ rows, columns: 2, legend: null }),
+  ];
 }
 
 export function drawPbftCost(run: TracedRun): Figure {

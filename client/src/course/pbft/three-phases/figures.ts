@@ -1,7 +1,8 @@
 import { byzantineFaultsTolerated, byzantineQuorumSize } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
+import { type LocalEvent } from '../../../figure/parts/lanes.js';
 import { network } from '../../../figure/parts/network.js';
-import { type Badge, phases } from '../../../figure/parts/phases.js';
+import { phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { describeClientPhases, describePhases, describeReplica, listProgress } from '../figure-parts.js';
 import { pbftFigureText } from '../text.js';
@@ -19,7 +20,7 @@ export function drawNormalCase(
     [prePrepare, prepare].some(({ arrows }) => arrows?.some(({ from }) => from === node));
   const silent = run.voters
     .filter((node) => run.node(node).isByzantine && !hasSent(node))
-    .map((at): Badge => ({ at, text: text.value.figure.silent, tone: 'fault', paint: 'outline' }));
+    .map((at): LocalEvent => ({ at, text: text.value.figure.silent, tone: 'fault', paint: 'outline' }));
   const badges = [...(prePrepare.badges ?? []), ...silent];
   return [
     phases({

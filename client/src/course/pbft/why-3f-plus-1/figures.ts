@@ -2,7 +2,8 @@ import { byzantineQuorumSize } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
 import { type OverlapSet, overlap } from '../../../figure/parts/overlap.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { listPhaseMessages, listProgress, tones } from '../figure-parts.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import { listPhaseMessages, listProgress } from '../figure-parts.js';
 import { text } from './text.js';
 
 /** Draws two quorums of four replicas with the smallest overlap. */
@@ -15,7 +16,7 @@ export function drawQuorums(run: TracedRun): Figure {
   return [
     overlap({
       actors: run.voters.map((id) => run.node(id)),
-      sets: [describe(tones.pizza, 3), describe(tones.tea, 2)],
+      sets: [describe(getValueTone('pizza'), 3), describe(getValueTone('tea'), 2)],
       sharedLabel: figure.inBoth,
       notes: [{ text: '3 + 3 − 4 = 2', tone: 'plain' }],
     }),
@@ -28,8 +29,8 @@ export function drawVotes(run: TracedRun): Figure {
   const quorum = byzantineQuorumSize(run.voters.length);
   const votes = ['PrePrepare', 'Prepare'].flatMap((kind) => listPhaseMessages(run, kind));
   const progress = listProgress(run);
-  const describe = (name: keyof typeof tones): OverlapSet => {
-    const tone = tones[name];
+  const describe = (name: 'pizza' | 'tea'): OverlapSet => {
+    const tone = getValueTone(name);
     const accepted = progress.filter((slot) => slot.tone === tone);
     const ids = [
       ...new Set([
@@ -78,9 +79,9 @@ export function drawBound(): Figure {
       actors: [
         ...['left', 'right'].map((id) => ({ id, name: 'f', details: [figure.correct] })),
         { id: 'byzantine', name: 'f', isByzantine: true },
-        { id: 'shared', name: '1', details: [figure.correct], tone: 'good' },
+        { id: 'shared', name: '1', details: [figure.correct], tone: 'plain' },
       ],
-      sets: [describe(tones.pizza, 'left'), describe(tones.tea, 'right')],
+      sets: [describe(getValueTone('pizza'), 'left'), describe(getValueTone('tea'), 'right')],
       sharedLabel: `${figure.inBoth}: n − 2f`,
       notes: [{ text: 'n = f + (f + 1) + f = 3f + 1', tone: 'plain' }],
     }),

@@ -6,6 +6,7 @@ import { logs } from '../../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { raftFigureText } from '../text.js';
@@ -29,7 +30,7 @@ export function drawTerms(run: TracedRun): Figure {
     const crash = { at: candidacy.node, text: figureText.value.crashed, tone: 'fault' } as const;
     const vote = describeVote(run, candidacy, voter);
     return [
-      ...(candidacy === candidacies[3] ? [{ rows: vote, tone: candidacy.state.epoch }] : vote),
+      ...(candidacy === candidacies[3] ? [{ rows: vote }] : vote),
       ...indexes.flatMap((index) => describeReplication(run, candidacy, voter, index)),
       describeCount(run, candidacy),
       candidacy.hasCrashed ? [crash] : [],
@@ -69,7 +70,6 @@ function describeVote(run: TracedRun, { node, state }: Candidacy, voter: NodeId)
       const lastTerm = Number(request.summary['lastLogTerm']);
       return {
         ...request,
-        tone: state.epoch,
         label: lastTerm === 0 ? request.kind : labels.value.requestVote(lastTerm),
       };
     }),
@@ -94,7 +94,7 @@ function describeReplication(run: TracedRun, { node, state }: Candidacy, voter: 
   const label = `Append ${formatEntry(run, index, term)}`;
   return [
     describeCommand(run, node, index, state.epoch),
-    append ? [markIfNotSentYet({ ...append, tone: term, label })] : [],
+    append ? [markIfNotSentYet({ ...append, tone: findValueTone(run.getCommand(index, term)), label })] : [],
   ];
 }
 
@@ -108,7 +108,7 @@ function describeCount(run: TracedRun, { node, state }: Candidacy): Row {
   const format = state.commitIndex === state.lastIndex ? committed : stored;
   const term = getEpochAtIndex(state, state.lastIndex);
   const text = `${formatEntry(run, state.lastIndex, term)}: ${format(followers.length + 1, run.voters.length)}`;
-  return [{ at: node, text, tone: term, isBold: true }];
+  return [{ at: node, text, tone: findValueTone(run.getCommand(state.lastIndex, term)), isBold: true }];
 }
 
 function formatEntry(run: TracedRun, index: number, term: number | undefined): string {

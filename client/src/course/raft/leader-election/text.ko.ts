@@ -19,7 +19,7 @@ export const leaderElectionLesson: typeof text.value = {
     }),
     candidate: ({ candidate, term }) => ({
       headline: `${josa(candidate, '이/가')} 가장 먼저 타임아웃되어 투표를 요청합니다.`,
-      body: `${josa(candidate, '은/는')} 이제 [후보(candidate)](candidate)입니다. 선거마다 번호가 붙은 [임기(term)](term)가 새로 시작되며, 지금은 임기 ${term}입니다. 노드의 색은 임기를 나타냅니다. 후보는 자신에게 투표하고 다른 노드에 RequestVote 메시지를 보냅니다.`,
+      body: `${josa(candidate, '은/는')} 이제 [후보(candidate)](candidate)입니다. 선거마다 번호가 붙은 [임기(term)](term)가 새로 시작되며, 지금은 임기 ${term}입니다. 후보는 자신에게 투표하고 다른 노드에 RequestVote 메시지를 보냅니다.`,
     }),
     elected: ({ leader, term }) => ({
       headline: `과반수의 표를 얻은 ${josa(leader, '이/가')} 리더가 됩니다.`,

@@ -25,7 +25,7 @@ export const text = defineText('leaderElectionLesson', {
     }),
     candidate: ({ candidate, term }: NamedFacts<'candidate', 'term'>) => ({
       headline: `${candidate} times out first, and asks the others for their votes.`,
-      body: `${candidate} is now a [candidate](candidate). Every election starts a numbered period called a [term](term). This is term ${term}, and each term has its own colour. ${candidate} votes for itself, and sends the others a RequestVote message.`,
+      body: `${candidate} is now a [candidate](candidate). Every election starts a numbered period called a [term](term). This is term ${term}. ${candidate} votes for itself, and sends the others a RequestVote message.`,
     }),
     elected: ({ leader, term }: NamedFacts<'leader', 'term'>) => ({
       headline: `A majority of the votes makes ${leader} the leader.`,

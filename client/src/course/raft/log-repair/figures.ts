@@ -7,6 +7,7 @@ import { type Network, network, triangle } from '../../../figure/parts/network.j
 import { sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import {
   clearCommitsIfCrashed,
   describeClient,
@@ -42,7 +43,11 @@ export function drawDivergence(run: TracedRun): Figure {
     ...describeLastCommand(run, second).map((request) => ({ ...request, label })),
     ...appends
       .slice(-1)
-      .map((append) => ({ ...append, tone: append.epoch, label: `AppendEntries\n${label}` })),
+      .map((append) => ({
+        ...append,
+        tone: run.log(second).cells.at(-1)?.tone,
+        label: `AppendEntries\n${label}`,
+      })),
   ];
   return drawCluster(run, { arrows });
 }
@@ -61,7 +66,7 @@ export function drawChecks(run: TracedRun): Figure {
       [
         {
           ...showAsReady(append),
-          tone: append.epoch,
+          tone: findValueTone(commands.at(-1)),
           label: labels.value.append(commands.join(', '), index, term),
         },
       ],
@@ -90,12 +95,12 @@ function drawCluster(run: TracedRun, links: Pick<Network, 'arrows' | 'cuts'>): F
 
 function drawLogs(run: TracedRun, isMarked: (node: NodeId, index: number) => boolean): Panel {
   const rows = flagConflicts(markEntries(run, isMarked)).map(clearCommitsIfCrashed);
-  return logs({ rows, columns: 3, hasHistory: true });
+  return logs({ rows, columns: 3, hasHistory: true, legend: null });
 }
 
 function describeResponse(response: TracedMessage, index: number): Arrow {
   const { accepted, missing, otherTerm } = labels.value;
-  if (response.answer === 'yes') return { ...response, tone: 'good', label: accepted };
+  if (response.answer === 'yes') return { ...response, tone: 'plain', label: accepted };
   const term = response.summary['conflictTerm'];
   return {
     ...response,

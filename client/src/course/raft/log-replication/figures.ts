@@ -7,6 +7,7 @@ import { logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { describeElection, describeLogs, describeNode } from '../figure-parts.js';
 import { text } from './text.js';
 
@@ -28,7 +29,7 @@ export function drawCommitNotice(run: TracedRun): Figure {
   const label = `AppendEntries\n${text.value.figure.commitIndex(entryIndex)}`;
   return drawCluster(
     run,
-    keepFirst(notices).map((notice) => ({ ...notice, label, tone: notice.epoch })),
+    keepFirst(notices).map((notice) => ({ ...notice, label })),
   );
 }
 
@@ -48,10 +49,11 @@ export function drawTrial(run: TracedRun): Figure {
 }
 
 function describeExchange(run: TracedRun, leader: NodeId): readonly Arrow[] {
-  const request = text.value.figure.write(run.log(leader).cells.at(-1)?.text ?? '');
+  const entry = run.log(leader).cells.at(-1);
+  const request = text.value.figure.write(entry?.text ?? '');
   return run
     .getClientExchange(leader)
-    .map((message, i) => ({ ...message, label: i === 0 ? request : 'OK', tone: i === 0 ? 'plain' : 'good' }));
+    .map((message, i) => ({ ...message, label: i === 0 ? request : 'OK', tone: entry?.tone }));
 }
 
 /** Returns the messages that carry the entry to running followers, once one has left, and their acknowledgements. */
@@ -68,7 +70,7 @@ function describeReplication(run: TracedRun): readonly Arrow[] {
   return [
     ...keepLatest(appends).map((message) => ({
       ...message,
-      tone: message.epoch,
+      tone: findValueTone(run.getCommand(entryIndex)),
       ...(message.fate !== 'held' && { label }),
     })),
     ...keepFirst(acknowledgements).map((message) => ({ ...message, label: text.value.figure.stored })),

@@ -113,7 +113,7 @@ function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Netw
     minSize: { width: 320, height: 160 },
   });
   const rows = flagConflicts([leader, rival].map((node) => describeLog(run, node)));
-  return [withQuorumBands(cluster, oldVoterCount, bands), logs({ rows, columns: 3 })];
+  return [withQuorumBands(cluster, oldVoterCount, bands), logs({ rows, columns: 3, legend: null })];
 }
 
 /** Returns the voters with which the run started. `run.voters` shrinks with the configuration. */

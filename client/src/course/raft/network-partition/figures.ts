@@ -4,6 +4,7 @@ import type { Arrow } from '../../../figure/parts/arrow.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { describeAppends, describeElection, describeLogs, describeNode } from '../figure-parts.js';
 import { text } from './text.js';
@@ -31,7 +32,7 @@ export function drawRepair(run: TracedRun): Figure {
   const request = run.messages('ClientRequests').find(({ to }) => to === oldLeader);
   const label = text.value.figure.unanswered(run.getCommand(1, 1) ?? '');
   return drawPartition(run, [
-    ...(request ? [{ ...request, label }] : []),
+    ...(request ? [{ ...request, label, tone: findValueTone(run.getCommand(1, 1)) }] : []),
     ...describeWrite(run, newLeader, run.getCommand(1, 2)),
     ...appends,
   ]);
@@ -59,7 +60,9 @@ function describeWrites(run: TracedRun): readonly Arrow[] {
 }
 
 function describeWrite(run: TracedRun, node: NodeId, command = ''): readonly Arrow[] {
-  const [request, reply] = run.getClientExchange(node);
+  const [request, reply] = run
+    .getClientExchange(node)
+    .map((message) => ({ ...message, tone: findValueTone(command) }));
   if (request === undefined) return [];
   if (reply === undefined)
     return [
@@ -67,7 +70,7 @@ function describeWrite(run: TracedRun, node: NodeId, command = ''): readonly Arr
     ];
   return [
     { ...request, label: command },
-    { ...reply, label: 'OK', tone: 'good' },
+    { ...reply, label: 'OK' },
   ];
 }
 
@@ -75,7 +78,7 @@ function describeWrite(run: TracedRun, node: NodeId, command = ''): readonly Arr
 function summariseWrite(run: TracedRun, node: NodeId, command: string): readonly Arrow[] {
   const [request, reply] = describeWrite(run, node, command);
   if (request === undefined) return [];
-  return [reply === undefined ? request : { ...request, label: `${command}, OK`, tone: 'good' }];
+  return [reply === undefined ? request : { ...request, label: `${command}, OK` }];
 }
 
 function drawPartition(run: TracedRun, arrows: readonly Arrow[]): Figure {
@@ -103,6 +106,6 @@ function drawCluster(
   ];
   return [
     network({ actors, ...links, minSize: { width: 366, height: 224 } }),
-    logs({ rows: describeLogs(run), columns: 2, hasHistory: true }),
+    logs({ rows: describeLogs(run), columns: 2, hasHistory: true, legend: null }),
   ];
 }

@@ -3,11 +3,13 @@ import type { Figure, Panel } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { disk } from '../../../figure/parts/details.js';
+import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network, triangle } from '../../../figure/parts/network.js';
-import { type LocalEvent, type Sequence, sequence } from '../../../figure/parts/sequence.js';
+import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { clearCommitsIfCrashed } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
@@ -45,14 +47,14 @@ export function drawRecovery(run: TracedRun): Figure {
         incarnation === restart?.incarnation && info.kind === 'AppendEntries' && info.entries > 0,
     );
   const label = `Append ${formatOrder(run, orderIndex)}`;
-  const rows = copies.slice(0, 2).flatMap(({ message: id, info }, i): Sequence['rows'] => [
+  const rows = copies.slice(0, 2).flatMap(({ message: id }, i): Sequence['rows'] => [
     [
       {
         id,
         from: leader,
         to: at,
         fate: 'delivered',
-        tone: info.epoch,
+        tone: findValueTone(run.getCommand(orderIndex)),
         label: i === 0 ? label : text.copy(label),
       },
     ],
@@ -103,7 +105,7 @@ function drawLogs(run: TracedRun): Panel {
     });
     return { ...row, cells };
   });
-  return logs({ rows, columns: retryIndex, hasHistory: true, heading: labels.value.log });
+  return logs({ rows, columns: retryIndex, hasHistory: true, legend: null, heading: labels.value.log });
 }
 
 /** Returns what a node's state machine did with an entry, or undefined if it has not reached that entry. */
@@ -135,7 +137,11 @@ function describeRequest(run: TracedRun, node: NodeId, index: number): readonly 
         from === client && to === node && (fate === 'delivered' || node !== run.voters[0]),
     )
     .slice(-1)
-    .map((request) => ({ ...request, tone: 'plain', label: formatOrder(run, index) }));
+    .map((request) => ({
+      ...request,
+      tone: findValueTone(run.getCommand(index)),
+      label: formatOrder(run, index),
+    }));
 }
 
 function formatOrder(run: TracedRun, index: number): string {

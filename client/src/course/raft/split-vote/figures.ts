@@ -18,7 +18,7 @@ export function drawTrial(run: TracedRun, _maxMs: number, sample: Sample | undef
   const labels = text.value.figure;
   const rows = labels.splitVotes.map((label, splitVotes): BarRow => {
     const count = sample?.splitVotes.filter((each) => each === splitVotes).length ?? 0;
-    const tone = splitVotes === 0 ? 'good' : 'muted';
+    const tone = splitVotes === 0 ? 'plain' : 'muted';
     return { label, value: sample && labels.runs(count, sampleSize), spans: [{ from: 0, to: count, tone }] };
   });
   return [drawVotes(run, 1), bars({ range: [0, sampleSize], rows })];
@@ -32,14 +32,15 @@ function drawVoteTable(run: TracedRun): Panel {
     name: run.nameOf(node),
     cells: terms.map((term) => {
       const vote = findVote(run, node, term);
-      return { text: vote && run.nameOf(vote), tone: term };
+      return { text: vote && run.nameOf(vote), tone: 'muted' as const };
     }),
   }));
   const winners = terms.map((term) => {
     const winner = run.eventsOf('role').find(({ role, epoch }) => role === 'leader' && epoch === term);
-    if (winner !== undefined) return { text: run.nameOf(winner.node), tone: term, isCommitted: true };
+    if (winner !== undefined)
+      return { text: run.nameOf(winner.node), tone: 'muted' as const, isCommitted: true };
     const refusals = run.notes('vote-refused').filter(({ data }) => data['term'] === term);
-    return refusals.length < 2 ? {} : { text: labels.nobody, tone: 'fault' as const, isCommitted: true };
+    return refusals.length < 2 ? {} : { text: labels.nobody, tone: 'plain' as const };
   });
   const rows = [...votes, { name: labels.winner, cells: winners }];
   return logs({ rows, columns: terms.map(labels.term), heading: labels.voter, legend: null });

@@ -29,7 +29,7 @@ export function drawFirstWrite(run: TracedRun): Figure {
   return drawRows(run, [
     request,
     describeMessages(run, 'Propose', first),
-    { tone: 'muted', rows: [describeWrites(run, [first]), describeMessages(run, 'Ack', first)] },
+    { rows: [describeWrites(run, [first]), describeMessages(run, 'Ack', first)] },
     describeMessages(run, 'Commit', first),
     reply,
   ]);
@@ -51,7 +51,7 @@ export function drawPipeline(run: TracedRun): Figure {
     ...transactions.map((each) => [...getExchange(each).request, ...describeMessages(run, 'Propose', each)]),
     describeWrites(run, transactions),
     ...acks,
-    { tone: 'good', rows: received === undefined ? [] : [[{ ...countAcks(run, received), at: leader }]] },
+    { rows: received === undefined ? [] : [[{ ...countAcks(run, received), at: leader }]] },
     ...transactions.map((each) => [...getExchange(each).reply, ...describeMessages(run, 'Commit', each)]),
   ]);
 }
@@ -66,7 +66,7 @@ export function drawCatchUp(run: TracedRun): Figure {
     .filter(({ to }) => to === slow)
     .map((arrow, i) => [{ ...arrow, label: `${i + 1}. ${arrow.label}` }]);
   return drawRows(run, [
-    { tone: 'muted', label: 'FIFO', rows },
+    { label: 'FIFO', rows },
     ...applied.map(({ command }) => [{ at: slow, text: text.value.figure.applies(command) }]),
   ]);
 }

@@ -3,6 +3,7 @@ import type { Panel } from '../../../figure/figure.js';
 import { drawActor } from '../../../figure/parts/actor.js';
 import { type Box, drawBox, drawPath, drawText, type Shape, truncate } from '../../../figure/shapes.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import { getPutCommandPath } from '../../../model/narration/command-entry.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { describeNode, listTransactions } from '../figure-parts.js';
@@ -27,13 +28,17 @@ export function znodeTrees(run: TracedRun, nodes: readonly NodeId[]): Panel {
       drawText(run.nameOf(node), { x, y: top + 45 }, { isBold: true }),
       drawBox({ x: x - 49, y: top + 60, width: 98, height: 40 + maxLeaves * leafHeight }, 'guide'),
       drawText(`/${applied[0]?.parent ?? ''}`, { x: x - 41, y: top + 76 }, { align: 'start' }),
-      ...applied.flatMap(({ name, command, epoch }, i) => {
+      ...applied.flatMap(({ name, command }, i) => {
         const y = top + 114 + i * leafHeight;
         return [
           drawPath(`M${x - 34} ${top + 87}V${y}h12`, 'line', 'muted'),
-          drawBox({ x: x - 22, y: y - 19, width: 64, height: 38 }, 'outline', epoch),
+          drawBox({ x: x - 22, y: y - 19, width: 64, height: 38 }, 'outline', findValueTone(command)),
           drawText(truncate(name, 60), { x: x + 10, y: y - 8 }),
-          drawText(truncate(command, 60), { x: x + 10, y: y + 8 }, { tone: epoch, isBold: true }),
+          drawText(
+            truncate(command, 60),
+            { x: x + 10, y: y + 8 },
+            { tone: findValueTone(command), isBold: true },
+          ),
         ];
       }),
     ];

@@ -1,8 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
 import { disk } from '../../../figure/parts/details.js';
-import type { Row, Sequence } from '../../../figure/parts/sequence.js';
-import { figureText } from '../../../figure/text.js';
+import { markDepartures, type Row, type Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import {
   countAcks,
@@ -39,18 +38,10 @@ export function drawProposal(run: TracedRun): Figure {
   const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
   return drawRows(run, [
     request,
+    markDepartures(proposals),
     describeNewEpoch(run),
     describePromises(run),
-    {
-      tone: 'muted',
-      rows: [
-        proposals.map((arrow) => ({
-          ...arrow,
-          label: arrow.fate === 'held' ? label : figureText.value.late(label),
-        })),
-        outcomes,
-      ],
-    },
+    { rows: [proposals.map((arrow) => ({ ...arrow, label })), outcomes] },
     acks,
     isArrived ? [{ ...countAcks(run, acks), at: former }] : [],
     markAsFault(reply),
@@ -83,7 +74,6 @@ export function drawDiscovery(run: TracedRun): Figure {
     describeNewEpoch(run),
     describePromises(run),
     {
-      tone: 'muted',
       rows: [
         labelMessages(reports, ({ summary }) => `ACK-E ${summary['currentEpoch']}, ${summary['last']}`),
         ...comparisons.map((comparison) => [{ at: elected, text: comparison }]),
@@ -102,22 +92,19 @@ export function drawLowerEpoch(run: TracedRun): Figure {
   const lateAcks = listTransactions(run)
     .slice(0, 1)
     .flatMap((first) => describeMessages(run, 'Ack', first))
-    .filter(({ from, fate }) => from === follower && fate !== 'held')
-    .map((ack) => ({ ...ack, label: text.value.figure.sentEarlier(ack.label ?? '') }));
+    .filter(({ from, fate }) => from === follower && fate !== 'held');
   const refusals = run.notes('epoch-refused', follower).map(({ data }) => ({
     at: follower,
     text: text.value.figure.rejected(Number(data['epoch']), Number(data['accepted'])),
     isBold: true,
   }));
   return drawRows(run, [
+    markDepartures(lateAcks),
     describeNewEpoch(run),
     describePromises(run),
     run.isCut(elected, follower) ? [{ at: elected, text: zabFigureText.value.isolated, tone: 'fault' }] : [],
     lateAcks,
-    {
-      tone: 'muted',
-      rows: [labelMessages(offers, ({ epoch }) => `NEWEPOCH ${epoch}`), refusals.slice(0, 1)],
-    },
+    { rows: [labelMessages(offers, ({ epoch }) => `NEWEPOCH ${epoch}`), refusals.slice(0, 1)] },
   ]);
 }
 
@@ -136,7 +123,7 @@ function describePromises(run: TracedRun): Row {
   const { elected } = getRoles(run);
   return run.notes('epoch-promised').flatMap(({ node, data }) => {
     const epoch = Number(data['term']);
-    return data['to'] === elected ? { ...disk(zabFigureText.value.accepted(epoch), epoch), at: node } : [];
+    return data['to'] === elected ? { ...disk(zabFigureText.value.accepted(epoch)), at: node } : [];
   });
 }
 

@@ -21,7 +21,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     ).length;
   expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
   expect(at('rejected').labels).toEqual(
-    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea (late)', '1 < 2: reject', '1 of 3']),
+    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 of 3']),
   );
 
   const { observe, notes, labels } = at('conclusion');
@@ -31,7 +31,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     node: follower,
     data: { from: former, epoch: 1, accepted: 2 },
   });
-  expect(labels).toEqual(expect.arrayContaining(['old ACK pizza', 'NEWEPOCH 1', '1 < 2: reject']));
+  expect(labels).toEqual(expect.arrayContaining(['ACK pizza', 'NEWEPOCH 1', '1 < 2: reject']));
 
   const phases = (['delayed', 'newEpoch'] as const).map((step) =>
     zabView.phase?.ofCluster(nodes.flatMap((node) => at(step).observe(node) ?? [])),

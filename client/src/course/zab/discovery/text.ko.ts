@@ -14,7 +14,6 @@ export const zabDiscoveryLesson: typeof text.value = {
   figure: {
     rejected: (epoch, accepted) => `${epoch} < ${accepted}: 거절`,
     notFollower: '팔로워 아님',
-    sentEarlier: (label) => `예전 ${label}`,
     currentEpochs: (reported, own) => `먼저 현재 에포크: ${reported} 대 ${own}`,
     lastZxids: (reported, own) => `같으면 마지막 zxid: ${reported} 대 ${own}`,
   },

@@ -14,7 +14,6 @@ export const text = defineText('zabDiscoveryLesson', {
   figure: {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
     notFollower: 'not a follower',
-    sentEarlier: (label: string) => `old ${label}`,
     currentEpochs: (reported: string, own: string) => `first, current epoch: ${reported} vs ${own}`,
     lastZxids: (reported: string, own: string) => `then, last zxid: ${reported} vs ${own}`,
   },

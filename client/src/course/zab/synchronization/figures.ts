@@ -5,6 +5,7 @@ import { logs } from '../../../figure/parts/logs.js';
 import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { findValueTone } from '../../../figure/value-tone.js';
 import {
   countAcks,
   describeClientExchange,
@@ -50,7 +51,7 @@ export function drawNewLeader(run: TracedRun): Figure {
   const acks = labelMessages(replies, () => 'ACK');
   const count = acks.length === 0 ? [] : [{ ...countAcks(run, acks), at: leader }];
   return drawRows(run, [
-    { tone: 'muted', rows: [labelMessages(announcements, ({ epoch }) => `NEWLEADER ${epoch}`), acks, count] },
+    { rows: [labelMessages(announcements, ({ epoch }) => `NEWLEADER ${epoch}`), acks, count] },
     ...listTransactions(run)
       .slice(2, 3)
       .flatMap((each) => describeBroadcast(run, leader, each)),
@@ -90,7 +91,6 @@ export function drawSnapshot(run: TracedRun): Figure {
       to: behind,
       fate,
       label: `SNAP ${data['keep']}`,
-      tone: missed?.epoch,
     }));
   const request = missed === undefined ? [] : describeClientExchange(run, leader, missed).request;
   const broadcast = (['Propose', 'Ack', 'Commit'] as const).map((kind) =>
@@ -106,10 +106,7 @@ export function drawSnapshot(run: TracedRun): Figure {
       ...(reports.length === 0 ? [] : [{ at: behind, text: labels.reconnected }]),
     ],
     describeReport(reports),
-    {
-      tone: 'muted',
-      rows: [transfers.slice(0, 1), describeSnapshot(behind)],
-    },
+    { rows: [transfers.slice(0, 1), describeSnapshot(behind)] },
   ];
   const applied = logs({
     heading: 'zxid',
@@ -118,7 +115,7 @@ export function drawSnapshot(run: TracedRun): Figure {
       ...run.node(node),
       cells: kept.slice(0, run.observe(node)?.appliedIndex ?? 0).map((each) => ({
         text: each?.command,
-        tone: hasSnapshot(node) ? 'muted' : each?.epoch,
+        tone: hasSnapshot(node) ? 'muted' : findValueTone(each?.command),
         isCommitted: true,
       })),
     })),
@@ -172,7 +169,6 @@ function describeRepair(run: TracedRun, leader: NodeId, follower: NodeId): Seque
   return [
     describeReport(listSent(run, follower, leader, 'AckEpoch')),
     {
-      tone: 'muted',
       rows: [
         repairs.flatMap(({ kind, summary }) =>
           kind === 'Trunc' ? { at: leader, text: labels.lacks(`${summary['of']}`) } : [],
@@ -183,11 +179,11 @@ function describeRepair(run: TracedRun, leader: NodeId, follower: NodeId): Seque
         deleted.map(({ command }) => ({ ...disk(command, 'fault'), isStruck: true, at: follower })),
       ],
     },
-    sent.flatMap(({ zxid, command }) => labelMessages(proposals, () => `${zxid} ${command}`)),
+    sent.flatMap(({ zxid, command }) => labelMessages(proposals, () => `${zxid} ${command}`, command)),
     describeWrites(run, sent, [follower]),
   ];
 }
 
 function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
-  return drawExchange(run, getLanes(run), rows, drawHistories(run, getLanes(run), 3));
+  return drawExchange(run, getLanes(run), rows, drawHistories(run, getLanes(run), 3, { hasLegend: true }));
 }

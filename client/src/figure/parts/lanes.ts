@@ -1,0 +1,63 @@
+import {
+  centreBox,
+  drawBox,
+  drawCircle,
+  drawLine,
+  drawPath,
+  drawText,
+  estimateWidth,
+  getDirection,
+  lineHeight,
+  type Paint,
+  type Point,
+  type Shape,
+} from '../shapes.js';
+import { type Arrow, drawArrow } from './arrow.js';
+import { type Detail, measureDetail } from './details.js';
+
+/* The marks of a sequence diagram. Its layouts differ only in where they put them. */
+
+/** Something that happens at one actor, such as a write to its disk or a completed quorum. */
+export type LocalEvent = Detail & {
+  readonly at: string;
+  readonly paint?: Extract<Paint, 'solid' | 'outline' | 'dashed'>;
+};
+
+export const eventHeight = lineHeight + 3;
+export const eventPadding = 12;
+
+/** Draws a part of an actor's lane. */
+export function drawLifeline(from: Point, to: Point, isFaulty = false): Shape {
+  return isFaulty ? drawLine(from, to, 'dashed-line', 'fault') : drawLine(from, to, 'guide');
+}
+
+/** Draws a message between two lanes. A held one stops at a pause sign, `heldGap` before its receiver. */
+export function drawMessage(arrow: Arrow, from: Point, to: Point, heldGap = 12): readonly Shape[] {
+  const { fate, tone = 'muted' } = arrow;
+  const origin = drawCircle(from, 1.6, 'solid', tone);
+  if (fate !== 'held') return [origin, ...drawArrow(arrow, from, to)];
+  const direction = getDirection(from, to);
+  const stepBack = (gap: number): Point => ({ x: to.x - direction.x * gap, y: to.y - direction.y * gap });
+  const { x, y } = stepBack(heldGap);
+  return [
+    origin,
+    drawLine(from, stepBack(heldGap + 6), 'dashed-line', tone),
+    drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
+  ];
+}
+
+/** Draws an event as a box on its lane. */
+export function drawEvent(
+  event: LocalEvent,
+  { x, y }: Point,
+  width = measureDetail(event) + eventPadding,
+): readonly Shape[] {
+  const { text, icon, tone = 'plain', paint = 'outline', isBold = false, isStruck = false } = event;
+  const half = measureDetail(event) / 2;
+  const style = { tone: paint === 'solid' ? 'inverse' : tone, isBold, isStruck } as const;
+  return [
+    drawBox(centreBox({ x, y }, { width, height: eventHeight }), paint, tone, eventHeight / 2),
+    ...(icon?.draw({ x: x - half, y }) ?? []),
+    drawText(text, { x: x + half - estimateWidth(text) / 2, y }, style),
+  ];
+}
