@@ -14,7 +14,7 @@ export const greeting: typeof greetingText.value = {
 };
 
 export const greetingFeature: Feature = {
-  slots: { aboveDiagram: ({ roster }) => <p class="hint">{greetingText.value.hello(roster.tabs.length)}</p> },
+  slots: { aboveLobby: ({ roster }) => <p class="hint">{greetingText.value.hello(roster.tabs.length)}</p> },
 };
 
 const resume: Action = {
@@ -26,6 +26,6 @@ const resume: Action = {
 };
 
 export const resumeFeature: Feature = {
-  slots: { clusterButtons: () => <ActionButton action={resume} /> },
+  slots: { menuItems: () => <ActionButton action={resume} /> },
   actions: [resume],
 };

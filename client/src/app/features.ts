@@ -7,7 +7,6 @@ import { polls } from '../classroom/polls/feature.js';
 import { participation } from '../classroom/polls/participation-feature.js';
 import { curriculum } from '../course/curriculum.js';
 import { byzantine } from '../features/byzantine/feature.js';
-import { leases } from '../features/leases/feature.js';
 import { membership } from '../features/membership/feature.js';
 import { playground } from '../features/playground/feature.js';
 import { programs } from '../features/programs/feature.js';
@@ -19,7 +18,7 @@ import { scriptedFaults } from './scripted-faults/feature.js';
 
 setCurriculum(curriculum);
 
-/** Every feature. Their slot contents, panels and shortcuts appear in this order. */
+/** Every feature. Their slot contents and shortcuts appear in this order. */
 export const allFeatures: readonly Feature[] = [
   runScreensFeature,
   polls,
@@ -32,7 +31,6 @@ export const allFeatures: readonly Feature[] = [
   programs,
   groups,
   membership,
-  leases,
   classroom,
   groupLabs,
   plans,

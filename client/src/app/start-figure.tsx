@@ -11,10 +11,11 @@ import { RehearsedWording } from '../activities/lesson/wording.js';
 import { withoutControl } from '../cluster/cluster.js';
 import { findLesson } from '../course/curriculum.js';
 import { Playground, type PlaygroundOptions } from '../features/playground/playground.js';
-import { HeadlineBar } from '../screens/cluster/headline/HeadlineBar.js';
+import { ClusterScene } from '../screens/cluster/ClusterView.js';
+import { Headline } from '../screens/cluster/headline/Headline.js';
+import { PanelContent } from '../screens/cluster/panels/Panels.js';
 import { features } from '../screens/feature.js';
 import { figureExportText } from '../screens/figure-export/text.js';
-import { ProjectorPanes } from '../screens/projector/ProjectorView.js';
 import { createStores, type Stores, StoresProvider, useStores } from '../stores/index.js';
 import { loadedReducers } from '../stores/view-store.js';
 import { fontFamily } from '../ui/font.js';
@@ -126,8 +127,10 @@ async function replayRun(
   if (!(await playground.enterPaused())) return null;
   const content = (
     <>
-      <HeadlineBar hasTimeline={false} />
-      <ProjectorPanes panel={{ name: route.panel ?? '', data: null }} />
+      <Headline />
+      <ClusterScene>
+        <PanelContent name={route.panel} />
+      </ClusterScene>
     </>
   );
   return { stores: playground.stores, content };

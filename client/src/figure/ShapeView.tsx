@@ -47,7 +47,11 @@ export function ShapeView({ shape, onSelect }: Props) {
       if (onSelect === undefined) return null;
       return (
         <foreignObject {...shape.box} class="figure-target">
-          <button type="button" aria-label={shape.label} onClick={({ currentTarget }) => onSelect(shape.subject, currentTarget.getBoundingClientRect())} />
+          <button
+            type="button"
+            aria-label={shape.label}
+            onClick={({ currentTarget }) => onSelect(shape.subject, currentTarget.getBoundingClientRect())}
+          />
         </foreignObject>
       );
   }

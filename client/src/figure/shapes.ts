@@ -39,7 +39,13 @@ export type Interval = { readonly fromMs: number; readonly untilMs: number };
 /** A shape that depends on the cluster's clock. It is painted on a canvas, so that the rest is not drawn again. */
 export type MovingShape = { readonly type: 'moving'; readonly during: Interval } & (
   | { readonly kind: 'timer'; readonly centre: Point; readonly radius: number }
-  | { readonly kind: 'message'; readonly from: Point; readonly to: Point; readonly tone: Tone; readonly isFaint: boolean }
+  | {
+      readonly kind: 'message';
+      readonly from: Point;
+      readonly to: Point;
+      readonly tone: Tone;
+      readonly isFaint: boolean;
+    }
 );
 
 export type Shape =

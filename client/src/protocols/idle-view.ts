@@ -18,7 +18,5 @@ export const idleView: ProtocolView = {
   diagram: plainDiagram,
   describeRun: () => null,
   describeNode: () => ({ number: 0, isPending: false, role: '' }),
-  tableColumnsOf: () => [],
-  Results: () => null,
-  OwnState: () => null,
+  listStored: () => [],
 };

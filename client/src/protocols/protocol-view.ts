@@ -1,12 +1,11 @@
 import type { ReadonlySignal } from '@preact/signals';
-import type { NodeId, Observation } from '@quorate/shared/core';
-import type { FunctionComponent } from 'preact';
+import type { NodeId } from '@quorate/shared/core';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
-import type { DiagramStyle, OverlayLink } from '../model/layout/diagram-style.js';
+import type { DiagramStyle } from '../model/layout/diagram-style.js';
 import type { Member } from '../model/membership/member.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
 import type { TraceRules } from '../model/trace-rules.js';
-import type { TrackedMessage, ViewState } from '../model/view-state/state.js';
+import type { ViewState } from '../model/view-state/state.js';
 import type { HeadlineRules } from './common/log/headline.js';
 import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';
@@ -24,12 +23,8 @@ export type ProtocolView = {
   readonly describeRun: (run: NarratedRun) => ExplainedSentence | null;
   /** Describes one node for the cluster diagram. `nodes` lists all nodes of its cluster. */
   readonly describeNode: (member: Member, state: ViewState, nodes: readonly NodeId[]) => NodeStatus;
-  /** Returns a node's numbers in the cluster table, which appear between its role and its state. */
-  readonly tableColumnsOf: (observation: Observation) => readonly number[];
-  /** Shows the state of all nodes, beside the cluster diagram. */
-  readonly Results: FunctionComponent<PanelProps>;
-  /** Shows the state of the user's own node, on a phone. */
-  readonly OwnState: FunctionComponent<OwnStateProps>;
+  /** Returns the tables of the Store panel. */
+  readonly listStored: (run: NarratedRun) => readonly StoredTable[];
 
   /**
    * The rules for computing the one-sentence summary of the cluster's state. Only log-based protocols have
@@ -38,17 +33,6 @@ export type ProtocolView = {
   readonly headline?: HeadlineRules;
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
-  /** Shows all nodes' logs merged into one. */
-  readonly History?: FunctionComponent<PanelProps>;
-  /** Shows a remark above the cluster diagram. */
-  readonly Notice?: FunctionComponent<PanelProps>;
-  /** Explains why a node's attempt to start a new epoch cannot succeed. Returns null if it can. */
-  readonly explainStalledElection?: (run: NarratedRun, node: NodeId) => string | null;
-  /** Returns the phase of one node or of the cluster, as a key of `text.phases`, or null while it is idle. */
-  readonly phase?: {
-    readonly ofNode: (observation: Observation) => string | null;
-    readonly ofCluster: (running: readonly Observation[]) => string | null;
-  };
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   /** True if the first node whose election timeout expires tries to become leader. */
@@ -57,16 +41,6 @@ export type ProtocolView = {
   readonly isNeverRelayed?: boolean;
   /** The invariants that a figure in the protocol's paper names. The safety panel lists them apart. */
   readonly paperInvariants?: { readonly figure: number; readonly names: readonly string[] };
-  /** The overlay network to draw instead of a link between every pair of nodes. */
-  readonly overlay?: {
-    /** Returns the links by `linkKey`. `completed` has the recently delivered or lost messages. */
-    readonly getLinks: (
-      members: readonly Member[],
-      completed: readonly TrackedMessage[],
-    ) => ReadonlyMap<string, OverlayLink>;
-    /** Returns the backup peers that a node knows but has no link to. */
-    readonly getPassiveView: (member: Member) => ReadonlySet<NodeId>;
-  };
 };
 
 /** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */
@@ -110,38 +84,8 @@ export type NarratedRun = {
   readonly isKnownByzantine: (node: NodeId) => boolean;
 };
 
-/** The displayed run, with the user's selections and the components that a protocol's panels need. */
-export type DisplayedRun = NarratedRun & {
-  readonly diagram: DiagramStyle;
-  /** The nodes in ring order. */
-  readonly members: readonly Member[];
-  readonly isPast: boolean;
-  readonly isProjector: boolean;
-  /** True if this tab has no node and submits no commands. */
-  readonly isSpectator: boolean;
-  /** The node whose commands are marked as the user's own. Null on a projector. */
-  readonly ownNode: NodeId | null;
-  /** The text of the commands submitted from this tab, keyed by log index. */
-  readonly ownCommands: ReadonlyMap<number, string>;
-  /**
-   * Returns whether nodes have decided different values. Calling it subscribes the page to every node's
-   * trace, so avoid it on a phone.
-   */
-  readonly isAgreementViolated: () => boolean;
-  readonly inspectedNode: NodeId | null;
-  readonly toggleInspector: (node: NodeId) => void;
-  /** The index of the log entry that is highlighted in all logs. */
-  readonly selectedEntry: number | null;
-  readonly selectEntry: (index: number | null) => void;
-  /** Displays text that a user wrote, so that the host can hide it. */
-  readonly UserText: FunctionComponent<{
-    readonly text: string;
-    readonly short?: string;
-    readonly isRepeat?: boolean;
-  }>;
-  /** A button that broadcasts a burst of numbered messages. */
-  readonly BurstButton: FunctionComponent;
+/** A list of values that users have written, such as the committed commands. */
+export type StoredTable = {
+  readonly title: string;
+  readonly rows: readonly { readonly key: string; readonly value: string; readonly note?: string }[];
 };
-
-export type PanelProps = { readonly run: DisplayedRun };
-export type OwnStateProps = PanelProps & { readonly node: NodeId; readonly observation: Observation };

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { type ComponentChildren, Fragment, type FunctionComponent, type JSX } from 'preact';
+import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import type { TrackedMessage } from '../model/view-state/state.js';
 import type { ExplainedSentence } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
@@ -35,12 +35,9 @@ type SlotProps = {
   /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
 
-  /** Replaces the buttons that step through time. */
+  /** Controls beside the sentence of the cluster screen. */
   headlineControls: NoProps;
   belowTimeline: NoProps;
-  aboveDiagram: NoProps;
-  /** Extra buttons in the footer of the cluster view. */
-  clusterButtons: NoProps;
   /** Extra buttons in the action bar while an earlier time is shown. */
   pastActions: NoProps;
   /** Replaces the content of the dialog in which the user types a command. */
@@ -65,28 +62,12 @@ type SlotName = keyof SlotProps;
  */
 type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name]) => JSX.Element | false;
 
-/** Content for the pane beside the cluster diagram, which shows one panel at a time. */
-export type Panel = {
-  /** Identifies the panel in `navigation.panel` and in the stored preferences. */
-  readonly name: string;
-  readonly label: (stores: Stores) => string;
-  /** Whether the panel has content for the displayed run. The default is true. */
-  readonly isAvailable?: (stores: Stores) => boolean;
-  readonly Content: FunctionComponent;
-  /** The projector's version of a panel that only the teacher's tab can show, such as one made of controls. */
-  readonly projection?: {
-    readonly isAvailable: (stores: Stores) => boolean;
-    readonly Content: FunctionComponent;
-  };
-};
-
 /** A sentence about the state of the run, with its explanation. */
 export type HeadlineText = ExplainedSentence & { readonly isViolation?: boolean };
 
 /** Everything that one feature adds to the screens. Register it in `app/features.ts`. */
 export type Feature = {
   readonly slots?: { readonly [Name in SlotName]?: SlotContent<Name> };
-  readonly panels?: readonly Panel[];
   /** The actions whose shortcuts work on the screens of a room. */
   readonly actions?: readonly Action[];
   /**
@@ -130,21 +111,6 @@ export function useIsPageReplaced(): boolean {
  */
 export function findReplacementActions(stores: Stores): readonly Action[] | null {
   return features.value.map((each) => each.replacementActions?.(stores)).find(Boolean) ?? null;
-}
-
-/** Returns the panels that have content for the displayed run. The first is the default. */
-export function getAvailablePanels(stores: Stores): readonly Panel[] {
-  return getAllPanels().filter(({ isAvailable }) => isAvailable?.(stores) ?? true);
-}
-
-export function getAllPanels(): readonly Panel[] {
-  return features.value.flatMap(({ panels = [] }) => panels);
-}
-
-/** Returns the panel with this name if it is available, or else the default panel. */
-export function findPanel(stores: Stores, name: string | null): Panel | undefined {
-  const panels = getAvailablePanels(stores);
-  return panels.find((panel) => panel.name === name) ?? panels[0];
 }
 
 function getSlotContents<Name extends SlotName>(

@@ -3,7 +3,7 @@ import { useStores } from '../stores/index.js';
 import { canManageRoom, isSpectator, isTeacher } from '../stores/room.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
-import { builtInPanels } from './cluster/results/built-in-panels.js';
+import { Panels } from './cluster/panels/Panels.js';
 import { CommandDialog } from './commands/CommandDialog.js';
 import { type Feature, Slot } from './feature.js';
 import { ExportDialog } from './figure-export/ExportDialog.js';
@@ -25,6 +25,7 @@ const dialogs: { readonly [name: string]: () => JSX.Element } = {
   'export-figure': () => <ExportDialog />,
   members: () => <MembersDialog />,
   network: () => <NetworkDialog />,
+  panels: () => <Panels />,
   refused: () => <RejectedUpdatesList />,
   settings: () => <SettingsDialog />,
   unsaved: () => <UnsavedDataDialog />,
@@ -52,7 +53,6 @@ export const runScreensFeature: Feature = {
     ),
     dialog: (_, { name }) => dialogs[name]?.() ?? false,
   },
-  panels: builtInPanels,
   actions: runActions,
 };
 

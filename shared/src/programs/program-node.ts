@@ -92,6 +92,7 @@ export class ProgramNode {
   private hasReceivedFromOtherCode = false;
   private nowMs = 0;
   private outputs: readonly string[] = [];
+  private outputCount = 0;
   /** Cached copy of the program's displayed state. Running a handler resets it to null. */
   private fields: Observation['detail'] | null = null;
   private error: ProgramError | null = null;
@@ -128,7 +129,7 @@ export class ProgramNode {
 
   observe(): Observation {
     this.fields ??= this.guard(() => this.readFields());
-    const detail = { ...this.fields, outputs: this.outputs.join('\n') };
+    const detail = { ...this.fields, outputs: this.outputs.join('\n'), outputCount: this.outputCount };
     return { ...emptyLogObservation, ...this.status, detail };
   }
 
@@ -312,6 +313,7 @@ export class ProgramNode {
       case 'log':
         return noteLogs([action]);
       case 'output': {
+        this.outputCount += 1;
         this.outputs = [...this.outputs, summariseOutput(action.output)].slice(-maxShownOutputs);
         // Without its extra fields, every output fits in a trace event, where it is checked.
         const output = omitExtraFields(this.assignment.formats.outputs, action.output);

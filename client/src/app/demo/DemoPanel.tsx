@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { browserScheduler } from '../../net/index.js';
-import { ClusterPanel } from '../../screens/cluster/diagram/ClusterPanel.js';
-import { useHeadline } from '../../screens/cluster/headline/choose-headline.js';
+import { ClusterScene } from '../../screens/cluster/ClusterView.js';
+import { Headline } from '../../screens/cluster/headline/Headline.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, StoresProvider, useCommands } from '../../stores/index.js';
@@ -10,7 +10,6 @@ import { Button } from '../../ui/Button.js';
 import { useIsVisible } from '../../ui/hooks/useIsVisible.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { reducedMotion } from '../../ui/motion.js';
-import { Sentence } from '../../ui/Sentence.js';
 import { DemoCluster } from './demo-cluster.js';
 import { demoText } from './text.js';
 import './demo.css';
@@ -46,23 +45,9 @@ export function DemoPanel() {
           </Button>
         </div>
         <Headline />
-        <ClusterPanel hasStatus={false} onNodeClick={toggleNode} />
+        <ClusterScene onSelect={({ node }) => node !== undefined && toggleNode(node)} />
       </section>
     </StoresProvider>
-  );
-}
-
-function Headline() {
-  const { text = '', why = '' } = useHeadline() ?? {};
-  return (
-    <div class="demo-headline" aria-live="polite">
-      <h2>
-        <Sentence text={text} />
-      </h2>
-      <p class="muted">
-        <Sentence text={why} />
-      </p>
-    </div>
   );
 }
 

@@ -9,7 +9,6 @@ import { startElection } from '../../course/raft/elections.js';
 import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
-import { mergeLogs } from '../../protocols/common/log/merged-log.js';
 import { describeCurrentState, describeNewEvidence } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';

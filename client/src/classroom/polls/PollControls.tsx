@@ -10,7 +10,6 @@ import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 import './polls.css';
-import '../../screens/cluster/headline/headline.css';
 
 /**
  * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
@@ -22,7 +21,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   return (
-    <div class="buttons time-controls">
+    <div class="buttons">
       {question.counts !== null && (
         <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? text.hideAnswers : text.showAnswers}

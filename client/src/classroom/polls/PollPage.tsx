@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
+import { ClusterScene } from '../../screens/cluster/ClusterView.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { ProjectorPanes } from '../../screens/projector/ProjectorView.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
@@ -199,7 +199,7 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
         {question.topic === 'warm-up' && (
           <strong class="projector-value">{redact(question.about[0] ?? '')}</strong>
         )}
-        {showsRun && <ProjectorPanes />}
+        {showsRun && <ClusterScene />}
         <ol>
           {texts.choices.map(({ letter, text: choice }, i) => (
             <li

@@ -49,7 +49,13 @@ export const crownHeight = 14;
 export const crownWidth = 16;
 
 /** Returns the lines of an actor's caption: its name, its faults and its details. */
-export function listCaptionLines({ name, isCrashed, isByzantine, details = [], caption }: Actor): readonly Detail[] {
+export function listCaptionLines({
+  name,
+  isCrashed,
+  isByzantine,
+  details = [],
+  caption,
+}: Actor): readonly Detail[] {
   if (caption !== undefined) return caption;
   const { crashed, byzantine } = figureText.value;
   const faults = [isCrashed && crashed, isByzantine && byzantine];
@@ -73,16 +79,20 @@ export function drawActor(actor: Actor, centre: Point, radius = nodeRadius): rea
   if (actor.isByzantine) shapes.push(drawCircle(centre, radius + 3, 'thick', 'fault'));
   if (typeof timer === 'object')
     shapes.push({ type: 'moving', kind: 'timer', centre, radius: radius + 4, during: timer });
-  else if (timer !== undefined && timer > 0) shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
+  else if (timer !== undefined && timer > 0)
+    shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
   if (actor.isLeader && !isCrashed)
-    shapes.push(
-      drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid'),
-    );
+    shapes.push(drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid'));
   const box = centreBox(centre, { width: 2 * radius, height: 2 * radius });
   return [...shapes, { type: 'target', box, label: name, subject: { node: id } }];
 }
 
-function getCircleStyle({ tone, isCrashed, isSilent, isTentative }: Actor): readonly [Paint, circle: Tone, text: Tone | 'inverse'] {
+function getCircleStyle({
+  tone,
+  isCrashed,
+  isSilent,
+  isTentative,
+}: Actor): readonly [Paint, circle: Tone, text: Tone | 'inverse'] {
   if (isCrashed) return ['dashed', 'fault', 'muted'];
   if (isSilent) return ['dashed', 'muted', 'muted'];
   if (tone === undefined) return ['outline', 'muted', 'muted'];

@@ -58,7 +58,10 @@ function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | '
   // A triangle and a pentagon point upwards.
   const firstCount = count === 3 ? 1 : larger;
   // The curve keeps a link between two nodes of one arc clear of the nodes between them.
-  const bow = larger > 3 ? (depth - 2 * margin) * 0.5 * (1 - 1.8 / larger) : Math.max(radius + 9, (depth - 2 * margin) / (count - 2));
+  const bow =
+    larger > 3
+      ? (depth - 2 * margin) * 0.5 * (1 - 1.8 / larger)
+      : Math.max(radius + 9, (depth - 2 * margin) / (count - 2));
   const places = Array.from({ length: count }, (_, i) => {
     const isFirst = i < firstCount;
     const [rank, total] = isFirst ? [i, firstCount] : [i - firstCount, count - firstCount];
@@ -70,7 +73,12 @@ function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | '
     const across = isFirst ? inset : depth - inset;
     return isRows
       ? ({ x: along, y: crown + across, side: isFirst ? 'above' : 'below', captionWidth: slot - 4 } as const)
-      : ({ x: across, y: crown / 2 + along, side: isFirst ? 'left' : 'right', captionWidth: sideWidth } as const);
+      : ({
+          x: across,
+          y: crown / 2 + along,
+          side: isFirst ? 'left' : 'right',
+          captionWidth: sideWidth,
+        } as const);
   });
   const clearance = findMinDistance(places) - 2 * radius;
   const minSlot = isRows ? minCaptionWidth + 4 : Math.max(lines * lineHeight, 2 * radius + crown);
@@ -78,7 +86,10 @@ function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | '
     ...level,
     places: places.map((place) => ({ ...place, x: place.x / size.width, y: place.y / size.height })),
     clearance,
-    fits: length / larger >= minSlot && depth - 2 * margin > 4 * radius && clearance >= (isLarge ? minLinkLength : crown + 1),
+    fits:
+      length / larger >= minSlot &&
+      depth - 2 * margin > 4 * radius &&
+      clearance >= (isLarge ? minLinkLength : crown + 1),
   };
 }
 

@@ -35,7 +35,9 @@ export function measureClusterLogs(count: number): number {
 export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
-    const shown = columns?.map((label, i) => ({ index: i + 1, label, width: available / columns.length })) ?? chooseColumns(rows, available);
+    const shown =
+      columns?.map((label, i) => ({ index: i + 1, label, width: available / columns.length })) ??
+      chooseColumns(rows, available);
     const filled = rows.map((row) => ({ ...row, cells: shown.map(({ index }) => row.getCell(index)) }));
     const fitted = fitRows(filled, Math.max(1, Math.floor((box.height - lineHeight) / logRowHeight)));
     return logs({
@@ -86,12 +88,17 @@ function fitRows(rows: readonly LogRow[], capacity: number): readonly LogRow[] {
     groups.set(key, { row: first, size: size + 1 });
   }
   const all = [...groups.values()];
-  if (rows.length > capacity) all.sort((a, b) => Number(b.row.isSelf ?? 0) - Number(a.row.isSelf ?? 0) || b.size - a.size);
-  const omitted = all.length > capacity ? all.splice(capacity - 1).reduce((sum, { size }) => sum + size, 0) : 0;
+  if (rows.length > capacity)
+    all.sort((a, b) => Number(b.row.isSelf ?? 0) - Number(a.row.isSelf ?? 0) || b.size - a.size);
+  const omitted =
+    all.length > capacity ? all.splice(capacity - 1).reduce((sum, { size }) => sum + size, 0) : 0;
   const named = all.map(({ row, size }) => {
     const suffix = size > 1 ? ` +${size - 1}` : '';
     const others = rows.flatMap((other) => (other === row ? [] : other.name));
-    return { ...row, name: fitName(row.name, others, nameWidth - (row.isSelf ? 16 : 4) - estimateWidth(suffix)) + suffix };
+    return {
+      ...row,
+      name: fitName(row.name, others, nameWidth - (row.isSelf ? 16 : 4) - estimateWidth(suffix)) + suffix,
+    };
   });
   const unknown = rows[0]?.cells.map((): LogCell => ({ text: '⋯', tone: 'muted' })) ?? [];
   return omitted === 0 ? named : [...named, { name: figureText.value.others(omitted), cells: unknown }];

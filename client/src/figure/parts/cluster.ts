@@ -13,7 +13,9 @@ export type ClusterActor = Omit<Actor, 'details' | 'caption'> & {
   readonly status?: Detail | undefined;
 };
 
-export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & { readonly actors: readonly ClusterActor[] };
+export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & {
+  readonly actors: readonly ClusterActor[];
+};
 
 /** Returns a `network` panel that places any number of nodes itself, and drops detail until they fit. */
 export function cluster({ actors, ...spec }: ClusterSpec): Panel {
@@ -22,18 +24,28 @@ export function cluster({ actors, ...spec }: ClusterSpec): Panel {
     const placed = actors.flatMap((actor, i) => {
       const place = places[i];
       const others = actors.flatMap((other) => (other === actor ? [] : other.name));
-      return place === undefined ? [] : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
+      return place === undefined
+        ? []
+        : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
     });
     return network({ ...spec, actors: placed, radius, mayOmitLabels: true }).draw(box);
   };
   return { minSize: { width: 300, height: 200 }, draw };
 }
 
-function fitCaption(actor: ClusterActor, others: readonly string[], lines: number, { captionWidth, side }: ClusterLayout['places'][number]): readonly Detail[] {
+function fitCaption(
+  actor: ClusterActor,
+  others: readonly string[],
+  lines: number,
+  { captionWidth, side }: ClusterLayout['places'][number],
+): readonly Detail[] {
   const name = formatName(actor, others, captionWidth);
-  const [role, status] = [actor.role, actor.status].map((detail) => detail?.text ? fitDetail(detail, captionWidth) : undefined);
+  const [role, status] = [actor.role, actor.status].map((detail) =>
+    detail?.text ? fitDetail(detail, captionWidth) : undefined,
+  );
   if (lines === 0) return actor.isSelf ? [name] : [];
-  if (lines === 1) return [role?.tone === 'fault' || status?.tone === 'fault' ? { ...name, tone: 'fault' } : name];
+  if (lines === 1)
+    return [role?.tone === 'fault' || status?.tone === 'fault' ? { ...name, tone: 'fault' } : name];
   // The status comes and goes, so it is furthest from the node, where it does not move the other lines.
   const all = side === 'above' ? [status, name, role] : [name, role, status];
   const shown = lines > 2 ? all : [name, role?.tone === 'fault' ? role : (status ?? role)];
@@ -47,7 +59,11 @@ function formatName({ name, isSelf }: ClusterActor, others: readonly string[], m
   if (!isSelf) return { ...style, text: fitName(name, others, maxWidth - 4) };
   const { you } = figureText.value;
   const width = maxWidth - measureDetail({ text: ` · ${you}`, isBadge: true });
-  return { ...style, isBadge: true, text: width < minNameWidth ? you : `${fitName(name, others, width)} · ${you}` };
+  return {
+    ...style,
+    isBadge: true,
+    text: width < minNameWidth ? you : `${fitName(name, others, width)} · ${you}`,
+  };
 }
 
 function fitDetail(detail: Detail, maxWidth: number): Detail {

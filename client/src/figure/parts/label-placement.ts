@@ -53,7 +53,9 @@ export function drawLabels(
         cost: rank / 2 + 10 * sumOverlaps(box, taken) + sumOverlaps(box, lines),
       }));
     });
-    return candidates.filter(({ box }) => !mayOmit || sumOverlaps(box, taken) === 0).toSorted((a, b) => a.cost - b.cost)[0];
+    return candidates
+      .filter(({ box }) => !mayOmit || sumOverlaps(box, taken) === 0)
+      .toSorted((a, b) => a.cost - b.cost)[0];
   };
   const getText = ({ arrow }: Route): string => listLabelLines(arrow).join();
   const texts = [...new Set(routes.map(getText))].filter((text) => text !== '');

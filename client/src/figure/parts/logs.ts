@@ -86,13 +86,20 @@ export function logs(spec: Logs): Panel {
     const height = cellHeight + (rowHeight - minRowHeight) / 2;
     const box = centreBox(getCentre(bounds), getSize(width, rowHeight));
     const getX = (column: number): number => box.x + nameWidth + sumWidths(column, width);
-    const drawRow = ({ name, isCrashed, isSelf = false, cells, note }: LogRow, row: number): readonly Shape[] => {
+    const drawRow = (
+      { name, isCrashed, isSelf = false, cells, note }: LogRow,
+      row: number,
+    ): readonly Shape[] => {
       const y = box.y + lineHeight + row * rowHeight + 1;
       const tone = isCrashed ? 'fault' : 'plain';
       return [
         ...drawDetail({ text: name, isBold: true, isBadge: isSelf, tone }, { x: box.x, y: y + height / 2 }),
         ...headings.flatMap((_, i) =>
-          drawMarkedCell(cells[i] ?? {}, { x: getX(i) + 2, y, width: getX(i + 1) - getX(i) - 4, height }, spec),
+          drawMarkedCell(
+            cells[i] ?? {},
+            { x: getX(i) + 2, y, width: getX(i + 1) - getX(i) - 4, height },
+            spec,
+          ),
         ),
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];

@@ -94,7 +94,12 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     const [a, b] = findEnds(...ids);
     return a === undefined || b === undefined ? [] : connect(a, b, 0, radius);
   };
-  const cutLinks = cuts.flatMap(findLine).flatMap(({ from, to }) => [drawLine(from, to, 'dashed-line', 'fault'), drawCross(interpolate(from, to, 0.5))]);
+  const cutLinks = cuts
+    .flatMap(findLine)
+    .flatMap(({ from, to }) => [
+      drawLine(from, to, 'dashed-line', 'fault'),
+      drawCross(interpolate(from, to, 0.5)),
+    ]);
   const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
   const obstacles = [
     ...placed.flatMap(({ body, caption }) => [body, caption]),
@@ -108,7 +113,12 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     ...cutLinks,
     ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
     ...placed.flatMap((each) => [...drawActor(each.actor, each.centre, radius), ...drawCaption(each)]),
-    ...drawLabels(routes.filter(({ arrow }) => !arrow.isFaint), obstacles, box, spec.mayOmitLabels),
+    ...drawLabels(
+      routes.filter(({ arrow }) => !arrow.isFaint),
+      obstacles,
+      box,
+      spec.mayOmitLabels,
+    ),
   ];
 }
 

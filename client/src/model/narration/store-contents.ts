@@ -19,7 +19,9 @@ export function getStoreContents({ committed }: Narration): ReadonlyMap<string, 
     if (path !== undefined) write(`/${path}`, text);
     else if (command?.op === 'delete') values.delete(command.path);
     else if (command?.op === 'cas') {
-      const [from, to = ''] = [command.from, command.to].map((value) => summarizeCommand(`put ${command.path} ${formatValueText(value)}`));
+      const [from, to = ''] = [command.from, command.to].map((value) =>
+        summarizeCommand(`put ${command.path} ${formatValueText(value)}`),
+      );
       if (values.get(command.path) === from) write(command.path, to);
     }
   }

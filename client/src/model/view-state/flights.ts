@@ -113,7 +113,11 @@ export class InFlightMessageTracker {
     }
   }
 
-  finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'held' | 'completed'> {
+  finish(
+    nowMs: number,
+    clusterMs: number,
+    paused: boolean,
+  ): Pick<ViewState, 'flights' | 'held' | 'completed'> {
     for (const [id, flight] of this.#flights) if (isExpired(flight, nowMs)) this.#flights.delete(id);
     for (const [id, flight] of this.#flights) {
       const tooMany = this.#flights.size > maxInFlightMessages;

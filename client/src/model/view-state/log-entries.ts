@@ -17,7 +17,10 @@ export function findEntryEpoch(state: Observation, index: Index): Epoch | undefi
 }
 
 /** Returns a node's overwritten entries after it has reported a new state. */
-export function trackOverwrites({ observation: before, overwritten }: NodeView, after: Observation | null | undefined): NodeView['overwritten'] {
+export function trackOverwrites(
+  { observation: before, overwritten }: NodeView,
+  after: Observation | null | undefined,
+): NodeView['overwritten'] {
   if (before === null || after == null) return overwritten;
   const length = getLogLength(before);
   const count = Math.min(maxOverwritten, length - Math.max(before.commitIndex, after.firstIndex - 1));

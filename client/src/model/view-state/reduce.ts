@@ -23,6 +23,7 @@ import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
 import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
+import { trackOverwrites } from './log-entries.js';
 import { recordBroadcastCopy } from './spread-stats.js';
 import {
   type EpochSpan,
@@ -32,7 +33,6 @@ import {
   type TrafficRate,
   type ViewState,
 } from './state.js';
-import { trackOverwrites } from './log-entries.js';
 import { alignPausedTimers, convertTimers } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 

@@ -1,7 +1,7 @@
 import { getOwn, majority, type Observation } from '@quorate/shared/core';
 import type { Member } from '../../model/membership/member.js';
 import type { ProtocolSpecificText, Wording } from '../protocol-text.js';
-import type { NodeStatus, ProtocolView } from '../protocol-view.js';
+import type { NodeStatus } from '../protocol-view.js';
 
 /** The text that every consensus protocol must define. */
 export type ConsensusText = ProtocolSpecificText &
@@ -33,21 +33,4 @@ function countVotes(
   // A Raft candidate reports its own vote only once that is on disk.
   const yes = voters.filter((voter) => voter === self || votes[voter] === 'yes').length;
   return { yes, needed: majority(voters.length) };
-}
-
-/**
- * Builds a `ProtocolView.phase` that takes the cluster's phase from one node, such as the leader, because the
- * others may be partitioned or out of date. That node is chosen by role, in the order of `drivingRoles`, and
- * then by highest epoch.
- */
-export function createPhaseGetters(
-  drivingRoles: readonly (readonly string[])[],
-  ofNode: (observation: Observation) => string | null,
-): NonNullable<ProtocolView['phase']> {
-  const ofCluster = (running: readonly Observation[]): string | null => {
-    const newestFirst = running.toSorted((a, b) => b.epoch - a.epoch);
-    const [driver] = drivingRoles.flatMap((roles) => newestFirst.filter(({ role }) => roles.includes(role)));
-    return driver === undefined ? null : ofNode(driver);
-  };
-  return { ofNode, ofCluster };
 }

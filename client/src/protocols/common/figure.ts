@@ -17,7 +17,11 @@ export function describeRole({ observation }: ReportedNode, { text }: DrawnRun):
 }
 
 /** Returns a count such as "2/3 votes", with a dot for each member of the quorum. */
-export function countTowardsQuorum(what: keyof typeof labelsText.value.counts, count: number, needed: number): Detail {
+export function countTowardsQuorum(
+  what: keyof typeof labelsText.value.counts,
+  count: number,
+  needed: number,
+): Detail {
   const shown = Math.min(count, needed);
   return voteCount(shown, needed, needed, labelsText.value.counts[what](`${shown}/${needed}`));
 }
@@ -41,7 +45,11 @@ export function describeBackground({ info }: TrackedMessage): MessageDescription
 }
 
 /** Returns whether a message was sent just after its sender received one that matches from its receiver. */
-export function isReplyTo({ from, to, sentMs }: TrackedMessage, { state }: DrawnRun, matches: (request: TrackedMessage['info']) => boolean): boolean {
+export function isReplyTo(
+  { from, to, sentMs }: TrackedMessage,
+  { state }: DrawnRun,
+  matches: (request: TrackedMessage['info']) => boolean,
+): boolean {
   return state.completed.some(
     (each) =>
       Math.abs(sentMs - (each.endMs ?? 0)) < slowMotionTransitMs / 2 &&
@@ -52,7 +60,11 @@ export function isReplyTo({ from, to, sentMs }: TrackedMessage, { state }: Drawn
 }
 
 /** Returns whether a numeric field is higher than in the previous message on the same link that had it. */
-export function raisesField({ from, to, sentMs, info }: TrackedMessage, { state }: DrawnRun, field: string): boolean {
+export function raisesField(
+  { from, to, sentMs, info }: TrackedMessage,
+  { state }: DrawnRun,
+  field: string,
+): boolean {
   const isEarlier = (each: TrackedMessage): boolean =>
     each.sentMs < sentMs && each.from === from && each.to === to && field in each.info.summary;
   const previous = [...state.flights.values()].findLast(isEarlier) ?? state.completed.findLast(isEarlier);

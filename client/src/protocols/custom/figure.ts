@@ -1,11 +1,8 @@
 import { parseValueText } from '@quorate/shared/store';
-import { createValueCell } from '../common/figure.js';
+import { createValueCell, unknownValue } from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
 import type { ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getProgramId } from './problem.js';
-
-/** The fields in which the assignments' messages and outputs carry a value. */
-const valueFields = ['value', 'command', 'payload', 'message'];
 
 export const customFigure: ProtocolFigure = {
   describeNode(node, run) {
@@ -19,19 +16,27 @@ export const customFigure: ProtocolFigure = {
       timer: next?.[0],
     };
   },
-  describeMessage: ({ info }) => ({ label: info.kind, value: findValue(info.summary) }),
+  describeMessage: ({ info: { kind, summary } }) => ({
+    label: kind,
+    value: findLastString(String(summary['value'])),
+  }),
   getLog(node) {
     const cells = listOutputs(node).map((output) => createValueCell(output, true));
-    return { length: cells.length, getCell: (index) => cells[index - 1] ?? {} };
+    const { outputCount } = node.observation.detail;
+    const length = Number.isSafeInteger(outputCount) ? Number(outputCount) : cells.length;
+    const earlier = { text: unknownValue, tone: 'muted', isCommitted: true } as const;
+    return { length, getCell: (index) => (index > length ? {} : (cells.at(index - length - 1) ?? earlier)) };
   },
   getLogHeading: () => labelsText.value.headings.outputs,
 };
 
+/** Returns a node's latest outputs. One such as `decide("pizza")` is reduced to its value. */
 function listOutputs({ observation }: ReportedNode): readonly string[] {
   const lines = String(observation.detail['outputs'] ?? '').split('\n');
-  return lines.filter((line) => line !== '').map((line) => findValue(Object(parseValueText(line))) ?? line);
+  return lines.filter((line) => line !== '').map((line) => findLastString(line) ?? line);
 }
 
-function findValue(fields: { readonly [name: string]: unknown }): string | undefined {
-  return valueFields.map((name) => fields[name]).find((value) => typeof value === 'string');
+function findLastString(text: string): string | undefined {
+  const literal = text.match(/"(?:[^"\\]|\\.)*"/g)?.at(-1);
+  return literal && String(parseValueText(literal));
 }

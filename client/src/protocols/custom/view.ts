@@ -1,16 +1,16 @@
 import { computed } from '@preact/signals';
+import type { NodeId } from '@quorate/shared/core';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { withNote } from '../../model/narration/narration.js';
 import type { TraceRules } from '../../model/trace-rules.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
+import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import { combineText } from '../protocol-text.js';
-import type { ExplainedSentence, NarratedRun, ProtocolView } from '../protocol-view.js';
-import { describeFailure, isFieldHidden, OwnProgramState, ProgramsPanel } from './ProgramsPanel.js';
-import { getProgramId } from './problem.js';
-import { customText } from './text.js';
+import type { ExplainedSentence, NarratedRun, ProtocolView, StoredTable } from '../protocol-view.js';
 import { customFigure } from './figure.js';
+import { describeProblem, getProgramId } from './problem.js';
+import { customText } from './text.js';
 
 const onlyRepeats = { kind: 'retries', keys: ['id', 'value'] } as const;
 
@@ -54,10 +54,8 @@ export const customView: ProtocolView = {
     role: redact(node?.observation?.role ?? ''),
     remark: getProgramId(nodes, id),
   }),
-  tableColumnsOf: ({ epoch }) => [epoch],
   isFieldHidden,
-  Results: ProgramsPanel,
-  OwnState: OwnProgramState,
+  listStored,
 };
 
 function describeRun(run: NarratedRun): ExplainedSentence {
@@ -76,4 +74,41 @@ function describeRun(run: NarratedRun): ExplainedSentence {
     text: run.text.wording.elected(markUpNodeName(run.nameOf(leader))),
     why: running,
   };
+}
+
+/**
+ * Describes the latest error in a node's program or, if `code` is `rule-violated`, its latest rule violation.
+ * Returns null if there is none.
+ */
+function describeFailure(
+  { state, quorum, nameOf }: NarratedRun,
+  node: NodeId,
+  code: 'program-failed' | 'rule-violated' = 'program-failed',
+): ExplainedSentence | null {
+  const note = state.narration.notes.findLast((each) => each.node === node && each.code === code);
+  return note === undefined ? null : describeProblem(note.data, quorum.voters.map(nameOf));
+}
+
+/** Hides the volatile state of a node that is down, because the node has lost it. */
+function isFieldHidden(name: string, isRunning: boolean): boolean {
+  return name === 'outputCount' || (!isRunning && name.startsWith('volatile'));
+}
+
+/** Lists each node's latest error, its outputs and its state. */
+function listStored(run: NarratedRun): readonly StoredTable[] {
+  const { voters } = run.quorum;
+  return voters.map((id) => {
+    const node = run.state.nodes.get(id);
+    const problem = describeFailure(run, id) ?? describeFailure(run, id, 'rule-violated');
+    const fields = Object.entries(node?.observation?.detail ?? {})
+      .filter(([name, value]) => value !== '' && !isFieldHidden(name, node?.nodeState === 'running'))
+      .map(([name, value]) => ({
+        key: run.text.fields[name] ?? name.replace(/^\w+\./, ''),
+        value: String(value),
+      }));
+    return {
+      title: customText.value.named(run.nameOf(id), getProgramId(voters, id)),
+      rows: [...(problem ? [{ key: problem.text, value: stripMarkup(problem.why) }] : []), ...fields],
+    };
+  });
 }

@@ -7,6 +7,12 @@ const treeKinds = ['Graft', 'Prune'];
 export const gossipFigure: ProtocolFigure = {
   ...broadcastFigure,
   describeMessage: (message, run) =>
-    treeKinds.includes(message.info.kind) ? { label: message.info.kind } : broadcastFigure.describeMessage(message, run),
-  listNeighbours: ({ observation: { detail: { eager } } }) => (typeof eager === 'string' ? eager.split(' ') : []),
+    treeKinds.includes(message.info.kind)
+      ? { label: message.info.kind }
+      : broadcastFigure.describeMessage(message, run),
+  listNeighbours: ({
+    observation: {
+      detail: { eager },
+    },
+  }) => (typeof eager === 'string' ? eager.split(' ') : []),
 };

@@ -1,6 +1,5 @@
 import { createBroadcastView } from '../common/broadcast/view.js';
 import type { ProtocolView } from '../protocol-view.js';
-import { getFirstCopyLinks, getOverlayLinks, getPassiveView } from './overlay.js';
 import { gossipFigure } from './figure.js';
 import { gossipText } from './text.js';
 
@@ -14,8 +13,4 @@ export const gossipView: ProtocolView = {
     },
   }),
   figure: gossipFigure,
-  overlay: {
-    getLinks: (members, completed) => getOverlayLinks(members) ?? getFirstCopyLinks(completed),
-    getPassiveView,
-  },
 };

@@ -1,8 +1,21 @@
 import type { Detail } from '../../figure/parts/details.js';
 import type { TimeSpan } from '../../model/view-state/lease-spans.js';
-import { countTowardsQuorum, countVotes, describeBackground, describeHeartbeat, describeRole, raisesField } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  countVotes,
+  describeBackground,
+  describeHeartbeat,
+  describeRole,
+  raisesField,
+} from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
-import { describeEntries, describeEntryMessage, describeOtherMessage, findAppliedValue, getEntryLog } from '../common/log/figure.js';
+import {
+  describeEntries,
+  describeEntryMessage,
+  describeOtherMessage,
+  findAppliedValue,
+  getEntryLog,
+} from '../common/log/figure.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 
 export const multiPaxosFigure: ProtocolFigure = {
@@ -11,7 +24,10 @@ export const multiPaxosFigure: ProtocolFigure = {
     return {
       ...describeRole(node, run),
       value: findAppliedValue(node, run),
-      status: promises === undefined ? (countAccepts(node, run) ?? describeLease(node, run)) : countTowardsQuorum('promises', promises, run.quorum.needed),
+      status:
+        promises === undefined
+          ? (countAccepts(node, run) ?? describeLease(node, run))
+          : countTowardsQuorum('promises', promises, run.quorum.needed),
       timer: node.observation.role === 'leading' ? undefined : 'election',
     };
   },
@@ -30,7 +46,9 @@ export const multiPaxosFigure: ProtocolFigure = {
       case 'Accepted':
         return describeEntryMessage(`${kind} ${slot}`, slot, message, run);
       case 'Heartbeat':
-        return raisesField(message, run, 'chosenIndex') ? { label: text.chosen(Number(summary['chosenIndex'])) } : describeHeartbeat();
+        return raisesField(message, run, 'chosenIndex')
+          ? { label: text.chosen(Number(summary['chosenIndex'])) }
+          : describeHeartbeat();
       case 'HeartbeatAck':
         return describeBackground(message);
       default:
@@ -54,10 +72,15 @@ function countAccepts({ id, observation }: ReportedNode, { state, quorum }: Draw
 }
 
 /** Says whether a node holds or has granted a lease by its own clock. Holding one beside a later leader is a fault. */
-function describeLease({ leases, observation }: ReportedNode, { state, clusterMs }: DrawnRun): Detail | undefined {
+function describeLease(
+  { leases, observation }: ReportedNode,
+  { state, clusterMs }: DrawnRun,
+): Detail | undefined {
   const text = labelsText.value;
   const isValid = (spans: readonly TimeSpan[]): boolean => (spans.at(-1)?.untilMs ?? 0) > clusterMs;
   if (!isValid(leases.held)) return isValid(leases.granted) ? { text: text.grantedLease } : undefined;
-  const isReplaced = state.narration.events.some((event) => event.kind === 'elected' && event.epoch > observation.epoch);
+  const isReplaced = state.narration.events.some(
+    (event) => event.kind === 'elected' && event.epoch > observation.epoch,
+  );
   return { text: text.holdsLease, tone: isReplaced ? 'fault' : 'plain', isBold: true };
 }

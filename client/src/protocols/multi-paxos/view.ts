@@ -1,12 +1,11 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { createPhaseGetters } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
-import { multiPaxosText } from './text.js';
 import { multiPaxosFigure } from './figure.js';
+import { multiPaxosText } from './text.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null {
   const found = findNodesInRole(narration, 'preparing');
@@ -28,7 +27,7 @@ export const multiPaxosView: ProtocolView = {
       },
     },
     figure: multiPaxosFigure,
-  diagram: {
+    diagram: {
       ...plainDiagram,
       shapes: {
         Prepare: 'vote',
@@ -57,9 +56,5 @@ export const multiPaxosView: ProtocolView = {
     },
     hasElectionTimeout: true,
     headline: { findLeaderChange },
-  }),
-  phase: createPhaseGetters([['leading'], ['preparing']], ({ role, leader }) => {
-    if (role === 'preparing') return 'phase-1';
-    return leader === null ? null : 'phase-2';
   }),
 };

@@ -1,6 +1,12 @@
 import type { Detail } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
-import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  countVotes,
+  createValueCell,
+  describeBackground,
+  describeRole,
+} from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getPaxosNodeState } from './ballots.js';
@@ -31,7 +37,10 @@ export const paxosFigure: ProtocolFigure = {
       case 'Prepare':
         return { label: `${kind} ${epoch}` };
       default:
-        return { label: `${kind} ${epoch}`, value: findProposedValue(run, Number(summary['accepted'] ?? epoch)) };
+        return {
+          label: `${kind} ${epoch}`,
+          value: findProposedValue(run, Number(summary['accepted'] ?? epoch)),
+        };
     }
   },
   getLog({ observation }) {
@@ -49,15 +58,21 @@ export const paxosFigure: ProtocolFigure = {
 };
 
 function describeProgress(node: ReportedNode, { quorum }: DrawnRun): Detail | undefined {
-  const { role, detail: { wanted } } = node.observation;
+  const {
+    role,
+    detail: { wanted },
+  } = node.observation;
   const votes = countVotes(node);
-  if (votes === undefined) return typeof wanted === 'string' ? { text: labelsText.value.wants(wanted) } : undefined;
+  if (votes === undefined)
+    return typeof wanted === 'string' ? { text: labelsText.value.wants(wanted) } : undefined;
   // If some voters only propose, the quorum is smaller than a majority of all voters.
   const needed = Math.min(quorum.needed, getPaxosNodeState(node.observation).quorum);
   return countTowardsQuorum(role === 'preparing' ? 'promises' : 'accepts', votes, needed);
 }
 
 function findProposedValue({ state }: DrawnRun, ballot: number): string | undefined {
-  const proposal = state.narration.events.findLast((event) => event.kind === 'proposes' && event.epoch === ballot);
+  const proposal = state.narration.events.findLast(
+    (event) => event.kind === 'proposes' && event.epoch === ballot,
+  );
   return proposal?.kind === 'proposes' ? proposal.value : undefined;
 }

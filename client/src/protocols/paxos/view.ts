@@ -3,21 +3,15 @@ import { assignRoles } from '@quorate/shared/protocols/paxos';
 import * as v from 'valibot';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { createPhaseGetters, describeVoter } from '../common/consensus.js';
+import { describeVoter } from '../common/consensus.js';
+import { labelsText } from '../common/figure.text.js';
 import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
-import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
 import { getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
 import { describePaxos, summariseBallots } from './describe.js';
+import { paxosFigure } from './figure.js';
 import { ballotsText, paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
-import { paxosFigure } from './figure.js';
-
-const { ofNode, ofCluster } = createPhaseGetters([['preparing', 'proposing']], (observation) => {
-  if (getPaxosNodeState(observation).chosen !== null) return 'chosen';
-  if (observation.role === 'preparing') return 'phase-1';
-  return observation.role === 'proposing' ? 'phase-2' : null;
-});
 
 export const paxosView: ProtocolView = {
   text: computed(() => combineText(paxosText.value, ballotFamilyText.value)),
@@ -63,15 +57,11 @@ export const paxosView: ProtocolView = {
     canVote: getPaxosNodeStates([member]).every(({ isAcceptor }) => isAcceptor),
     summary: summariseBallots(member),
   }),
-  tableColumnsOf: (observation) => {
-    const { promised, accepted } = getPaxosNodeState(observation);
-    return [observation.epoch, promised, accepted?.ballot ?? 0];
-  },
-  Results: BallotsPanel,
-  OwnState: OwnBallots,
-  phase: {
-    ofNode,
-    ofCluster: (running) =>
-      running.some((each) => ofNode(each) === 'chosen') ? 'chosen' : ofCluster(running),
+  listStored: ({ state, nameOf }) => {
+    const rows = [...state.nodes.values()].flatMap(({ id, observation }) => {
+      const chosen = observation && getPaxosNodeState(observation).chosen;
+      return chosen ? { key: nameOf(id), value: chosen.text } : [];
+    });
+    return [{ title: labelsText.value.learned, rows }];
   },
 };

@@ -1,7 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
 import { findDivergentNodes } from '../../model/view-state/digests.js';
 import type { ViewState } from '../../model/view-state/state.js';
-import { findSkippedSequenceNumber } from './sequence-table.js';
 
 /**
  * Returns the sequence number n at which a PBFT replica is stuck, or null. Either the replica has committed a
@@ -21,4 +20,18 @@ export function findBlockingSequenceNumber(
     findSkippedSequenceNumber(slots) ??
     (isDone && findDivergentNodes(view.batches, nodes, next).has(id) ? next : null)
   );
+}
+
+
+const committedPhases: ReadonlySet<SequenceNumberPhase> = new Set(['committed', 'executed']);
+
+/**
+ * Returns the uncommitted sequence number that stops a PBFT replica from executing later, committed ones.
+ * Returns null if there is no such gap.
+ */
+function findSkippedSequenceNumber({ executed, shown }: SequenceWindowProgress): number | null {
+  const next = executed + 1;
+  const isReady = (sequence: number): boolean =>
+    shown.some((slot) => slot.sequence === sequence && committedPhases.has(slot.phase));
+  return !isReady(next) && shown.some(({ sequence }) => sequence > next && isReady(sequence)) ? next : null;
 }

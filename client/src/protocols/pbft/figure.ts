@@ -3,7 +3,14 @@ import type { LogCell } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
 import { countMissingEvents } from '../../model/view-state/trace-counts.js';
-import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole, unknownValue } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  countVotes,
+  createValueCell,
+  describeBackground,
+  describeRole,
+  unknownValue,
+} from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
 import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
@@ -15,7 +22,8 @@ export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {
     const executed = node.observation.slots?.executed ?? 0;
     let value: string | undefined;
-    for (let back = 0; back < Math.min(executed, maxLookBack); back += 1) value ??= findSlotValue(node, run, executed - back);
+    for (let back = 0; back < Math.min(executed, maxLookBack); back += 1)
+      value ??= findSlotValue(node, run, executed - back);
     return { ...describeRole(node, run), value, status: describeProgress(node, run), timer: 'view' };
   },
   describeMessage(message, run) {
@@ -41,7 +49,10 @@ export const pbftFigure: ProtocolFigure = {
         return { label: name };
     }
   },
-  getLog: (node, run) => ({ length: node.observation.slots?.last ?? 0, getCell: (sequence) => getCell(node, run, sequence) }),
+  getLog: (node, run) => ({
+    length: node.observation.slots?.last ?? 0,
+    getCell: (sequence) => getCell(node, run, sequence),
+  }),
   getLogHeading: () => labelsText.value.headings.sequence,
 };
 
@@ -52,8 +63,13 @@ function findBatch({ state }: DrawnRun, digest: unknown): string | undefined {
   return undefined;
 }
 
-function findSlotDigest({ id, observation: { slots } }: ReportedNode, { state }: DrawnRun, sequence: number): string | undefined {
-  if (sequence > (slots?.executed ?? 0)) return slots?.shown.find((slot) => slot.sequence === sequence)?.digest;
+function findSlotDigest(
+  { id, observation: { slots } }: ReportedNode,
+  { state }: DrawnRun,
+  sequence: number,
+): string | undefined {
+  if (sequence > (slots?.executed ?? 0))
+    return slots?.shown.find((slot) => slot.sequence === sequence)?.digest;
   const own = state.batches.get(id)?.get(sequence);
   if (own !== undefined) return own;
   // A state transfer has covered this number, or the page has opened since.
@@ -78,7 +94,12 @@ function getCell(node: ReportedNode, run: DrawnRun, sequence: number): LogCell {
   const overwritten = digest === undefined ? undefined : replaced?.commands[0]?.text;
   if (value) return { ...createValueCell(value, isCommitted), overwritten };
   const isNull = value === '' || slot?.isNull === true;
-  return { text: isNull ? figureText.value.internalEntries['no-op'] : unknownValue, tone: 'muted', isCommitted, overwritten };
+  return {
+    text: isNull ? figureText.value.internalEntries['no-op'] : unknownValue,
+    tone: 'muted',
+    isCommitted,
+    overwritten,
+  };
 }
 
 /** Returns the count that a replica is waiting for: of a view change, or of its first unexecuted number. */
@@ -88,7 +109,8 @@ function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Deta
   const { executed = 0, shown = [] } = node.observation.slots ?? {};
   const next = shown.find(({ sequence }) => sequence === executed + 1);
   if (next?.phase === 'pre-prepared') return countTowardsQuorum('prepares', next.prepares, quorum.needed);
-  if (next?.phase === 'prepared' || next?.phase === 'tentative') return countTowardsQuorum('commits', next.commits, quorum.needed);
+  if (next?.phase === 'prepared' || next?.phase === 'tentative')
+    return countTowardsQuorum('commits', next.commits, quorum.needed);
   const missing = findBlockingSequenceNumber(state, quorum.voters, node.id);
   return missing === null ? undefined : { text: labelsText.value.lacks(missing) };
 }
@@ -98,9 +120,13 @@ function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): Me
   const label = `${name} ${sequence}`;
   const value = findBatch(run, digest);
   if (value) return { label, value };
-  if (value === '' || (info.kind === 'PrePrepare' && info.entries === 0)) return { label: `${label}, ${figureText.value.internalEntries['no-op']}` };
+  if (value === '' || (info.kind === 'PrePrepare' && info.entries === 0))
+    return { label: `${label}, ${figureText.value.internalEntries['no-op']}` };
   // A correct replica traces a proposal before it votes for it, but this page may have missed that event.
   const { narration, tallies } = run.state;
-  const isMadeUp = info.kind !== 'PrePrepare' && countMissingEvents(tallies).reports === 0 && [...narration.proposals.values()].some((each) => each.sequence === sequence && each.epoch === info.epoch);
+  const isMadeUp =
+    info.kind !== 'PrePrepare' &&
+    countMissingEvents(tallies).reports === 0 &&
+    [...narration.proposals.values()].some((each) => each.sequence === sequence && each.epoch === info.epoch);
   return isMadeUp ? { label: `${label}, ${labelsText.value.bogus}`, isFaulty: true } : { label };
 }

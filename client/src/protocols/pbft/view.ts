@@ -1,19 +1,16 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import { findDivergentNodes } from '../../model/view-state/digests.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import { describeVoter } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
-import { findPrimaryDuringLoneViewChange, LoneViewChangeNote } from './LoneViewChangeNote.js';
-import { computePbftPrepareProgress, PreparedLogView } from './PreparedLogView.js';
-import { logPhaseChange } from './phase-changes.js';
-import { getClusterPhase, getReplicaPhase, isViewChanging } from './phases.js';
-import { OwnSequences, SequencesPanel } from './SequencesPanel.js';
-import { pbftText, sequencesText } from './text.js';
 import { pbftFigure } from './figure.js';
+import { logPhaseChange } from './phase-changes.js';
+import { isViewChanging } from './phases.js';
+import { computePbftPrepareProgress } from './prepare-progress.js';
+import { pbftText, sequencesText } from './text.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
   const found = findNodesInRole(narration, 'view-change');
@@ -45,7 +42,7 @@ export const pbftView: ProtocolView = {
       logStateChange: logPhaseChange,
     },
     figure: pbftFigure,
-  diagram: {
+    diagram: {
       ...plainDiagram,
       firstEpoch: 0,
       arcTimer: 'view',
@@ -103,14 +100,4 @@ export const pbftView: ProtocolView = {
       remark: missing === null ? undefined : describeCause(missing),
     };
   },
-  tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
-  Results: SequencesPanel,
-  History: PreparedLogView,
-  OwnState: OwnSequences,
-  Notice: LoneViewChangeNote,
-  explainStalledElection: ({ status, nameOf }, node) => {
-    const primary = findPrimaryDuringLoneViewChange(status.voters, status.nodes, node);
-    return primary === null ? null : sequencesText.value.ownLoneViewChange(markUpNodeName(nameOf(primary)));
-  },
-  phase: { ofNode: getReplicaPhase, ofCluster: getClusterPhase },
 };

@@ -1,6 +1,20 @@
-import { countTowardsQuorum, describeBackground, describeHeartbeat, describeRole, isReplyTo, raisesField } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  describeBackground,
+  describeHeartbeat,
+  describeRole,
+  isReplyTo,
+  raisesField,
+} from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
-import { countCopies, describeEntries, describeEntryMessage, describeOtherMessage, findAppliedValue, getEntryLog } from '../common/log/figure.js';
+import {
+  countCopies,
+  describeEntries,
+  describeEntryMessage,
+  describeOtherMessage,
+  findAppliedValue,
+  getEntryLog,
+} from '../common/log/figure.js';
 import type { ProtocolFigure } from '../protocol-figure.js';
 
 export const raftFigure: ProtocolFigure = {
@@ -11,7 +25,9 @@ export const raftFigure: ProtocolFigure = {
     return {
       ...describeRole(node, run),
       value: findAppliedValue(node, run),
-      status: votes ? countTowardsQuorum('votes', supporters.length, run.quorum.needed) : countCopies(node, run, 'copies'),
+      status: votes
+        ? countTowardsQuorum('votes', supporters.length, run.quorum.needed)
+        : countCopies(node, run, 'copies'),
       timer: role === 'leader' ? undefined : 'election',
     };
   },
@@ -27,11 +43,17 @@ export const raftFigure: ProtocolFigure = {
         return { label: answer === 'yes' ? text.voteGranted : text.voteDenied };
       case 'AppendEntries':
         if (entries > 0) return describeEntries('Append', Number(summary['prevLogIndex']) + 1, message, run);
-        return raisesField(message, run, 'leaderCommit') ? { label: text.commit(Number(summary['leaderCommit'])) } : describeHeartbeat();
+        return raisesField(message, run, 'leaderCommit')
+          ? { label: text.commit(Number(summary['leaderCommit'])) }
+          : describeHeartbeat();
       case 'AppendEntriesResponse': {
         if (answer === 'no') return { label: text.rejected };
         const index = Number(summary['matchIndex']);
-        return isReplyTo(message, run, (request) => request.entries > 0 && index > Number(request.summary['prevLogIndex']))
+        return isReplyTo(
+          message,
+          run,
+          (request) => request.entries > 0 && index > Number(request.summary['prevLogIndex']),
+        )
           ? describeEntryMessage(text.stored(index), index, message, run)
           : describeBackground(message);
       }

@@ -1,9 +1,9 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { raftFigure } from './figure.js';
 import { explainHeadline, keepElectionNotes, raftHeadlineRules } from './narration.js';
 import { raftText } from './text.js';
-import { raftFigure } from './figure.js';
 
 export const raftView: ProtocolView = {
   ...createLogView({
@@ -24,7 +24,7 @@ export const raftView: ProtocolView = {
       narrate: keepElectionNotes,
     },
     figure: raftFigure,
-  diagram: {
+    diagram: {
       ...plainDiagram,
       shapes: {
         RequestPreVote: 'vote',

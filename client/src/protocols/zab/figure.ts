@@ -1,26 +1,62 @@
 import { type Epoch, getOwn, type Index, type Observation } from '@quorate/shared/core';
 import type { Panel } from '../../figure/figure.js';
-import { type Box, drawBox, drawPath, drawText, estimateWidth, getCentre, truncate } from '../../figure/shapes.js';
+import {
+  type Box,
+  drawBox,
+  drawPath,
+  drawText,
+  estimateWidth,
+  getCentre,
+  truncate,
+} from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { getStoreContents } from '../../model/narration/store-contents.js';
-import { countTowardsQuorum, countVotes, describeBackground, describeHeartbeat, describeRole, isReplyTo } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  countVotes,
+  describeBackground,
+  describeHeartbeat,
+  describeRole,
+  isReplyTo,
+} from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
-import { countCopies, describeEntries, describeEntryMessage, describeOtherMessage, findAppliedValue, getEntryLog } from '../common/log/figure.js';
+import {
+  countCopies,
+  describeEntries,
+  describeEntryMessage,
+  describeOtherMessage,
+  findAppliedValue,
+  getEntryLog,
+} from '../common/log/figure.js';
 import type { DrawnRun, ProtocolFigure } from '../protocol-figure.js';
 import { zabText } from './text.js';
 
 /** The paper's names for the messages of discovery and synchronization. */
-const recoveryNames = { FollowerInfo: 'CEPOCH', LeaderInfo: 'NEWEPOCH', AckEpoch: 'ACK-E', NewLeader: 'NEWLEADER' };
+const recoveryNames = {
+  FollowerInfo: 'CEPOCH',
+  LeaderInfo: 'NEWEPOCH',
+  AckEpoch: 'ACK-E',
+  NewLeader: 'NEWLEADER',
+};
 
 export const zabFigure: ProtocolFigure = {
   describeNode(node, run) {
-    const { role, detail: { phase } } = node.observation;
+    const {
+      role,
+      detail: { phase },
+    } = node.observation;
     const votes = countVotes(node);
-    const recovery = phase === 'discovery' || phase === 'synchronization' ? { text: zabText.value.phases[phase] } : undefined;
+    const recovery =
+      phase === 'discovery' || phase === 'synchronization'
+        ? { text: zabText.value.phases[phase] }
+        : undefined;
     return {
       ...describeRole(node, run),
       value: findAppliedValue(node, run),
-      status: votes === undefined ? (recovery ?? countCopies(node, run, 'acks')) : countTowardsQuorum(role === 'looking' ? 'votes' : 'acks', votes, run.quorum.needed),
+      status:
+        votes === undefined
+          ? (recovery ?? countCopies(node, run, 'acks'))
+          : countTowardsQuorum(role === 'looking' ? 'votes' : 'acks', votes, run.quorum.needed),
     };
   },
   describeMessage(message, run) {
@@ -29,13 +65,19 @@ export const zabFigure: ProtocolFigure = {
     switch (kind) {
       case 'Notification': {
         const { leader } = summary;
-        return typeof leader === 'string' ? { label: labelsText.value.voteFor(run.nameOf(leader)) } : describeBackground(message);
+        return typeof leader === 'string'
+          ? { label: labelsText.value.voteFor(run.nameOf(leader)) }
+          : describeBackground(message);
       }
       case 'Propose':
         return describeEntries('PROPOSAL', index, message, run);
       case 'Ack':
         if (isReplyTo(message, run, (request) => request.kind === 'NewLeader')) return { label: 'ACK' };
-        return isReplyTo(message, run, (request) => request.kind === 'Propose' && index >= Number(request.summary['index']))
+        return isReplyTo(
+          message,
+          run,
+          (request) => request.kind === 'Propose' && index >= Number(request.summary['index']),
+        )
           ? describeEntryMessage(`ACK ${index}`, index, message, run)
           : describeBackground(message);
       case 'Commit':
@@ -52,7 +94,8 @@ export const zabFigure: ProtocolFigure = {
       }
     }
   },
-  getLog: (node, run) => getEntryLog(node, run, (epoch, index) => formatEntryZxid(node.observation, epoch, index)),
+  getLog: (node, run) =>
+    getEntryLog(node, run, (epoch, index) => formatEntryZxid(node.observation, epoch, index)),
   getLogHeading: () => labelsText.value.headings.order,
   getFooter: znodeTree,
 };
@@ -74,7 +117,10 @@ function znodeTree({ state }: DrawnRun): Panel {
     const capacity = Math.max(1, Math.floor((width - rootWidth) / minLeafWidth));
     const slot = (width - rootWidth - 2) / capacity;
     const root = truncate(parent || '/', rootWidth - 8);
-    const leaves = znodes.filter(([path]) => path.startsWith(`${parent}/`)).slice(-capacity).sort(([a], [b]) => a.localeCompare(b));
+    const leaves = znodes
+      .filter(([path]) => path.startsWith(`${parent}/`))
+      .slice(-capacity)
+      .sort(([a], [b]) => a.localeCompare(b));
     return [
       drawText(root, { x: x + 1, y: y + 9 }, { align: 'start', isBold: true }),
       drawText(labelsText.value.tree, { x: x + 1, y: y + 25 }, { align: 'start', tone: 'muted' }),

@@ -1,15 +1,13 @@
 import type { Observation } from '@quorate/shared/core';
-import { formatZxid } from '@quorate/shared/protocols/zab';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
 import type { Member } from '../../model/membership/member.js';
 import type { Narration } from '../../model/narration/narration-state.js';
-import { createPhaseGetters, describeVoter } from '../common/consensus.js';
-import type { EntryRules } from '../common/log/entry-text.js';
+import { describeVoter } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { NodeStatus, ProtocolView } from '../protocol-view.js';
-import { zabText } from './text.js';
 import { zabFigure } from './figure.js';
+import { zabText } from './text.js';
 
 /** Returns whether a node still acts as leader, although most of the running nodes no longer follow it. */
 function isAbandonedLeader({ role, leader }: Observation, running: readonly Observation[]): boolean {
@@ -31,11 +29,6 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
   return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing ? 'always' : 'never' };
 }
 
-const { ofNode, ofCluster } = createPhaseGetters(
-  [['leading'], ['prospective-leader'], ['looking'], ['following']],
-  ({ detail: { phase } }) => (typeof phase === 'string' ? phase : null),
-);
-
 /** Returns a node's status. While a follower is joining its leader, the status includes the ZAB phase. */
 function describeNode(member: Member): NodeStatus {
   const { role, detail } = member.node?.observation ?? {};
@@ -46,14 +39,6 @@ function describeNode(member: Member): NodeStatus {
     remark: isJoining ? zabText.value.phases[phase] : undefined,
   };
 }
-
-export const zabEntryRules: EntryRules = {
-  formatId: ({ logEpochs, firstIndex }, index) => {
-    const [first = 1, epoch = 0] = logEpochs.findLast(([start]) => start <= index) ?? [];
-    // The counter is unknown if the epoch may have begun in the snapshot.
-    return first > 1 && first === firstIndex ? null : formatZxid({ epoch, counter: index - first + 1 });
-  },
-};
 
 export const zabView: ProtocolView = {
   ...createLogView({
@@ -69,7 +54,7 @@ export const zabView: ProtocolView = {
       },
     },
     figure: zabFigure,
-  diagram: {
+    diagram: {
       ...plainDiagram,
       shapes: {
         Notification: 'vote',
@@ -108,11 +93,6 @@ export const zabView: ProtocolView = {
       ],
     },
     headline: { findLeaderChange },
-    entries: zabEntryRules,
   }),
   describeNode,
-  phase: {
-    ofNode,
-    ofCluster: (running) => ofCluster(running.filter((node) => !isAbandonedLeader(node, running))),
-  },
 };

@@ -1,21 +1,70 @@
+import type { ComponentChildren } from 'preact';
+import type { SelectHandler } from '../../figure/ShapeView.js';
+import { useStores } from '../../stores/index.js';
+import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
 import { ActionBar } from '../actions/ActionBar.js';
+import { ActionButton } from '../actions/action.js';
+import { isShowingNow, replaySlowly } from '../actions/run-actions.js';
 import { SubjectMenu } from '../actions/SubjectMenu.js';
-import { ClusterPanel } from './diagram/ClusterPanel.js';
-import { HeadlineBar } from './headline/HeadlineBar.js';
-import { ResultsPane } from './results/ResultsPane.js';
+import { Slot } from '../feature.js';
+import { Headline } from './headline/Headline.js';
+import { Timeline } from './headline/Timeline.js';
+import { Inspector } from './inspector/Inspector.js';
+import { Panels } from './panels/Panels.js';
+import { LogsPicture, NodesPicture } from './picture/ClusterPicture.js';
 import './cluster-view.css';
 
-/** The main screen, which shows either one run in detail or the overview of all groups. */
-export function ClusterView() {
+type Props = {
+  /** Replaces the sentence about what has just happened. */
+  readonly sentence?: ComponentChildren;
+  /** Replaces the action bar. */
+  readonly actions?: ComponentChildren;
+};
+
+/** The cluster screen: one sentence, the nodes, their logs and the actions. A laptop adds a timeline and panels. */
+export function ClusterView({ sentence = <Headline />, actions = <ActionBar /> }: Props) {
+  const { selection, viewStore } = useStores();
+  const isLarge = useIsLarge();
+  const isInspecting = selection.inspected.value !== null;
   return (
     <main class="cluster-view">
-      <HeadlineBar />
-      <ClusterPanel hasInspector />
-      <div class="cluster-view-footer">
-        <ActionBar />
-        <SubjectMenu />
-      </div>
-      <ResultsPane />
+      <header>
+        {sentence}
+        <Slot name="headlineControls" />
+      </header>
+      <ClusterScene onSelect={(subject, anchor) => selection.openMenu(subject, anchor)}>
+        {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}
+      </ClusterScene>
+      {(isLarge || viewStore.isFinished) && <Timeline />}
+      <footer>
+        {actions}
+        {isLarge && <ReplayButton />}
+      </footer>
+      {!isLarge && isInspecting && <Inspector />}
+      <SubjectMenu />
     </main>
   );
+}
+
+/** The nodes, with their logs or the given panel below or beside them. It fills its container. */
+export function ClusterScene({
+  onSelect,
+  children = <LogsPicture />,
+}: {
+  readonly onSelect?: SelectHandler | undefined;
+  readonly children?: ComponentChildren;
+}) {
+  return (
+    <div class="cluster-scene">
+      <div>
+        <NodesPicture onSelect={onSelect} />
+        {children}
+      </div>
+    </div>
+  );
+}
+
+/** While an earlier time is shown, the action bar has this button. */
+function ReplayButton() {
+  return isShowingNow(useStores()) ? <ActionButton action={replaySlowly} /> : null;
 }

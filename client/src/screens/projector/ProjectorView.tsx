@@ -1,14 +1,12 @@
 import { findGroupOf } from '../../api/seating.js';
-import type { ProjectorPanel } from '../../api/types.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { useStores } from '../../stores/index.js';
 import { getGroups, getRoomInfo } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
 import { groupText } from '../../stores/text.js';
 import { QrCode } from '../../ui/QrCode.js';
-import { ClusterPanel } from '../cluster/diagram/ClusterPanel.js';
-import { Legend } from '../cluster/diagram/Legend.js';
-import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
+import { ClusterScene } from '../cluster/ClusterView.js';
+import { Headline } from '../cluster/headline/Headline.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
 import { InvariantsStatus } from '../cluster/safety/InvariantsStatus.js';
@@ -28,8 +26,10 @@ export function ProjectorView() {
   if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="projector">
-      <HeadlineBar />
-      <ProjectorPanes />
+      <Headline />
+      <ClusterScene>
+        <ProjectedPanel />
+      </ClusterScene>
 
       {/* The join address, for students who arrive late. */}
       <footer class="projector-footer">
@@ -41,17 +41,6 @@ export function ProjectorView() {
         {protocol !== null && <p>{getProtocolName(protocol)}</p>}
       </footer>
     </main>
-  );
-}
-
-/** The cluster diagram beside the teacher's panel. */
-export function ProjectorPanes({ panel }: { readonly panel?: ProjectorPanel }) {
-  return (
-    <div class="projector-panes" inert>
-      <ClusterPanel />
-      <ProjectedPanel panel={panel} />
-      <Legend />
-    </div>
   );
 }
 

@@ -5,13 +5,22 @@ const narrowQuery = '(max-width: 720px)';
 
 /** Returns whether the window is as narrow as a phone, and re-renders the component when that changes. */
 export function useIsNarrow(): boolean {
-  const [isNarrow, setNarrow] = useState(() => matchMedia(narrowQuery).matches);
+  return useMediaQuery(narrowQuery);
+}
+
+/** Returns whether the window is as large as a laptop's, and re-renders the component when that changes. */
+export function useIsLarge(): boolean {
+  return useMediaQuery('(min-width: 1001px) and (min-height: 501px)');
+}
+
+function useMediaQuery(media: string): boolean {
+  const [matches, setMatches] = useState(() => matchMedia(media).matches);
   useEffect(() => {
-    const query = matchMedia(narrowQuery);
-    const update = (): void => setNarrow(query.matches);
+    const query = matchMedia(media);
+    const update = (): void => setMatches(query.matches);
     update();
     query.addEventListener('change', update);
     return () => query.removeEventListener('change', update);
-  }, []);
-  return isNarrow;
+  }, [media]);
+  return matches;
 }

@@ -51,7 +51,12 @@ export function SceneView({ headline, snapshot, experiment, note, isPast = false
         <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
           <Sentence text={title} />
         </h2>
-        <FigureView getFigure={getFigure} label={text.figure} playback={stores.cluster.status} onSelect={canInspect ? (subject) => selection.inspect(subject) : undefined} />
+        <FigureView
+          getFigure={getFigure}
+          label={text.figure}
+          playback={stores.cluster.status}
+          onSelect={canInspect ? (subject) => selection.inspect(subject) : undefined}
+        />
         <p class="scene-status">
           {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
           {warning === undefined && canInspect && <span class="scene-hint">{text.inspect}</span>}

@@ -18,7 +18,9 @@ export const broadcastFigure: ProtocolFigure = {
   },
   describeMessage(message, run) {
     const { kind, entries } = message.info;
-    return entries === 0 ? describeBackground(message) : { label: kind, value: findCarried(message, run)?.text };
+    return entries === 0
+      ? describeBackground(message)
+      : { label: kind, value: findCarried(message, run)?.text };
   },
   getLog({ id }, { state }) {
     const { before = 0, shown = [] } = state.deliveries.get(id) ?? {};
@@ -59,7 +61,9 @@ function findCarried({ from, info }: TrackedMessage, { state }: DrawnRun): Track
 }
 
 function describeSuspects({ observation }: ReportedNode, { state, nameOf }: DrawnRun): Detail | undefined {
-  const [first, ...others] = String(observation.detail['suspects']).split(' ').filter((id) => state.nodes.has(id));
+  const [first, ...others] = String(observation.detail['suspects'])
+    .split(' ')
+    .filter((id) => state.nodes.has(id));
   if (first === undefined) return undefined;
   return { text: labelsText.value.suspects(nameOf(first) + (others.length > 0 ? ` +${others.length}` : '')) };
 }

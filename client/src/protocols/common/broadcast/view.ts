@@ -8,16 +8,24 @@ import type { Member } from '../../../model/membership/member.js';
 import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
 import { withTimelineEvent } from '../../../model/narration/with-timeline-event.js';
 import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-events.js';
+import { relativeMessageRedundancy } from '../../../model/view-state/spread-stats.js';
 import type { ViewState } from '../../../model/view-state/state.js';
+import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { combineText, type ProtocolSpecificText } from '../../protocol-text.js';
-import type { ExplainedSentence, NarratedRun, NodeStatus, ProtocolView } from '../../protocol-view.js';
+import type {
+  ExplainedSentence,
+  NarratedRun,
+  NodeStatus,
+  ProtocolView,
+  StoredTable,
+} from '../../protocol-view.js';
+import { labelsText } from '../figure.text.js';
 import { eventText } from '../text.js';
-import { DeliveriesPanel } from './DeliveriesPanel.js';
+import { broadcastFigure } from './figure.js';
 import { computeBroadcastHeadline } from './headline.js';
 import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
-import { broadcastFigure } from './figure.js';
 
 /** The text that a broadcast protocol must define. */
 export type BroadcastText = Omit<ProtocolSpecificText, 'diagramNote' | 'columns' | 'stateTitle'> & {
@@ -44,7 +52,7 @@ export function createBroadcastView(
     }),
     trace: { narrate: trackDeliveries, ...trace },
     figure: broadcastFigure,
-  diagram: {
+    diagram: {
       ...plainDiagram,
       legend: [
         { label: 'broadcast', kind: 'entries', entries: 1 },
@@ -55,10 +63,30 @@ export function createBroadcastView(
     isNeverRelayed,
     describeRun: (run) => describeBroadcast(run, text.value, isNeverRelayed),
     describeNode: describeReceiver,
-    tableColumnsOf: (observation) => [countDeliveries(observation)],
-    Results: DeliveriesPanel,
-    OwnState: DeliveriesPanel,
+    listStored,
   };
+}
+
+/** Lists the broadcasts, with the hops and copies of each if this page has seen them all. */
+function listStored({ state, nameOf }: NarratedRun): readonly StoredTable[] {
+  const text = labelsText.value;
+  const missed = countMissingEvents(state.tallies).events;
+  const rows = [...state.narration.broadcasts].map(
+    ([
+      id,
+      {
+        origin,
+        text: value,
+        deliveredBy: { size },
+      },
+    ]) => {
+      const spread = state.spread.get(id);
+      const isComplete = spread !== undefined && relativeMessageRedundancy(spread, size, missed) !== null;
+      const note = text.reached(size) + (isComplete ? ` (${text.spread(spread.hops, spread.copies)})` : '');
+      return { key: nameOf(origin), value, note };
+    },
+  );
+  return [{ title: text.broadcasts, rows }];
 }
 
 function countDeliveries(observation: Observation | null | undefined): number {

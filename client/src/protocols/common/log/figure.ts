@@ -14,12 +14,19 @@ import { labelsText } from '../figure.text.js';
 /* The parts of a figure that Raft, Multi-Paxos and ZAB share. */
 
 /** Returns the command that was written at an index in an epoch. Without an epoch, returns the committed one. */
-function findCommand({ state: { narration } }: DrawnRun, index: Index, epoch: Epoch | undefined): CommandLogEntry | undefined {
+function findCommand(
+  { state: { narration } }: DrawnRun,
+  index: Index,
+  epoch: Epoch | undefined,
+): CommandLogEntry | undefined {
   const committed = getCommittedEntry(narration, index);
   if (epoch === undefined) return committed;
   if (narration.internalEntries.get(index)?.has(epoch)) return undefined;
   // A committed value can be proposed again in a later ballot.
-  return narration.uncommitted.get(`${index}/${epoch}`) ?? (committed !== undefined && committed.epoch <= epoch ? committed : undefined);
+  return (
+    narration.uncommitted.get(`${index}/${epoch}`) ??
+    (committed !== undefined && committed.epoch <= epoch ? committed : undefined)
+  );
 }
 
 function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | undefined): string | undefined {
@@ -29,7 +36,11 @@ function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | unde
 }
 
 /** Returns a node's log. `formatId` returns what precedes an entry's command, such as its term. */
-export function getEntryLog({ observation, overwritten }: ReportedNode, run: DrawnRun, formatId: (epoch: Epoch, index: Index) => string): LogSource {
+export function getEntryLog(
+  { observation, overwritten }: ReportedNode,
+  run: DrawnRun,
+  formatId: (epoch: Epoch, index: Index) => string,
+): LogSource {
   const getCell = (index: Index): LogCell => {
     const epoch = findEntryEpoch(observation, index);
     const lost = overwritten?.has(index) ? findCommand(run, index, overwritten.get(index)) : undefined;
@@ -39,7 +50,11 @@ export function getEntryLog({ observation, overwritten }: ReportedNode, run: Dra
     const command = findCommand(run, index, epoch);
     const cell: LogCell = command
       ? createValueCell(command.text, isCommitted, id)
-      : { text: `${id} ${findInternalName(run, index, epoch) ?? unknownValue}`.trim(), tone: 'muted', isCommitted };
+      : {
+          text: `${id} ${findInternalName(run, index, epoch) ?? unknownValue}`.trim(),
+          tone: 'muted',
+          isCommitted,
+        };
     return {
       ...cell,
       isSkipped: isCommitted && run.state.narration.duplicates.has(index),
@@ -58,24 +73,42 @@ export function findAppliedValue({ observation }: ReportedNode, run: DrawnRun): 
 }
 
 /** Returns how many voters a leader knows to store its first uncommitted entry, or undefined if it has none. */
-export function countCopies({ id, observation }: ReportedNode, { quorum }: DrawnRun, what: 'copies' | 'acks'): Detail | undefined {
+export function countCopies(
+  { id, observation }: ReportedNode,
+  { quorum }: DrawnRun,
+  what: 'copies' | 'acks',
+): Detail | undefined {
   const { leader, lastIndex, commitIndex, progress } = observation;
   if (leader !== id || lastIndex <= commitIndex) return undefined;
-  const holders = quorum.voters.filter((voter) => voter === id || (progress?.[voter]?.match ?? 0) > commitIndex);
+  const holders = quorum.voters.filter(
+    (voter) => voter === id || (progress?.[voter]?.match ?? 0) > commitIndex,
+  );
   return countTowardsQuorum(what, holders.length, quorum.needed);
 }
 
 /** Describes a message that carries or acknowledges its sender's entry at `index`. */
-export function describeEntryMessage(label: string, index: Index, { from, info }: TrackedMessage, run: DrawnRun): MessageDescription {
+export function describeEntryMessage(
+  label: string,
+  index: Index,
+  { from, info }: TrackedMessage,
+  run: DrawnRun,
+): MessageDescription {
   const sender = run.state.nodes.get(from)?.observation;
   // The sender may since have overwritten the entry with one from a later epoch.
   const epoch = Math.min(info.epoch, (sender && findEntryEpoch(sender, index)) ?? info.epoch);
   const internal = findInternalName(run, index, epoch);
-  return internal === undefined ? { label, value: findCommand(run, index, epoch)?.text } : { label: `${label}, ${internal}` };
+  return internal === undefined
+    ? { label, value: findCommand(run, index, epoch)?.text }
+    : { label: `${label}, ${internal}` };
 }
 
 /** Describes a message with the entries from index `first`, as in "Append 2–3, tea". */
-export function describeEntries(name: string, first: Index, message: TrackedMessage, run: DrawnRun): MessageDescription {
+export function describeEntries(
+  name: string,
+  first: Index,
+  message: TrackedMessage,
+  run: DrawnRun,
+): MessageDescription {
   const last = first + message.info.entries - 1;
   return describeEntryMessage(`${name} ${last > first ? `${first}–${last}` : first}`, last, message, run);
 }

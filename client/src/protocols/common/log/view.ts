@@ -1,15 +1,12 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { h } from 'preact';
+import { getStoreContents } from '../../../model/narration/store-contents.js';
 import type { TraceRules } from '../../../model/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
-import type { NarratedRun, ProtocolView } from '../../protocol-view.js';
+import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { describeVoter } from '../consensus.js';
+import { labelsText } from '../figure.text.js';
 import { describeHeadline, type LogText } from './describe.js';
-import type { EntryRules } from './entry-text.js';
 import { computeHeadline, type Headline, type HeadlineRules } from './headline.js';
-import { LogsPanel } from './LogsPanel.js';
-import { MergedLogView } from './MergedLogView.js';
-import { OwnCommands } from './OwnCommands.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
@@ -17,7 +14,6 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'diagra
   readonly text: ReadonlySignal<LogText<Step>>;
   readonly trace: TraceRules & { readonly leaderRole: string };
   readonly headline: HeadlineRules<Step>;
-  readonly entries?: EntryRules;
   /** Returns an explanation that replaces the usual one for this headline, or null. */
   readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
   /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
@@ -53,14 +49,22 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
       ...describeVoter(text.value, member),
       isRoleImplied: impliedRole !== undefined && member.node?.observation?.role === impliedRole,
     }),
-    tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [
-      epoch,
-      lastIndex,
-      commitIndex,
-      appliedIndex,
-    ],
-    Results: ({ run }) => h(LogsPanel, { run, entries: options.entries ?? {} }),
-    History: MergedLogView,
-    OwnState: OwnCommands,
+    listStored,
   };
+}
+
+function listStored({ state: { narration }, text, nameOf }: NarratedRun): readonly StoredTable[] {
+  const paths = [...getStoreContents(narration)].sort(([a], [b]) => a.localeCompare(b));
+  const commands = [...narration.committed.values()].sort((a, b) => a.index - b.index);
+  return [
+    { title: labelsText.value.paths, rows: paths.map(([key, value]) => ({ key, value })) },
+    {
+      title: text.wording.committedSoFar,
+      rows: commands.map(({ index, text: value, author }) => ({
+        key: `${index}`,
+        value,
+        note: nameOf(author),
+      })),
+    },
+  ];
 }

@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { findPartitions, type NetworkPartition } from '../../../model/faults/network-partitions.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { useStores } from '../../../stores/index.js';
@@ -23,24 +23,4 @@ export function usePartitions(members: readonly ClusterMember[]): readonly Netwo
     };
     return findPartitions(topology, quorum);
   }, [faults, nodes.join(), clients.join(), [...up].join(), quorum.voters.join(), quorum.needed]);
-}
-
-/** How long after its last movement the pointer counts as idle, in ms. */
-const pointerIdleMs = 1_000;
-
-/**
- * Returns `next`, but holds the previous value while the pointer is moving, so that a target does not move
- * away before it is clicked. Call `moved` on each pointer movement.
- */
-export function useFrozenWhilePointerMoves<T>(next: T): { readonly steady: T; readonly moved: () => void } {
-  const [isNear, setNear] = useState(false);
-  const drawn = useRef(next);
-  const timer = useRef(0);
-  if (!isNear) drawn.current = next;
-  const moved = (): void => {
-    clearTimeout(timer.current);
-    timer.current = window.setTimeout(() => setNear(false), pointerIdleMs);
-    setNear(true);
-  };
-  return { steady: drawn.current, moved };
 }

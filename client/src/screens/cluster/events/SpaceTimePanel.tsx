@@ -14,7 +14,7 @@ import { formatSpeed } from '../../frame/SpeedSlider.js';
 import { nodeStateText } from '../../lobby/text.js';
 import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
 import { diagramText } from '../diagram/text.js';
-import { panelsText } from '../text.js';
+import { panelsText } from '../panels/text.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 import { spaceTimeText } from './text.js';
@@ -64,7 +64,7 @@ export function SpaceTimePanel() {
   return (
     <section class="panel space-time" aria-label={text.label}>
       <header>
-        <h2>{panelsText.value.messages}</h2>
+        <h2>{panelsText.value.names.messages}</h2>
         <p>
           {text.legend} · {text.clock(formatSpeed(clock.speed))}
           {step > 1 && ` · ${text.sampled(Math.round(lines / step), lines)}`}

@@ -1,5 +1,3 @@
-import type { Cluster } from '../../../cluster/cluster.js';
-import { epochColourIndex } from '../../../model/layout/diagram-style.js';
 import { computeLeadershipSpans, type LeadershipSpan } from '../../../model/timeline/leadership-spans.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import {
@@ -10,8 +8,7 @@ import { getEventLabel } from '../../../protocols/common/describe-event.js';
 import type { Stores } from '../../../stores/index.js';
 import { useStores } from '../../../stores/index.js';
 import { rootFontPx } from '../../../ui/font.js';
-import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';
@@ -28,7 +25,7 @@ function countLabels(): number {
 /** A timeline of the run's events, on which the user can go back to any time. */
 export function Timeline() {
   const stores = useStores();
-  const { cluster, viewStore, navigation, timeline } = stores;
+  const { viewStore, timeline } = stores;
   const text = narrationText.value;
   const { narration } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
@@ -54,10 +51,9 @@ export function Timeline() {
   return (
     <div
       class="timeline"
-      inert={navigation.isProjector}
       style={{
         '--steps': shown.length,
-        ...lanesOf(cluster, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+        '--track': formatTrack(computeLeadershipSpans(timelineEvents, nowMs, first, end)),
       }}
     >
       {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
@@ -103,26 +99,13 @@ export function getTimelineEventLabel(
   );
 }
 
-/**
- * Returns the CSS gradients for the timeline's two stripes, which show the newest and the oldest leader at
- * each time. They look the same unless two nodes act as leader at once.
- */
-function lanesOf(
-  cluster: Cluster,
-  spans: readonly LeadershipSpan[],
-): { '--newest': string; '--oldest': string } {
+/** Returns the CSS gradient of the timeline's track, which is darker while there is a leader. */
+function formatTrack(spans: readonly LeadershipSpan[]): string {
   const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
   const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
-  const lane = (epochOf: (epochs: readonly number[]) => number | undefined): string => {
-    const stops = spans.map(({ from, to, epochs }) => {
-      const epoch = epochOf(epochs);
-      const colour =
-        epoch === undefined
-          ? 'var(--line)'
-          : getEpochColourCssVar(epochColourIndex(getRunProtocol(cluster).diagram, epoch));
-      return `${colour} ${percent(from)} ${percent(to)}`;
-    });
-    return `linear-gradient(to right, ${stops.join(', ')})`;
-  };
-  return { '--newest': lane((epochs) => epochs[0]), '--oldest': lane((epochs) => epochs.at(-1)) };
+  const stops = spans.map(
+    ({ from, to, epochs }) =>
+      `${epochs.length === 0 ? 'var(--line)' : 'var(--faint)'} ${percent(from)} ${percent(to)}`,
+  );
+  return `linear-gradient(to right, ${stops.join(', ')})`;
 }

@@ -42,8 +42,16 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
 export function LogsPicture() {
   const panel = usePicture().drawLogs();
   return (
-    <div class="logs-picture" style={{ minHeight: `${(panel.minSize.height + 1) / fontSize}em` }} aria-hidden="true">
-      <FigureView getFigure={() => [panel]} label={pictureText.value.logs} preferredSize={preferredSizes.logs} />
+    <div
+      class="logs-picture"
+      style={{ minHeight: `${(panel.minSize.height + 1) / fontSize}em` }}
+      aria-hidden="true"
+    >
+      <FigureView
+        getFigure={() => [panel]}
+        label={pictureText.value.logs}
+        preferredSize={preferredSizes.logs}
+      />
     </div>
   );
 }
@@ -58,7 +66,9 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
         <thead>
           <tr>
             {text.columns.map((column) => (
-              <th key={column} scope="col">{column}</th>
+              <th key={column} scope="col">
+                {column}
+              </th>
             ))}
           </tr>
         </thead>
@@ -66,7 +76,11 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
           {actors.map(({ id, name, isSelf, role, status }, i) => (
             <tr key={id} data-look={members[i]?.look}>
               <th scope="row">{name}</th>
-              <td>{redact([role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '))}</td>
+              <td>
+                {redact(
+                  [role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '),
+                )}
+              </td>
               <td>{rows[i] && describeLog(rows[i])}</td>
             </tr>
           ))}

@@ -19,7 +19,8 @@ export function Motion({ shapes, size, scale }: Props) {
   const { paused, speed } = viewStore.panels.value.clock;
   const isFrozen = paused || viewStore.past.shown.value !== null;
   const isAnimated = !isFrozen && !reducedMotion.value;
-  const moving = isFrozen || speed <= maxAnimatedSpeed ? shapes.filter((shape) => shape.type === 'moving') : [];
+  const moving =
+    isFrozen || speed <= maxAnimatedSpeed ? shapes.filter((shape) => shape.type === 'moving') : [];
   const density = Math.min(2, devicePixelRatio);
   useLayoutEffect(() => {
     const context = ref.current?.getContext('2d');
@@ -36,9 +37,12 @@ export function Motion({ shapes, size, scale }: Props) {
       if (isAnimated) schedule();
     };
     const schedule = (): void => {
-      timer = window.setTimeout(() => {
-        frame = requestAnimationFrame(paint);
-      }, last.current.paintedMs + frameIntervalMs - performance.now());
+      timer = window.setTimeout(
+        () => {
+          frame = requestAnimationFrame(paint);
+        },
+        last.current.paintedMs + frameIntervalMs - performance.now(),
+      );
     };
     if (isAnimated) schedule();
     else paint();
@@ -46,11 +50,25 @@ export function Motion({ shapes, size, scale }: Props) {
       clearTimeout(timer);
       cancelAnimationFrame(frame);
     };
-  }, [JSON.stringify(moving), isAnimated || viewStore.displayedClusterMs(), size, scale, theme.value, viewStore]);
-  return <canvas ref={ref} width={Math.round(size.width * density)} height={Math.round(size.height * density)} />;
+  }, [
+    JSON.stringify(moving),
+    isAnimated || viewStore.displayedClusterMs(),
+    size,
+    scale,
+    theme.value,
+    viewStore,
+  ]);
+  return (
+    <canvas ref={ref} width={Math.round(size.width * density)} height={Math.round(size.height * density)} />
+  );
 }
 
-function paintShape(context: CanvasRenderingContext2D, shape: MovingShape, nowMs: number, showsMessages: boolean): void {
+function paintShape(
+  context: CanvasRenderingContext2D,
+  shape: MovingShape,
+  nowMs: number,
+  showsMessages: boolean,
+): void {
   const colours = getCurrentPalette();
   const { fromMs, untilMs } = shape.during;
   const elapsed = clamp((nowMs - fromMs) / (untilMs - fromMs || 1), 0, 1);
@@ -64,7 +82,8 @@ function paintShape(context: CanvasRenderingContext2D, shape: MovingShape, nowMs
     const { tone, isFaint } = shape;
     const { x, y } = interpolate(shape.from, shape.to, elapsed);
     context.arc(x, y, isFaint ? 2.5 : 5, 0, 2 * Math.PI);
-    context.fillStyle = typeof tone === 'number' ? epochColour(colours, tone) : colours[tone === 'fault' ? 'fault' : 'faint'];
+    context.fillStyle =
+      typeof tone === 'number' ? epochColour(colours, tone) : colours[tone === 'fault' ? 'fault' : 'faint'];
     context.fill();
   }
 }

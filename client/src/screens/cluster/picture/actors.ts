@@ -5,7 +5,12 @@ import type { Detail } from '../../../figure/parts/details.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import type { Member } from '../../../model/membership/member.js';
-import type { DrawnRun, NodeDescription, ProtocolFigure, ReportedNode } from '../../../protocols/protocol-figure.js';
+import type {
+  DrawnRun,
+  NodeDescription,
+  ProtocolFigure,
+  ReportedNode,
+} from '../../../protocols/protocol-figure.js';
 import { nodeStateText } from '../../lobby/text.js';
 import { membershipStatusText } from '../../text.js';
 import { pictureText } from './text.js';
@@ -36,7 +41,10 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
   const actor = { id, name, isSelf, isByzantine, value: own?.value };
   if (own === undefined || !isResponding(member)) {
     const isCrashed = look === 'crashed';
-    const role: Detail = { text: nodeStateText.value[look], tone: isCrashed || look === 'silent' ? 'fault' : 'muted' };
+    const role: Detail = {
+      text: nodeStateText.value[look],
+      tone: isCrashed || look === 'silent' ? 'fault' : 'muted',
+    };
     return { ...actor, isCrashed, isSilent: !isCrashed, role };
   }
   const timer = getOwn(report?.timers, own.timer ?? '');
@@ -48,22 +56,37 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
     timer: timer && { fromMs: timer.setMs, untilMs: timer.dueMs },
     role: describeRole(member, own, source),
     // A count or a lease explains what the node does next, so it precedes a fault.
-    status: own.status?.isBold ? own.status : (describeFault(member, source) ?? describeMembership(member) ?? own.status),
+    status: own.status?.isBold
+      ? own.status
+      : (describeFault(member, source) ?? describeMembership(member) ?? own.status),
   };
 }
 
-function describeRole({ look, byzantineStrategies }: Member, own: NodeDescription, { text, figure }: PictureSource): Detail {
+function describeRole(
+  { look, byzantineStrategies }: Member,
+  own: NodeDescription,
+  { text, figure }: PictureSource,
+): Detail {
   const role = look === 'stale-leader' && !figure.isLeaderless ? text.wording.staleLeader : own.role;
-  if (byzantineStrategies !== null) return { text: pictureText.value.byzantine(role).replace(/, $/, ''), tone: 'fault' };
+  if (byzantineStrategies !== null)
+    return { text: pictureText.value.byzantine(role).replace(/, $/, ''), tone: 'fault' };
   return { text: [role, own.epoch].filter(Boolean).join(', ') };
 }
 
 function describeFault({ id, clockRate }: Member, { members, faults }: PictureSource): Detail | undefined {
   const text = pictureText.value;
   const labels = [
-    ...(isNodeIsolated(id, members.map((each) => each.id), faults) ? [text.faults.cut] : []),
+    ...(isNodeIsolated(
+      id,
+      members.map((each) => each.id),
+      faults,
+    )
+      ? [text.faults.cut]
+      : []),
     ...(clockRate === 1 ? [] : [clockRate < 1 ? text.slowClock : text.fastClock]),
-    ...faults.flatMap(({ fault }) => fault.kind !== 'clock' && fault.kind !== 'cut' && fault.from === id ? text.faults[fault.kind] : []),
+    ...faults.flatMap(({ fault }) =>
+      fault.kind !== 'clock' && fault.kind !== 'cut' && fault.from === id ? text.faults[fault.kind] : [],
+    ),
   ];
   return labels.length === 0 ? undefined : { text: [...new Set(labels)].join(', '), tone: 'fault' };
 }

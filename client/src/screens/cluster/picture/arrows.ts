@@ -24,8 +24,11 @@ const maxCuts = 20;
 /** Returns a message with its label and colour. */
 export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
   const { id, from, to, end, reason } = tracked;
-  const { label, value, routine, isFaulty } = isBackgroundProcess(tracked.instance) ? describeBackground(tracked) : source.figure.describeMessage(tracked, source);
-  const text = truncate(label, maxWidths.label) + (value === undefined ? '' : `, ${truncate(value, maxWidths.value)}`);
+  const { label, value, routine, isFaulty } = isBackgroundProcess(tracked.instance)
+    ? describeBackground(tracked)
+    : source.figure.describeMessage(tracked, source);
+  const text =
+    truncate(label, maxWidths.label) + (value === undefined ? '' : `, ${truncate(value, maxWidths.value)}`);
   const isForged = reason === 'forged';
   return {
     ...{ id, from, to, tracked },
@@ -44,19 +47,41 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
  */
 export function listArrows(source: PictureSource, actors: readonly string[], lingerMs: number) {
   const { state, clusterMs, members, figure } = source;
-  const isDrawn = ({ from, to }: TrackedMessage): boolean => from !== to && actors.includes(from) && actors.includes(to);
-  const convert = (messages: Iterable<TrackedMessage>) => [...messages].filter(isDrawn).slice(-maxMessages).map((each) => toArrow(each, source));
+  const isDrawn = ({ from, to }: TrackedMessage): boolean =>
+    from !== to && actors.includes(from) && actors.includes(to);
+  const convert = (messages: Iterable<TrackedMessage>) =>
+    [...messages]
+      .filter(isDrawn)
+      .slice(-maxMessages)
+      .map((each) => toArrow(each, source));
   const isActive = (node: string): boolean => members.some((each) => each.id === node && isResponding(each));
   const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
-  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number => tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
+  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
+    tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
   const flying = convert(state.flights.values()).map(withTimes);
-  const ended = convert(state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs)).filter((arrow) => getExpiry(arrow) > clusterMs);
-  const held = convert(state.held.values()).map(({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }));
+  const ended = convert(state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs)).filter(
+    (arrow) => getExpiry(arrow) > clusterMs,
+  );
+  const held = convert(state.held.values()).map(
+    ({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }),
+  );
   // An earlier wave of messages makes way for the one that is in flight.
-  const lingering = flying.some(({ isFaint }) => !isFaint) ? ended.filter(({ fate }) => fate === 'lost') : ended;
-  const notable = keepOnePerLink([...convert(figure.listTrail?.(source) ?? []), ...lingering, ...held, ...flying.toSorted((a, b) => rank(a) - rank(b))].filter(({ isFaint }) => !isFaint));
+  const lingering = flying.some(({ isFaint }) => !isFaint)
+    ? ended.filter(({ fate }) => fate === 'lost')
+    : ended;
+  const notable = keepOnePerLink(
+    [
+      ...convert(figure.listTrail?.(source) ?? []),
+      ...lingering,
+      ...held,
+      ...flying.toSorted((a, b) => rank(a) - rank(b)),
+    ].filter(({ isFaint }) => !isFaint),
+  );
   const heartbeats = [...ended, ...flying]
-    .filter(({ isHeartbeat, fate, from, to }) => isHeartbeat && fate !== 'lost' && isActive(from) && isActive(to) && !isCut(source, from, to))
+    .filter(
+      ({ isHeartbeat, fate, from, to }) =>
+        isHeartbeat && fate !== 'lost' && isActive(from) && isActive(to) && !isCut(source, from, to),
+    )
     .map((arrow): Arrow => ({ ...arrow, fate: 'delivered', isFaint: false }));
   const shown = notable.length > 0 ? notable : keepOnePerLink(heartbeats);
   const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
@@ -86,11 +111,20 @@ function isCut({ faults }: PictureSource, from: string, to: string): boolean {
 
 /** Returns the links between these actors that are cut both ways, and an arrow for each that is cut one way. */
 export function listCuts(source: PictureSource, actors: readonly string[]) {
-  const links = source.faults.length === 0 ? [] : actors.flatMap((from) => actors.flatMap((to) => (from !== to && isCut(source, from, to) ? { from, to, isMutual: isCut(source, to, from) } : [])));
+  const links =
+    source.faults.length === 0
+      ? []
+      : actors.flatMap((from) =>
+          actors.flatMap((to) =>
+            from !== to && isCut(source, from, to) ? { from, to, isMutual: isCut(source, to, from) } : [],
+          ),
+        );
   const distinct = links.filter(({ from, to, isMutual }) => !isMutual || from < to);
   const shown = distinct.filter((_, i) => i % Math.ceil(distinct.length / maxCuts) === 0);
   return {
     cuts: shown.filter(({ isMutual }) => isMutual).map(({ from, to }) => [from, to] as const),
-    oneWay: shown.filter(({ isMutual }) => !isMutual).map(({ from, to }): Arrow => ({ id: `cut ${from} ${to}`, from, to, fate: 'lost', tone: 'fault' })),
+    oneWay: shown
+      .filter(({ isMutual }) => !isMutual)
+      .map(({ from, to }): Arrow => ({ id: `cut ${from} ${to}`, from, to, fate: 'lost', tone: 'fault' })),
   };
 }

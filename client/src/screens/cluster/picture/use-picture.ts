@@ -40,15 +40,27 @@ export function getPicture(stores: Stores) {
     /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
     drawNodes() {
       const ids = actors.map(({ id }) => id);
-      const { arrows, untilMs } = listArrows(source, ids, isLive ? minDisplayMs * state.clock.speed : 1.3 * slowMotionTransitMs);
+      const { arrows, untilMs } = listArrows(
+        source,
+        ids,
+        isLive ? minDisplayMs * state.clock.speed : 1.3 * slowMotionTransitMs,
+      );
       const { cuts, oneWay } = listCuts(source, ids);
       return {
-        panel: clusterPanel({ actors, arrows: [...oneWay, ...arrows], cuts, links: listOverlayLinks(source) }),
+        panel: clusterPanel({
+          actors,
+          arrows: [...oneWay, ...arrows],
+          cuts,
+          links: listOverlayLinks(source),
+        }),
         validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
       };
     },
     drawLogs: (): Panel =>
-      withFooter(clusterLogs({ rows, heading: figure.getLogHeading(), columns: figure.getLogColumns?.() }), figure.getFooter?.(source)),
+      withFooter(
+        clusterLogs({ rows, heading: figure.getLogHeading(), columns: figure.getLogColumns?.() }),
+        figure.getFooter?.(source),
+      ),
   };
 }
 
@@ -71,17 +83,30 @@ function getSource(stores: Stores): PictureSource {
 }
 
 /** Returns the viewer as a client, if their tab takes part in the run without a server. */
-function listOwnClient({ cluster, roster, navigation }: Stores, { members }: PictureSource): readonly ClusterActor[] {
+function listOwnClient(
+  { cluster, roster, navigation }: Stores,
+  { members }: PictureSource,
+): readonly ClusterActor[] {
   const id = roster.self?.id;
-  if (id === undefined || navigation.isProjector || !cluster.status.value.isMember || members.some(({ isSelf }) => isSelf)) return [];
-  return [{ id, name: roster.nameOf(id), isSelf: true, isClient: true, role: { text: pictureText.value.client } }];
+  if (
+    id === undefined ||
+    navigation.isProjector ||
+    !cluster.status.value.isMember ||
+    members.some(({ isSelf }) => isSelf)
+  )
+    return [];
+  return [
+    { id, name: roster.nameOf(id), isSelf: true, isClient: true, role: { text: pictureText.value.client } },
+  ];
 }
 
 function listOverlayLinks({ members, figure }: PictureSource): readonly (readonly [string, string])[] {
   return members.filter(isResponding).flatMap((member) => {
     const report = findReport(member);
     const neighbours = (report && figure.listNeighbours?.(report)) ?? [];
-    return members.flatMap(({ id }) => (id < member.id && neighbours.includes(id) ? [[id, member.id] as const] : []));
+    return members.flatMap(({ id }) =>
+      id < member.id && neighbours.includes(id) ? [[id, member.id] as const] : [],
+    );
   });
 }
 
