@@ -164,8 +164,8 @@ export interface GroupsApi {
   moveTo(round: number): Promise<void>;
   /** Opens a group, so that this tab displays and controls its cluster, or closes it. Not for students. */
   show(group?: number): void;
-  /** Replaces the current group's run with a new run of the assigned protocol. */
-  restart(): Promise<void>;
+  /** Replaces the current group's run with a new run of a protocol, by default the assigned one. */
+  restart(choice?: { readonly protocol: string; readonly options?: unknown }): Promise<void>;
   /**
    * Records the current group's progress in its lab. Rejects with `conflict` unless `revision` is one more than
    * the recorded one, so that a button which two members press at once takes effect once.

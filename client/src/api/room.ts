@@ -184,6 +184,8 @@ export type RoomInfo = {
   readonly projectorPanel: ProjectorPanel | null;
   /** The protocol of the current or most recent run, or null if there has been no run. */
   readonly lastProtocol: string | null;
+  /** The id of the tab that started that run, or null if it is unknown. */
+  readonly lastStartedBy: string | null;
   readonly tabs: readonly TabInfo[];
   /** Tabs that were removed from the room and can be readmitted. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];

@@ -15,6 +15,7 @@ import { useConnection, useStores } from '../stores/index.js';
 import { isSpectator, showsLessonOrLab } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
+import { Notice } from '../ui/Notice.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { formatRoute, parseRoute } from '../ui/platform/routes.js';
 import { formatDateTime } from '../ui/text/format-time.js';
@@ -69,9 +70,12 @@ export function Root({ getActions, customPage, home }: RootProps) {
           <PlainTopBar />
         </Slot>
       )}
-      <NoticeLine />
-      {isRoom && <Slot name="notices" />}
-      {isRoom && <NodeFailureNotice />}
+      {isRoom && <Slot name="belowTopBar" />}
+      <div class="notices">
+        <NoticeLine />
+        {isRoom && <Slot name="notices" />}
+        {isRoom && <NodeFailureNotice />}
+      </div>
       <Page {...{ customPage, home }} />
       {isRoom && <Slot name="background" />}
       <Overlay actions={getActions()} />
@@ -103,9 +107,9 @@ function NoticeLine() {
   const notice = useConnection()?.notice.value ?? null;
   if (notice === null) return null;
   return (
-    <p class="error notice" role="alert">
-      {noticesText.value[notice]}
-    </p>
+    <Notice key={notice} role="alert">
+      <p class="error">{noticesText.value[notice]}</p>
+    </Notice>
   );
 }
 

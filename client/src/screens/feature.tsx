@@ -20,7 +20,9 @@ type SlotProps = {
   screen: NoProps;
   /** Replaces the selected screen. */
   page: NoProps;
-  /** Notices shown above every screen of a room. */
+  /** Rows that stay for a whole activity, and so take space of their own. */
+  belowTopBar: NoProps;
+  /** Passing notices on every screen of a room. They lie over a screen that shows a run. */
   notices: NoProps;
   /** For components that only run effects, on every screen of a room. */
   background: NoProps;

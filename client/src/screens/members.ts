@@ -181,6 +181,11 @@ export function describeMemberState(member: ClusterMember): string {
     .join(' · ');
 }
 
+/** Returns a node's role, or its state if it is not running. */
+export function describeRole(member: ClusterMember): string {
+  return ['running', 'candidate', 'cut'].includes(member.look) ? member.role : lookText(member);
+}
+
 function lookText({ look, protocol }: ClusterMember): string {
   const { wording } = protocol.text.value;
   if (look === 'leader') return wording.leader;

@@ -7,6 +7,7 @@ import { Panels } from './cluster/panels/Panels.js';
 import { CommandDialog } from './commands/CommandDialog.js';
 import { type Feature, Slot } from './feature.js';
 import { ExportDialog } from './figure-export/ExportDialog.js';
+import { TabTitle } from './frame/TabTitle.js';
 import { TopBar } from './frame/TopBar.js';
 import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
@@ -47,6 +48,7 @@ export const runScreensFeature: Feature = {
     background: ({ room, navigation }) => (
       <>
         {navigation.isProjector && <ProjectorReplaySync />}
+        {room !== null && !navigation.isProjector && <TabTitle />}
         {isTeacher(room) && <UnloadGuard />}
         {canManageRoom(room) && !isSpectator(room) && <ProjectorPanelSender />}
       </>

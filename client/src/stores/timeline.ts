@@ -1,4 +1,4 @@
-import { computed, effect, type Signal, signal, untracked } from '@preact/signals';
+import { type Signal, signal } from '@preact/signals';
 import { type Cluster, canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
 import {
   convertTimelinePositionToTime,
@@ -8,7 +8,7 @@ import {
 } from '../model/timeline/timeline-position.js';
 import type { RoomSignals } from '../room/index.js';
 import type { CommandStore } from './commands.js';
-import { canManageRoom, getRoomInfo, isHost, isSpectator } from './room.js';
+import { getCurrentGroup, isTeacher } from './room.js';
 import { onRunChange } from './run-change.js';
 import type { ViewStore } from './view-store.js';
 
@@ -21,14 +21,12 @@ export type TraceJump = {
 };
 
 /**
- * Moves the view along the run's timeline. It pauses the run while an earlier time is shown, and makes the
- * room's projector views follow.
+ * Moves the view along the run's timeline. Only a teacher's projector views follow. The run is paused meanwhile
+ * in the playground and for a whole class, but never for a group or by a student.
  */
 export class TimelineStore {
   /** The trace event that the user has jumped to, or null while the panels are live. */
   readonly jumpedTo: Signal<TraceJump | null> = signal(null);
-  /** The run that was in progress when this tab joined, or null once the user has dismissed its summary. */
-  readonly lateJoin: Signal<{ readonly run: string; readonly joinedMs: number } | null> = signal(null);
   readonly #cluster: Cluster;
   readonly #room: RoomSignals | null;
   readonly #viewStore: ViewStore;
@@ -40,13 +38,6 @@ export class TimelineStore {
     this.#room = room;
     this.#viewStore = viewStore;
     this.#commands = commands;
-    const hasJoined = computed(() => (getRoomInfo(room)?.version ?? 0) > 0);
-    effect(() => {
-      if (!hasJoined.value) return;
-      // The status signal updates slightly later than the room's.
-      const run = untracked(() => (isHost(room) || isSpectator(room) ? null : cluster.readStatus().run));
-      this.lateJoin.value = run === null ? null : { run, joinedMs: cluster.nowMs() };
-    });
     onRunChange(
       () => cluster.status.value.run,
       () => {
@@ -55,13 +46,8 @@ export class TimelineStore {
     );
   }
 
-  /** Whether this tab joined the displayed run late and the user has not yet dismissed the recap. */
-  get hasJoinedLate(): boolean {
-    return this.lateJoin.value !== null && this.lateJoin.value.run === getRunId(this.#cluster);
-  }
-
   /**
-   * Shows the cluster as it was at an earlier time, and pauses it if this tab has permission.
+   * Shows the cluster as it was at an earlier time.
    * Projector views follow, unless `isSearching` indicates that the user is still looking for the right time.
    */
   showTime(clusterMs: number, isSearching = false): void {
@@ -107,6 +93,7 @@ export class TimelineStore {
   #pauseForHistory(): void {
     const cluster = this.#cluster;
     if (this.#viewStore.past.shown.peek() !== null) return;
+    if (this.#room !== null && (!isTeacher(this.#room) || getCurrentGroup(this.#room) !== null)) return;
     if (!canControl(cluster) || !isRunActive(cluster) || cluster.readStatus().paused) return;
     this.#isPausedForPast = true;
     this.#commands.act(() => requireControl(cluster).pause(getRunId(cluster)));
@@ -115,7 +102,7 @@ export class TimelineStore {
   /** Makes every projector view show the same replay as this page, or the live view if it is null. */
   #publishToProjectors(replay: ReplayRange | null): void {
     const room = this.#room;
-    if (room === null || !canManageRoom(room)) return;
+    if (room === null || !isTeacher(room)) return;
     const run = getRunId(this.#cluster);
     if (replay === null || run === undefined) return room.setProjectorReplay(null);
     const { events } = this.#viewStore.timelineView.peek().narration;

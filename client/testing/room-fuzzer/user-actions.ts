@@ -118,6 +118,10 @@ function fault(actor: SimulatedUser): Fault {
   ]);
 }
 
+function getFaultPermission(by: string, given: Fault | null): 'own-node' | 'control' {
+  return given?.kind === 'cut' && given.from === '*' && given.to === by ? 'own-node' : 'control';
+}
+
 const weightedActions: readonly WeightedAction[] = [
   [6, createStartRunAction],
   [0.2, () => endRoomAction],
@@ -134,7 +138,11 @@ const weightedActions: readonly WeightedAction[] = [
     3,
     (actor) => {
       const given = fault(actor);
-      return { text: `add ${given.kind}`, needs: 'control', call: ({ faults }) => faults.add(given) };
+      return {
+        text: `add ${given.kind}`,
+        needs: getFaultPermission(actor.tab.id, given),
+        call: ({ faults }) => faults.add(given),
+      };
     },
   ],
   [
@@ -148,8 +156,12 @@ const weightedActions: readonly WeightedAction[] = [
     1,
     ({ tab, random }) => {
       const on = tab.room.document?.runs.flatMap(({ faults }) => faults) ?? [];
-      const id = on.length === 0 ? 'none' : pickRandom(random, on).id;
-      return { text: 'remove a fault', needs: 'control', call: ({ faults }) => faults.remove(id) };
+      const { id, fault: chosen } = on.length === 0 ? { id: 'none', fault: null } : pickRandom(random, on);
+      return {
+        text: 'remove a fault',
+        needs: getFaultPermission(tab.id, chosen),
+        call: ({ faults }) => faults.remove(id),
+      };
     },
   ],
   [1, () => ({ text: 'clear faults', needs: 'control', call: ({ faults }) => faults.clear() })],

@@ -11,6 +11,8 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { type Action, isActionAvailable, performAction } from '../../screens/actions/action.js';
+import { replaySlowly } from '../../screens/actions/run-actions.js';
+import { hasSharedWork, switchProtocol } from '../../screens/actions/switch-protocol.js';
 import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
 import {
   crashOrRestart,
@@ -256,4 +258,56 @@ test('cutting its links replaces a leader that ignores remote commands', async (
   await advanceTimeUntilFound('another node leads', () =>
     findLeaders(narrationOf(stores)).some((node) => node !== leader),
   );
+});
+
+test('a student can cut and restore their own links, but is offered nothing for another node', async () => {
+  const stores = await openScreen('raft', 3, 'student');
+  const { sim } = connectionOf(stores);
+  for (const action of [crashOrRestart, cutOrRestoreLinks])
+    expect(isActionAvailable(action(getMember(stores, sim.host.id)), stores)).toBe(false);
+  for (const count of [2, 0]) {
+    await press(stores, cutOrRestoreLinks(getMember(stores)));
+    expect(sim.host.room.run?.faults).toHaveLength(count);
+  }
+});
+
+test('the host changes the protocol, and the nodes keep their places', async () => {
+  const stores = await openScreen('raft', 4);
+  const { sim, quorate } = connectionOf(stores);
+  const { voters, speed } = quorate.status();
+  expect(hasSharedWork(stores)).toBe(false);
+  stores.commands.sendMessage('pizza');
+  await advanceTimeUntilFound('there is work to lose', () => hasSharedWork(stores));
+  for (const protocol of ['pbft', 'pbft', 'gossip', 'paxos']) {
+    await press(stores, switchProtocol(protocol));
+    expect(sim.tab(1).quorate.status()).toMatchObject({ protocol, voters, speed });
+  }
+});
+
+/** Returns the screen of a student in a group that experiments with Raft. */
+async function openGroupScreen(): Promise<Stores> {
+  const stores = await openScreen('raft', 5, 'student');
+  const { sim } = connectionOf(stores);
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.stop());
+  await sim.waitFor(quorate.groups.split(4));
+  await sim.waitFor(quorate.groups.start({ kind: 'protocol', protocol: 'raft', options: {} }));
+  await vi.advanceTimersByTimeAsync(2_000);
+  await advanceTimeUntilFound('the group has a leader', () => findLeaders(narrationOf(stores)).length === 1);
+  return stores;
+}
+
+test('a member changes the group’s protocol, and the others learn who did', async () => {
+  const stores = await openGroupScreen();
+  await press(stores, switchProtocol('pbft'));
+  for (const { quorate } of connectionOf(stores).sim.tabs.slice(1))
+    expect(quorate.room()).toMatchObject({ lastProtocol: 'pbft', lastStartedBy: stores.roster.self?.id });
+});
+
+test('a member’s replay does not pause the group', async () => {
+  const stores = await openGroupScreen();
+  await vi.advanceTimersByTimeAsync(1_000);
+  await press(stores, replaySlowly);
+  expect(stores.viewStore.past.shown.value).not.toBeNull();
+  expect(stores.cluster.readStatus().paused).toBe(false);
 });

@@ -1,5 +1,4 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
-import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../stores/room.js';
@@ -14,42 +13,46 @@ import './group-bar.css';
 
 type Props = { readonly group: CurrentGroup; readonly assignment: GroupAssignment };
 
-/** The lines above a group's screen: which group it is, the way back, and whether the teacher has paused it. */
+/** The lines above a group's screen: for a visitor, which group it is and the way back. */
 export function GroupBar({ group, assignment }: Props) {
-  const { activity, paused } = assignment;
-  const { cluster, room, navigation } = useStores();
+  const { activity } = assignment;
+  const { room, navigation } = useStores();
   const text = groupsText.value;
   const hasControls = !navigation.isProjector;
   const isFree = activity.kind === 'protocol';
   const offersNext = group.own && canManageRoom(room) && hasFinished(activity, group);
   return (
     <>
-      {(isFree || (!group.own && hasControls)) && (
+      {!group.own && (isFree || hasControls) && (
         <nav class="group-bar" aria-label={groupText.value.name(group.number)}>
           {hasControls && <ActionButton action={showOverview} />}
           <p>
             {!isStudyGroup(room) && <strong>{groupText.value.name(group.number)}</strong>}{' '}
             <span class="muted">{formatMemberNames(room, group.members)}</span>
           </p>
-          {isFree && isRunActive(cluster) && <ActionButton action={restartCluster} />}
         </nav>
       )}
       {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
-      {paused && (
-        <div class={group.own ? 'prompt group-paused' : 'prompt'} role="status">
-          <strong>
-            <PauseIcon /> {groupText.value.pausedBy(getHostName(room))}
-          </strong>
-          {group.own && !canManageRoom(room) && <span>{text.lookUp}</span>}
-          {hasControls && <ActionButton action={toggleAllPaused} />}
-        </div>
-      )}
       {offersNext && (
         <div class="group-bar next-activity">
           <ActionButton action={{ ...confirmEnd, label: () => text.chooseNext, kind: () => 'main' }} />
         </div>
       )}
     </>
+  );
+}
+
+/** Says that the teacher has paused every group. */
+export function PausedNotice({ group }: Pick<Props, 'group'>) {
+  const { room } = useStores();
+  return (
+    <div class={group.own ? 'prompt group-paused' : 'prompt'} role="status">
+      <strong>
+        <PauseIcon /> {groupText.value.pausedBy(getHostName(room))}
+      </strong>
+      {group.own && !canManageRoom(room) && <span>{groupsText.value.lookUp}</span>}
+      <ActionButton action={toggleAllPaused} />
+    </div>
   );
 }
 

@@ -14,7 +14,7 @@ import {
   isSpectator,
 } from '../../stores/room.js';
 import { confirmEnd, toggleAllPaused } from './actions.js';
-import { GroupBar, StoppedCluster } from './GroupBar.js';
+import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
@@ -30,6 +30,10 @@ export const groups: Feature = {
     aboveStart: ({ room }) => canManageRoom(room) && <GroupLabsCard />,
     page: renderPage,
     notices: ({ room }) => {
+      const group = getCurrentGroup(room);
+      return group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />;
+    },
+    belowTopBar: ({ room }) => {
       const [group, assignment] = [getCurrentGroup(room), getAssignment(room)];
       return group !== null && assignment !== null && <GroupBar group={group} assignment={assignment} />;
     },

@@ -16,7 +16,7 @@ export const groups: typeof groupsText.value = {
   end: '활동 끝내기',
   endWarning: '모두 로비로 돌아가며, 진행 상황과 결과는 지워집니다.',
   chooseNext: '다음 활동 고르기',
-  restart: '클러스터 재시작',
+  restart: '새로 시작',
   restartTitle: '디스크를 비우고 장애를 없앤 뒤, 이 그룹만 새로 시작합니다',
   notRunning: '클러스터가 실행 중이 아닙니다',
   latecomers: '참여 주소',

@@ -16,7 +16,7 @@ export const groupsText = defineText('groups', {
   end: 'End the activity',
   endWarning: 'Everyone returns to the lobby. The progress and results are discarded.',
   chooseNext: 'Choose the next activity',
-  restart: 'Restart cluster',
+  restart: 'Start a new run',
   restartTitle: 'Starts a new run for this group, with empty disks and no faults',
   notRunning: 'The cluster is not running',
   latecomers: 'Join at',

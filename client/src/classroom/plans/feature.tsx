@@ -20,7 +20,7 @@ export const plans: Feature = {
   slots: {
     dialog: (_, { name }) => name === 'plan' && <PlanDialog />,
     menuItems: () => <ActionButton action={{ ...showPlan, kind: () => 'plain' }} />,
-    notices: (stores) =>
+    belowTopBar: (stores) =>
       currentPlan.value !== null && showsBar(stores) && <PlanBar plan={currentPlan.value} />,
   },
 };

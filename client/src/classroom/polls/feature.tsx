@@ -1,6 +1,6 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
-import { canManageRoom, getRoomInfo } from '../../stores/room.js';
+import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
@@ -23,11 +23,17 @@ export const polls: Feature = {
   slots: {
     page: (stores) => isPollFullScreen(stores) && <PollPage />,
     background: ({ room }) => canManageRoom(room) && <PollRecorder />,
-    notices: ({ room, navigation }) => canManageRoom(room) && !navigation.isProjector && <StorageNotice />,
+    belowTopBar: ({ room, navigation }) =>
+      canManageRoom(room) && !navigation.isProjector && <StorageNotice />,
     dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
     aboveLobby: () => <PollBar />,
-    menuItems: ({ room }) => room !== null && <ActionButton action={savePollResults} />,
-    lobbyMenuItems: () => <ActionButton action={newPoll} />,
+    menuItems: ({ room }) =>
+      room !== null && (
+        <>
+          {getRoomLesson(room) === null && getAssignment(room) === null && <ActionButton action={newPoll} />}
+          <ActionButton action={savePollResults} />
+        </>
+      ),
     headlineControls: ({ room }) => {
       const poll = getPoll(room);
       return poll !== null && isPollOwner(room) && <PollControls question={poll} />;

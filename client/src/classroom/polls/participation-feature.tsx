@@ -17,7 +17,7 @@ const toggleRecording: Action = {
 /** The optional record of who took part in polls and labs, and the notice about it on every screen that can answer. */
 export const participation: Feature = {
   slots: {
-    notices: ({ room, navigation }) =>
+    belowTopBar: ({ room, navigation }) =>
       getRoomInfo(room)?.participation != null &&
       !navigation.isProjector && (
         <p class="participation-notice" role="status">

@@ -1,7 +1,10 @@
 import { canControl } from '../../cluster/cluster.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
+import { offlineText } from '../../screens/text.js';
 import { useStores } from '../../stores/index.js';
+import { showsLessonOrLab } from '../../stores/room.js';
+import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { canRestoreVoters, restoreVoters } from './actions.js';
@@ -12,18 +15,26 @@ import { membershipText } from './text.js';
  * make them voters again.
  */
 export function RejoinedVotersNotice() {
-  const { cluster, viewStore, roster, navigation } = useStores();
+  const { cluster, room, roster, navigation } = useStores();
   const text = membershipText.value;
   const { status } = cluster;
   const rejoined = findRejoinedVoters(roster.tabs, status.value.voters);
-  if (rejoined.size === 0 || navigation.isProjector || viewStore.past.shown.value !== null) return null;
+  if (rejoined.size === 0 || navigation.isProjector || showsLessonOrLab(room)) return null;
+  if (!canControl(cluster))
+    return (
+      [...rejoined.values()].some(({ self }) => self) && (
+        <Notice>
+          <p>{offlineText.value.youVoted}</p>
+        </Notice>
+      )
+    );
   return (
-    <div class="prompt" role="status">
-      <p class="hint">
+    <Notice key={[...rejoined.keys()].join()}>
+      <p>
         <Sentence text={text.rejoined([...rejoined.values()].map(({ name }) => markUpNodeName(name)))} />{' '}
-        {canControl(cluster) && !canRestoreVoters({ cluster, roster }) && text.stopFirst}
+        {!canRestoreVoters({ cluster, roster }) && text.stopFirst}
       </p>
       <ActionButton action={restoreVoters} />
-    </div>
+    </Notice>
   );
 }

@@ -1,36 +1,47 @@
-import { useCluster, useCommands, useRoster } from '../../stores/index.js';
-import { Tabs } from '../../ui/Tabs.js';
+import { useStores } from '../../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { Submenu } from '../../ui/Menu.js';
+import { Notice } from '../../ui/Notice.js';
 import { useFocusAfterRemount, usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
-import './playground.css';
 
-/**
- * Shows a tab for each of the playground's branches (alternative histories of a simulation), and a warning
- * if they no longer fit in the URL.
- */
-export function BranchControls() {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const commands = useCommands();
-  const text = branchesText.value;
-  const playground = usePlayground();
-  // Focus the container and not a tab, so that the space key still resumes the run.
-  const ref = useFocusAfterRemount<HTMLDivElement>();
-  const { rewind } = cluster;
-  if (playground === null || rewind === null) return null;
-  const branches = rewind.branches.value;
+/** The submenu that shows another of the playground's branches (alternative histories of a simulation). */
+export function BranchMenu() {
+  const stores = useStores();
+  const { rewind } = stores.cluster;
+  if (rewind === null || rewind.branches.value.length < 2) return null;
   return (
-    <div class="branch-controls" tabIndex={-1} ref={ref}>
-      {branches.length > 1 && (
-        <Tabs
-          label={text.title}
-          of={branches.map((branch) => [String(branch.id), getBranchLabel({ cluster, roster }, branch)])}
-          shown={String(branches.find(({ isShown }) => isShown)?.id)}
-          show={(id) => commands.act(() => rewind.show(Number(id)))}
-        />
+    <Submenu title={branchesText.value.title}>
+      {rewind.branches.value.map((branch) => (
+        <Button
+          key={branch.id}
+          pressed={branch.isShown}
+          onClick={() => stores.commands.act(() => rewind.show(branch.id))}
+        >
+          {getBranchLabel(stores, branch)}
+        </Button>
+      ))}
+    </Submenu>
+  );
+}
+
+/** Takes the focus and names the branch when another is shown, and warns if the run no longer fits in the URL. */
+export function BranchNotices() {
+  const stores = useStores();
+  const playground = usePlayground();
+  const ref = useFocusAfterRemount<HTMLParagraphElement>();
+  const shown = stores.cluster.rewind?.branches.value.find(({ isShown }) => isShown);
+  return (
+    <>
+      <p class="visually-hidden" tabIndex={-1} ref={ref}>
+        {shown && getBranchLabel(stores, shown)}
+      </p>
+      {playground?.isTooLong.value && (
+        <Notice>
+          <p>{branchesText.value.tooLong}</p>
+        </Notice>
       )}
-      {playground.isTooLong.value && <p role="status">{text.tooLong}</p>}
-    </div>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 import { ActionButton } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
 import { branchHere, UndoMenu, undoLastAction } from './BranchButtons.js';
-import { BranchControls } from './BranchControls.js';
+import { BranchMenu, BranchNotices } from './BranchControls.js';
 import { ExportRunButton } from './ExportRunButton.js';
 import { PastMessageButtons } from './PastMessageButtons.js';
 import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
@@ -15,12 +15,14 @@ export const playground: Feature = {
     menuItems: ({ cluster }) => (
       <>
         {cluster.rewind !== null && <UndoMenu rewind={cluster.rewind} />}
+        <BranchMenu />
         <ActionButton action={openShareDialog} />
         <ExportRunButton />
       </>
     ),
     dialog: (_, { name }) => name === shareDialogName && <ShareDialog />,
-    belowTimeline: () => <BranchControls />,
+    notices: ({ cluster, navigation }) =>
+      cluster.rewind !== null && navigation.view.value === 'cluster' && <BranchNotices />,
     pastActions: () => <ActionButton action={branchHere} />,
     messageButtons: ({ cluster, viewStore }, props) =>
       cluster.rewind !== null && viewStore.past.shown.value !== null && <PastMessageButtons {...props} />,

@@ -9,12 +9,16 @@ import { runControlsText } from '../../screens/cluster/text.js';
 import { ContentsLink } from '../../screens/frame/ContentsLink.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
+import { PanelsButton } from '../../screens/frame/TopBar.js';
+import { topBarText } from '../../screens/frame/text.js';
 import { getRunProtocol, getRunProtocolText } from '../../screens/run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
+import { Menu } from '../../ui/Menu.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
 import { replayFailure, showFailure } from './failure.js';
+import { SaveRunButtons } from './SaveRunButtons.js';
 import { recordingsText } from './text.js';
 import '../../ui/styles/chip.css';
 import './recorded.css';
@@ -66,6 +70,12 @@ export function RecordedPage({ runs }: Props) {
           {text.toPlayground}
         </a>
         <PreferenceButtons />
+        {recorded !== null && (
+          <Menu title="⋯" label={topBarText.value.menu}>
+            <PanelsButton />
+            <SaveRunButtons />
+          </Menu>
+        )}
       </header>
       {error !== null && (
         <p class="error notice" role="alert">

@@ -3,37 +3,29 @@ import { toShiViz } from '../../cluster/recordings/index.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useStores } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
-import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import { Submenu } from '../../ui/Menu.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { buildRecording, saveRecording } from './save-recording.js';
 import { recordingsText } from './text.js';
-import './recorded.css';
 
-/** Buttons that download the displayed run as a recording or as a ShiViz log. */
+/** The submenu that downloads the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
   const stores = useStores();
   const text = recordingsText.value;
-  const [feedback, setFeedback] = useTransientText();
   if (!isRunActive(stores.cluster)) return null;
   const saveLog = (): void => {
     const run = buildRecording(stores);
     saveLines(`quorate-${run.protocol}.log`, toShiViz(run));
     // Messages are not recorded at real-time speed, because there are too many.
     const hasMessages = run.events.some(({ type }) => type === 'delivered');
-    if (!hasMessages) setFeedback(text.noMessages);
+    if (!hasMessages) stores.commands.actionError.value = text.noMessages;
   };
   return (
-    <div class="buttons save-run">
-      <span class="muted">{text.save}</span>
+    <Submenu title={text.save}>
       <ActionButton action={saveRecording} />
       <Button title={text.saveLogTitle} onClick={saveLog}>
         {text.saveLog}
       </Button>
-      {feedback !== null && (
-        <p class="hint" role="status">
-          {feedback}
-        </p>
-      )}
-    </div>
+    </Submenu>
   );
 }

@@ -58,6 +58,19 @@ export function suggestVoters(tabs: readonly NodeInfo[], protocol: string): read
   return pool.slice(0, count < fewest ? 1 : count).map((tab) => tab.id);
 }
 
+/** Returns the voters after a change of protocol. Those that are present keep their places, and others may be added. */
+export function keepOrSuggestVoters(
+  tabs: readonly NodeInfo[],
+  voters: readonly string[],
+  protocol: string,
+): readonly string[] {
+  const present = getEligibleVoterTabs(tabs).map(({ id }) => id);
+  const kept = voters.filter((id) => present.includes(id));
+  const suggested = suggestVoters(tabs, protocol);
+  const next = [...new Set([...kept, ...suggested])].slice(0, Math.max(kept.length, suggested.length));
+  return findVoterSelectionProblem(next, protocol) === null ? next : suggested;
+}
+
 /**
  * Suggests the voters for a run of student-written programs. The host has rarely written one, so it is
  * included only if there are too few students.
@@ -100,7 +113,7 @@ export function findVoterSelectionProblem(
 
 /**
  * Moves this tab to the end of the voter list, so that it is not the first primary. That keeps the host's
- * own node correct in scenarios that make the primary Byzantine.
+ * own node correct when the primary is made Byzantine.
  */
 export function placeOwnTabLastAmongVoters(
   voters: readonly string[],

@@ -44,15 +44,16 @@ export class RoomFaultsApi implements FaultsApi {
       return node;
     }
     const fault = parseFaultOrThrow(given);
-    const { room, run } = this.#preconditions.requireRunControl(runId);
+    // The permission depends on the fault, so it is checked with the change.
+    const { room, run } = this.#preconditions.requireRun(runId);
     const add = this.#entries(room, [fault]);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [], add });
     return add[0]?.id ?? '';
   }
 
   async remove(id: string): Promise<void> {
-    const { room, document } = this.#preconditions.requireControl();
-    const run = listActiveRuns(document).find(({ faults }) => faults.some((entry) => entry.id === id));
+    const room = this.#preconditions.requireRoom();
+    const run = listActiveRuns(room.document).find(({ faults }) => faults.some((entry) => entry.id === id));
     if (run === undefined) throw new QuorateError('bad-fault', `There is no fault ${id}.`);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [id], add: [] });
   }
@@ -78,7 +79,7 @@ export class RoomFaultsApi implements FaultsApi {
     const page = room.page.scheduler.dateMs().toString(36);
     return faults.map((fault) => {
       this.#faultCount += 1;
-      return { id: `fault-${page}-${this.#faultCount}`, fault };
+      return { id: `${room.self.slice(0, 5)}-${page}-${this.#faultCount}`, fault };
     });
   }
 }

@@ -97,9 +97,9 @@ export class RoomGroupsApi implements GroupsApi {
     room.openGroup(number);
   }
 
-  async restart(): Promise<void> {
+  async restart(choice?: Parameters<GroupsApi['restart']>[0]): Promise<void> {
     const { room, document } = this.#preconditions.requireControl();
-    const run = buildAssignedRun(room, document);
+    const run = buildAssignedRun(room, document, choice);
     await changeRoomDocument(room, { kind: 'start', run, replaces: true });
     await restartCrashedNodesForNewRun(room, []);
   }

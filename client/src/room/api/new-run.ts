@@ -11,13 +11,19 @@ function generateRunId({ document, page }: Room, protocol: string): string {
   return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
 
-/** Creates a run of the protocol that is assigned to this tab's group. The members that respond are its voters. */
-export function buildAssignedRun(room: Room, document: RoomDocument): RunEntry {
+/** Creates a run for this tab's group, by default of the assigned protocol. The members that respond are its voters. */
+export function buildAssignedRun(
+  room: Room,
+  document: RoomDocument,
+  choice?: { readonly protocol: string; readonly options?: unknown },
+): RunEntry {
   const { members } = requireGroup(document);
   const activity = document.groupWork?.assignment?.activity;
   if (activity?.kind !== 'protocol')
     throw new QuorateError('unsupported', 'Restart a lab or a lesson with its own button.');
-  const protocol = requireProtocol(activity.protocol);
+  // A program always comes from the host's assignment.
+  const wanted = choice === undefined || choice.protocol === 'custom' ? activity : choice;
+  const protocol = requireProtocol(wanted.protocol);
   const { min, max } = protocol.voters;
   const responding = members.filter((node) => ['up', 'crashed'].includes(room.getAvailability(node)));
   // With too few of them, absent members are voters too, and the run proceeds once a quorum is up.
@@ -27,7 +33,7 @@ export function buildAssignedRun(room: Room, document: RoomDocument): RunEntry {
   );
   return buildNewRunEntry(room, document, protocol, {
     voters: checkVoters(room, chosen, min, max),
-    options: activity.options,
+    options: wanted.options,
   });
 }
 

@@ -84,7 +84,7 @@ function computeChangedFields(
   const { document } = version;
   switch (change.kind) {
     case 'start':
-      return { runs: startRun(document, change) };
+      return { runs: startRun(document, { ...change, run: { ...change.run, startedBy: requester } }) };
     case 'stop':
       return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
     case 'addServers':

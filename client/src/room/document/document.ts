@@ -75,6 +75,8 @@ export const RunEntrySchema = v.object({
   observers: v.optional(v.boolean(), false),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
+  /** The tab that requested the run. */
+  startedBy: v.optional(NodeIdSchema),
   running: v.boolean(),
   speed: RunSpeedSchema,
   paused: v.boolean(),
@@ -216,6 +218,7 @@ export function getRoomSettings(
   | 'hiddenWords'
   | 'signalingEnabled'
   | 'lastProtocol'
+  | 'lastStartedBy'
   | 'lesson'
   | 'groupWork'
 > {
@@ -226,6 +229,7 @@ export function getRoomSettings(
     hiddenWords: document?.hiddenWords ?? [],
     signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
+    lastStartedBy: document?.runs.at(-1)?.startedBy ?? null,
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,
   };

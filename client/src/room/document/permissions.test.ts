@@ -128,3 +128,39 @@ describe('permissions', () => {
     expect(checkDocumentChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');
   });
 });
+
+describe('a student’s own links', () => {
+  const cut = (id: string, from: string, to: string) => ({ id, fault: { kind: 'cut', from, to } }) as const;
+  const faults = [cut('own', eve.node, '*'), cut('other', ada.node, '*')];
+  const incoming = cut('new', '*', eve.node);
+  const check = (fields: object, document: object = {}) => {
+    const runs = [{ id: 'run', faults }] as RoomDocument['runs'];
+    const change = { kind: 'faults', run: 'run', end: [], add: [], ...fields } as const;
+    return checkDocumentChangePermission(
+      { ...version, document: { ...version.document, runs, ...document } },
+      eve.node,
+      change,
+    );
+  };
+
+  test('can be cut and restored where the student may crash the node', () => {
+    for (const change of [{ add: [incoming] }, { end: ['own'] }]) {
+      expect(check(change)).toBeNull();
+      expect(check(change, { studentPermissions: 'nothing' })).toBe('not-allowed');
+      expect(check(change, { poll: { phase: 'open' } })).toBe('poll-open');
+      expect(check(change, { lesson: {} })).toBe('not-host');
+      expect(check(change, { removed: [eve.node] })).toBe('not-host');
+    }
+  });
+
+  test.each([
+    { add: [cut('new', '*', ada.node)] },
+    { add: [cut('new', '*', '*')] },
+    { add: [{ ...incoming, id: 'other' }] },
+    { add: [incoming, { ...incoming, id: 'again' }] },
+    { end: ['own', 'other'] },
+    { end: 'all' },
+  ])('give no right to other faults (%#)', (change) => {
+    expect(check(change)).toBe('not-host');
+  });
+});

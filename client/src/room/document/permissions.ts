@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
+import { anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
-import type { DocumentChangeKind } from './changes.js';
+import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
 
@@ -122,6 +123,8 @@ export function checkDocumentChangePermission(
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
     if (getRoomRole(version, node) === 'student') return 'not-host';
   }
+  if (version !== null && isFaultChange(change) && togglesOwnLinks(version, node, change))
+    return checkCrashOrRestartPermission(version, node, node);
   const needed = startsProgram(change) ? 'co-host' : requiredRole[change.kind];
   if (needed === 'control')
     return version !== null && isBlockedByPoll(version, node)
@@ -132,6 +135,31 @@ export function checkDocumentChangePermission(
   if (needed === 'owner' && change.node === node && version !== null && !isRemovedFromRoom(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
+}
+
+type FaultChange = Extract<DocumentChange, { kind: 'faults' }>;
+
+function isFaultChange(change: { readonly kind: DocumentChangeKind }): change is FaultChange {
+  return change.kind === 'faults' && 'add' in change;
+}
+
+/** Returns whether a change, outside a lesson, only cuts or restores all links of the node that requests it. */
+function togglesOwnLinks(
+  version: RoomDocumentVersion,
+  node: NodeId,
+  { run, end, add }: FaultChange,
+): boolean {
+  const { runs, lesson } = version.document;
+  if (end === 'all' || lesson !== null || isRemovedFromRoom(version, node)) return false;
+  const isOwn = ({ fault }: FaultWithId): boolean =>
+    fault.kind === 'cut' && [node, anyNodeWildcard].every((id) => id === fault.from || id === fault.to);
+  const before = runs.find(({ id }) => id === run)?.faults ?? [];
+  // An added fault replaces one with the same id.
+  const removed = before.filter(({ id }) => end.includes(id) || add.some((added) => added.id === id));
+  const changed = [...removed, ...add];
+  // Two cuts cover both directions. More would only use up the run's limit on faults.
+  const isWithinLimit = add.length === 0 || before.filter(isOwn).length + add.length <= 2;
+  return changed.length > 0 && changed.every(isOwn) && isWithinLimit;
 }
 
 function checkGroupChangePermission(

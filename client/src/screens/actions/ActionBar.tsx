@@ -1,4 +1,4 @@
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { type Stores, useStores } from '../../stores/index.js';
@@ -22,9 +22,16 @@ const maxValueButtons = 3;
 export function ActionBar() {
   const stores = useStores();
   useSession(stores);
+  const isNow = isShowingNow(stores);
+  const bar = useRef<HTMLElement>(null);
+  // The focused button disappears when the bar changes its content.
+  const hadFocus = bar.current?.contains(document.activeElement) === true;
+  useEffect(() => {
+    if (hadFocus) bar.current?.focus();
+  }, [isNow]);
   return (
-    <section class="action-bar" aria-label={actionText.value.bar}>
-      {isShowingNow(stores) ? (
+    <section class="action-bar" aria-label={actionText.value.bar} tabIndex={-1} ref={bar}>
+      {isNow ? (
         <>
           <SubmitButtons />
           <OwnFaultButtons />

@@ -18,6 +18,7 @@ import {
   submitCommandVia,
   submitValueVia,
 } from '../cluster/inspector/node-actions.js';
+import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
 import { type ClusterMember } from '../members.js';
 import { ValueLabel } from './ActionBar.js';
@@ -34,7 +35,7 @@ const examplePath = '/lunch';
 export function NodeMenuItems({ member }: Props) {
   const { cluster, room } = useStores();
   const isUp = nodeDownDisabledReason(member) === null;
-  const canSubmit = canActAsAnyNode(room) && getProtocolKind(cluster) !== 'custom';
+  const canSubmit = (member.isSelf || canActAsAnyNode(room)) && getProtocolKind(cluster) !== 'custom';
   return (
     <>
       <ActionButton action={crashOrRestart(member)} />
@@ -73,6 +74,7 @@ function SubmitMenu({ member }: Props) {
           <ValueLabel value={value} />
         </ActionButton>
       ))}
+      {member.isSelf && <ActionButton action={broadcastBurst} />}
       <hr />
       {values.slice(0, 2).map((value) => (
         <ActionButton

@@ -47,7 +47,7 @@ export const stepBack: Action = {
 };
 
 /** A speed at which individual messages can be followed by eye. */
-const readableSpeed = 1 / 20;
+const readableSpeed = 1 / 40;
 
 /**
  * Returns the time range to replay, which leads up to the displayed timeline event. Returns null if there is

@@ -12,7 +12,6 @@ export const runControls: typeof runControlsText.value = {
   slower: (times) => `${formatNumber(times)}배 느리게`,
   speed: '속도',
   paused: '일시정지',
-  space: 'space',
   leaveTitle: '방에서 완전히 나갑니다. 탭만 닫으면 노드가 다운된 것으로 처리됩니다.',
   clearFaults: '모두 복구',
   clearFaultsTitle: '네트워크를 복구하고, 모든 장애를 해제하고, 다운된 노드를 재시작한 뒤 재개합니다',

@@ -13,7 +13,6 @@ export const runControlsText = defineText('runControls', {
   slower: (times: number) => `${formatNumber(times)}× slower`,
   speed: 'Speed',
   paused: 'paused',
-  space: 'space',
   leaveTitle: 'Leave the room permanently. Closing the tab counts as a crash instead.',
   clearFaults: 'Heal all',
   clearFaultsTitle: 'Heal the network, clear all faults, restart crashed nodes and resume',

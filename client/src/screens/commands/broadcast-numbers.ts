@@ -22,11 +22,9 @@ export async function broadcastNumberedMessages(client: ClientApi, name: string)
 export const broadcastBurst: Action = {
   label: () => chatText.value.numbered(numberedMessageCount),
   title: () => chatText.value.numberedHint,
-  kind: () => 'quiet',
   isAvailable: ({ cluster }) => ['log', 'broadcast'].includes(getProtocolKind(cluster)),
   disabledReason: ({ commands }) => commands.sendDisabledReason(),
-  perform: async ({ roster, commands, navigation }) => {
-    navigation.showPanel('deliveries');
+  perform: async ({ roster, commands }) => {
     await broadcastNumberedMessages(commands.client(), roster.self?.name ?? '');
   },
 };

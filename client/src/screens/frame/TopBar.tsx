@@ -1,29 +1,17 @@
-import type { Cluster } from '../../cluster/cluster.js';
-import {
-  canControl,
-  getProtocolKind,
-  getRunId,
-  isRunActive,
-  needsQuorum,
-  requireControl,
-} from '../../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { type Stores, useStores } from '../../stores/index.js';
-import type { ViewName } from '../../stores/navigation.js';
+import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { useStores } from '../../stores/index.js';
 import {
   canManageRoom,
-  getAssignment,
   getCurrentGroup,
   getRoomInfo,
-  getRoomLesson,
   isTeacher,
+  showsLessonOrLab,
 } from '../../stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
-import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { formatRoute } from '../../ui/platform/routes.js';
-import { Tabs } from '../../ui/Tabs.js';
 import { type Action, ActionButton } from '../actions/action.js';
+import { actionText } from '../actions/action.text.js';
 import {
   switchLanguage,
   switchTheme,
@@ -31,52 +19,58 @@ import {
   toggleRoomCode,
   toggleShortcutHelp,
 } from '../actions/page-actions.js';
+import { clearFaults, replaySlowly } from '../actions/run-actions.js';
+import { PauseConditionMenu } from '../cluster/playback/PauseConditionMenu.js';
 import { runControlsText } from '../cluster/text.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInvitation } from '../lobby/invite/invite.js';
 import { openMembersDialog } from '../lobby/members/MembersDialog.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
-import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
+import { ProtocolMenu } from './ProtocolMenu.js';
 import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
-import { topBarText, viewsText } from './text.js';
-import '../../ui/styles/chip.css';
+import { topBarText } from './text.js';
 import './bar.css';
 
-/**
- * The bar at the top of every screen in a room and in the playground. It shows at most five controls on one
- * row, and puts the others in its menu.
- */
+/** The bar at the top of every screen in a room and in the playground. What does not fit is in its one menu. */
 export function TopBar() {
   const stores = useStores();
-  const { room, connection } = stores;
+  const { cluster, room, connection, navigation } = stores;
   const isNarrow = useIsNarrow();
-  const hasTabs = !useIsPageReplaced();
-  const hasRunControls = showsRunControls(stores);
-  const hasSpeed = hasRunControls && !isNarrow;
-  const views: readonly ViewName[] = getCurrentGroup(room) === null ? ['lobby', 'cluster'] : [];
+  const view = useIsPageReplaced() || showsLessonOrLab(room) ? null : navigation.view.value;
+  const showsRun = view === 'cluster' && isRunActive(cluster);
+  // Lessons and labs pause and resume the run themselves.
+  const hasRunControls = isRunActive(cluster) && canControl(cluster) && !showsLessonOrLab(room);
   const isCrowded = hasRunControls || isNarrow;
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
     <header class="bar top-bar">
-      {!(isNarrow && hasTabs) && <span class="brand">Quorate</span>}
-      {hasTabs && views.length > 1 && <ViewTabs views={views} />}
-      {!isNarrow && <RunChip />}
+      {!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>}
+      {showsRun && <ProtocolMenu />}
+      {showsRun && <ActionButton action={invite} />}
+      {view === 'lobby' && <ActionButton action={showCluster} />}
+      {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
       {isTeacher(room) && <RejectedUpdatesBadge />}
       <span class="space" />
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
-      {hasSpeed && <RunSpeed />}
-      {hasRunControls && <PauseButton isIconOnly={isNarrow} />}
+      {hasRunControls && !isNarrow && <RunSpeed />}
+      {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
+        {view === 'cluster' && <ActionButton action={replaySlowly} />}
+        {view === 'cluster' && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}
+        {hasRunControls && <ActionButton action={clearFaults} />}
+        {hasRunControls && <PauseConditionMenu />}
+        <hr />
+        <Slot name="menuItems" />
+        {view === 'lobby' && <Slot name="lobbyMenuItems" />}
+        <hr />
+        <ActionButton action={showsRun ? showLobby : invite} />
+        <ActionButton action={openMembersDialog} />
         {isCrowded && otherPage}
         {connection === null && <EditorLink />}
-        <ActionButton action={toggleRoomCode} />
-        <ActionButton action={openMembersDialog} />
-        <Slot name="menuItems" />
-        {hasTabs && stores.navigation.view.value === 'lobby' && <Slot name="lobbyMenuItems" />}
         <hr />
         <ActionButton action={switchLanguage} />
         <ActionButton action={switchTheme} />
@@ -97,64 +91,43 @@ const openProjector: Action = {
   },
 };
 
-function RunChip() {
-  const { cluster, roster } = useStores();
-  if (!isRunActive(cluster) || cluster.status.value.protocol === null) return null;
-  const { voters, speed } = cluster.status.value;
-  const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const hasClients = others > 0 && needsQuorum(cluster);
-  return (
-    <span class="chip run">
-      <strong>{getRunProtocolText(cluster).name}</strong>
+const invite: Action = {
+  ...toggleRoomCode,
+  label: () => actionText.value.invite,
+  title: toggleRoomCode.label,
+};
 
-      <RunSummary
-        parts={[
-          describeRunSize(cluster, others),
-          hasClients && runControlsText.value.clients(others),
-          !canControl(cluster) && formatSpeed(speed),
-        ]}
-      />
+const showLobby: Action = {
+  label: ({ room }) => actionText.value[room === null ? 'setup' : 'room'],
+  isAvailable: ({ room }) => getCurrentGroup(room) === null,
+  perform: ({ navigation }) => navigation.show('lobby'),
+};
+
+const showCluster: Action = {
+  label: () => `← ${actionText.value.cluster}`,
+  isAvailable: ({ cluster, viewStore }) =>
+    isRunActive(cluster) || viewStore.now.value.run !== null || Boolean(cluster.stoppedRun),
+  perform: ({ navigation }) => navigation.show('cluster'),
+};
+
+/** Opens the panels on a screen that is too small to show them beside the picture. */
+export function PanelsButton() {
+  const { navigation } = useStores();
+  return (
+    <button type="button" class="button open-panels" onClick={() => navigation.toggleOverlay('panels')}>
+      {actionText.value.panels}
+    </button>
+  );
+}
+
+/** Shows the speed, or that the run is paused, to a user who cannot change either. */
+function SpeedLabel() {
+  const { paused, speed } = useStores().cluster.status.value;
+  return (
+    <span class="muted" role="status">
+      {paused ? runControlsText.value.paused : formatSpeed(speed)}
     </span>
   );
-}
-
-/**
- * Returns a label with the number of voters. For a broadcast protocol, it gives the number of all nodes,
- * including non-voters.
- */
-function describeRunSize(cluster: Cluster, nonVoters: number): string {
-  const { voters, options } = cluster.status.value;
-  const text = runControlsText.value;
-  if (getProtocolKind(cluster) === 'broadcast') return text.nodes(voters.length + nonVoters);
-  return getRunProtocol(cluster).describeRoles?.(voters, options) ?? text.voters(voters.length);
-}
-
-function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) {
-  return parts
-    .filter((part) => part !== false)
-    .map((part, i) => <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>);
-}
-
-function ViewTabs({ views }: { readonly views: readonly ViewName[] }) {
-  const { room, navigation } = useStores();
-  const text = viewsText.value;
-  return (
-    <Tabs
-      label={text.label}
-      of={views.map((view) => [view, view === 'lobby' && room === null ? text.setup : text[view]])}
-      shown={navigation.view.value}
-      show={(view) => navigation.show(view)}
-      arePages
-    />
-  );
-}
-
-/** Returns whether this tab can pause the displayed run and change its speed. */
-function showsRunControls({ cluster, room }: Stores): boolean {
-  // Lessons and labs pause and resume the run themselves.
-  const isScripted =
-    getRoomLesson(room) !== null || (getAssignment(room)?.activity.kind ?? 'protocol') !== 'protocol';
-  return isRunActive(cluster) && canControl(cluster) && !isScripted;
 }
 
 function RunSpeed() {
@@ -167,13 +140,11 @@ function RunSpeed() {
   );
 }
 
-function PauseButton({ isIconOnly }: { readonly isIconOnly: boolean }) {
-  const stores = useStores();
+function PauseButton() {
+  const { paused } = useStores().cluster.status.value;
   return (
-    <ActionButton action={togglePause}>
-      {stores.cluster.status.value.paused ? <PlayIcon /> : <PauseIcon />}
-      <span class={isIconOnly ? 'visually-hidden' : undefined}>{togglePause.label(stores)}</span>
-      <kbd>{runControlsText.value.space}</kbd>
-    </ActionButton>
+    <span class="pause-button">
+      <ActionButton action={{ ...togglePause, kind: () => (paused ? 'main' : 'plain') }} />
+    </span>
   );
 }

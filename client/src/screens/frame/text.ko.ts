@@ -7,10 +7,6 @@ export const theme: typeof themeText.value = {
 };
 
 export const views: typeof viewsText.value = {
-  lobby: '방',
-  setup: '준비',
-  cluster: '클러스터',
-  label: '화면',
   notLoaded:
     '서버가 업데이트되었거나 응답하지 않아 이 화면을 불러오지 못했습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
 };

@@ -6,12 +6,7 @@ export const themeText = defineText('theme', {
   title: 'Switch between dark and light',
 });
 
-/** Text for the tabs that switch between the screens. */
 export const viewsText = defineText('views', {
-  lobby: 'Room',
-  setup: 'Setup',
-  cluster: 'Cluster',
-  label: 'Views',
   notLoaded:
     'This screen did not load, because the server was updated or unreachable. When the server is running, reload this tab.',
 });

@@ -92,7 +92,7 @@ export const roomControl: typeof roomControlText.value = {
     host: '이 방의 호스트입니다.',
     coHost: '공동 호스트입니다. 공동 호스트 지정과 방 종료를 빼고 모두 할 수 있습니다.',
     nothing: '호스트가 학생의 노드 조작을 허용하지 않았습니다.',
-    'own-node': '내 노드를 다운시키고 재시작할 수 있습니다.',
+    'own-node': '내 노드를 다운시키거나 재시작하고, 링크를 끊을 수 있습니다.',
     everything: '호스트처럼 클러스터를 조작할 수 있습니다.',
   },
   coHost: '공동 호스트',

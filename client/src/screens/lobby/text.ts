@@ -94,7 +94,7 @@ export const roomControlText = defineText('roomControl', {
     host: 'You are the host.',
     coHost: 'You are a co-host: you can do everything except appoint co-hosts and end the room.',
     nothing: 'The host does not allow students to crash nodes.',
-    'own-node': 'You can crash and restart your own node.',
+    'own-node': 'You can crash and restart your own node, and cut its links.',
     everything: 'You can control the cluster as the host does.',
   },
   coHost: 'co‑host',

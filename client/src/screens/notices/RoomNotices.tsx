@@ -1,33 +1,29 @@
 import { useSignal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { isTabIsolated, usesRelay } from '../../api/link-path.js';
 import type { AuthFailure } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
-import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
-import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { describeEvent } from '../../protocols/common/describe-event.js';
+import { getProtocolName } from '../../protocols/registry.js';
 import { requireConnection } from '../../stores/connection.js';
-import { useConnection, useRoom, useStores, useTimeline } from '../../stores/index.js';
-import { getRoomInfo, getTabs } from '../../stores/room.js';
+import { useConnection, useRoom, useStores } from '../../stores/index.js';
+import { getAssignment, getRoomInfo, getTabs, showsLessonOrLab } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton } from '../actions/action.js';
-import { describePartition } from '../cluster/headline/describe-partition.js';
-import { narrationText } from '../cluster/headline/text.js';
-import { useIsPageReplaced } from '../feature.js';
+import { actionText } from '../actions/action.text.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
-import { getNarratedRun } from '../run-protocol.js';
 import { offlineText } from '../text.js';
 import { QuotaNotice } from './QuotaNotice.js';
 import { authFailuresText, serverOfflineText } from './text.js';
 import './notices.css';
 
-/** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
+/** The notices about the room, on each of its screens. */
 export function RoomNotices() {
   const { room, connection } = useStores();
   return (
@@ -38,7 +34,7 @@ export function RoomNotices() {
       {connection !== null && <ServerOfflineNotice />}
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
-      <LateJoinRecap />
+      {!showsLessonOrLab(room) && <NewRunNotice />}
       <SignalingNotice />
       <ReopenedRoomPrompt />
     </>
@@ -50,9 +46,9 @@ function SignalingNotice() {
   const info = getRoomInfo(room);
   if (info?.signalingEnabled !== false) return null;
   return (
-    <p class="notice info" role="status">
-      {signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
-    </p>
+    <Notice>
+      <p>{signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}</p>
+    </Notice>
   );
 }
 
@@ -124,25 +120,12 @@ function ServerOfflineNotice() {
   );
   // An upgraded server that rejects this page is not offline, and has a notice of its own.
   const isRejected = connection?.notice.value === 'server-upgraded';
+  const state = isTabIsolated(info) ? 'isolated' : 'connected';
   return isOffline && !isRejected && !navigation.isProjector ? (
-    <Banner isIsolated={isTabIsolated(info)} />
+    <Notice key={state}>
+      <p>{serverOfflineText.value[state]}</p>
+    </Notice>
   ) : null;
-}
-
-function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
-  const text = serverOfflineText.value;
-  const [isDismissed, setDismissed] = useState(false);
-  if (isDismissed && !isIsolated) return null;
-  return (
-    <section class="prompt" role="status">
-      <p>{isIsolated ? text.isolated : text.connected}</p>
-      {!isIsolated && (
-        <Button kind="quiet" onClick={() => setDismissed(true)}>
-          {commonText.value.close}
-        </Button>
-      )}
-    </section>
-  );
 }
 
 /** How long to wait before showing the notice, which is enough for the host's page to reload. */
@@ -171,7 +154,7 @@ function HostAbsentNotice() {
   )
     return null;
   return (
-    <section class="prompt" role="status">
+    <Notice>
       <p>
         <Sentence text={wasHost ? text.youHosted : text.host(markUpNodeName(host.name))} />{' '}
         {coHosts.length > 0 && (
@@ -179,7 +162,7 @@ function HostAbsentNotice() {
         )}
       </p>
       {wasHost && coHosts.length === 0 && <ActionButton action={{ ...openNewRoom, kind: () => 'main' }} />}
-    </section>
+    </Notice>
   );
 }
 
@@ -210,47 +193,34 @@ function ReopenedRoomPrompt() {
   );
 }
 
-/** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
-function LateJoinRecap() {
-  const timeline = useTimeline();
-  const isPageReplaced = useIsPageReplaced();
-  const { lateJoin } = timeline;
-  return lateJoin.value !== null && timeline.hasJoinedLate && !isPageReplaced ? (
-    <RecapEvents joinedMs={lateJoin.value.joinedMs} />
-  ) : null;
-}
+/** How long the notice of a new run stays, in ms. */
+const newRunNoticeMs = 8_000;
 
-function RecapEvents(props: { readonly joinedMs: number }) {
-  const stores = useStores();
-  const { cluster, viewStore, timeline } = stores;
-  const text = narrationText.value;
-  const timelineEvents = createRecapForLateJoiner(viewStore.now.value.narration, props.joinedMs);
-  const dismiss = (): void => {
-    timeline.lateJoin.value = null;
-  };
+/** Names whoever replaced the run that this tab was showing. */
+function NewRunNotice() {
+  const { cluster, room, roster, navigation } = useStores();
+  const { run, protocol, group } = cluster.status.value;
+  // Opening another group or starting another activity replaces nobody's run.
+  const activity = `${getAssignment(room)?.serial} ${group}`;
+  const lastActivity = useRef<string | null>(null);
+  const [isShown, setShown] = useState(false);
   useEffect(() => {
-    // Any click dismisses the recap, even before it has content.
-    document.addEventListener('click', dismiss);
-    return () => document.removeEventListener('click', dismiss);
-  }, [cluster]);
-  if (timelineEvents.length === 0) return null;
-  const describe = (event: TimelineEvent): string =>
-    event.kind === 'cut'
-      ? describePartition(stores, event.links).text
-      : describeEvent(getNarratedRun(stores), event);
+    if (run === null) return undefined;
+    setShown(lastActivity.current === activity);
+    lastActivity.current = activity;
+    const timer = setTimeout(() => setShown(false), newRunNoticeMs);
+    return () => clearTimeout(timer);
+  }, [run]);
+  const by = getRoomInfo(room)?.lastStartedBy ?? null;
+  if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
+    return null;
   return (
-    <section class="prompt recap" aria-label={text.recap}>
-      <h2>{text.recap}</h2>
-      <ol>
-        {timelineEvents.map((timelineEvent) => (
-          <li key={timelineEvent.kind}>
-            <Sentence text={describe(timelineEvent)} />
-          </li>
-        ))}
-      </ol>
-      <Button kind="main" onClick={dismiss}>
-        {text.gotIt}
-      </Button>
-    </section>
+    <Notice key={run}>
+      <p>
+        <Sentence
+          text={actionText.value.startedBy(markUpNodeName(roster.nameOf(by)), getProtocolName(protocol))}
+        />
+      </p>
+    </Notice>
   );
 }

@@ -37,7 +37,7 @@ const limitsMs = {
   absence: 4_000,
   /** Long enough for a member to link to the teacher's tab. */
   contact: 8_000,
-  /** Long enough for an election or a commit at `defaultSpeed`. */
+  /** Long enough for an election or a commit at `referenceSpeed`. */
   stall: 7_000,
   /** Long enough for the view change that a lab brings about. */
   labStall: 15_000,
@@ -50,7 +50,7 @@ const limitsMs = {
   /** For free experiments, which ask nothing of the group. */
   idle: 180_000,
 };
-const defaultSpeed = 1 / 20;
+const referenceSpeed = 1 / 20;
 
 /** What the page that shows the overview knows without a report. */
 type Viewer = {
@@ -140,7 +140,7 @@ function findStall(context: Context): GroupStatus | null {
   const needsQuorum = !mayCloseTabs(activity, report);
   const guidedMs =
     activity.kind === 'lab' && needsQuorum && !run.hasFaults ? limitsMs.labStall : limitsMs.intended;
-  const stallMs = isFree ? limitsMs.stall * Math.max(1, defaultSpeed / run.speed) : guidedMs;
+  const stallMs = isFree ? limitsMs.stall * Math.max(1, referenceSpeed / run.speed) : guidedMs;
   const isAllUp = report.members.every(({ availability }) => availability === 'up');
   const cause = run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
   const check = (sinceMs: number | null, limitMs: number, describe: (ms: number) => string) =>

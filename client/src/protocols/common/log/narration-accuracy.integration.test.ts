@@ -11,8 +11,6 @@ import {
 } from '../../../../testing/narration/simulated.js';
 import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/command-entry.js';
 import type { Narration } from '../../../model/narration/narration-state.js';
-import { createRecapForLateJoiner } from '../../../model/timeline/recap.js';
-import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import { getProtocolView } from '../../registry.js';
 import { computeHeadline, type Headline } from './headline.js';
 import { type MergedLog, mergeLogs } from './merged-log.js';
@@ -30,9 +28,6 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
       forks += history.branches.length > 1 ? 1 : 0;
       if (!recent.some((truth) => matchesLogs(history, truth)))
         expect({ seed, when, history, recent }).toBe('true');
-      for (const event of createRecapForLateJoiner(narration, Number.POSITIVE_INFINITY))
-        if (!recent.some((truth) => isStillTrue(event, narration, truth)))
-          expect({ seed, when, event, recent }).toBe('true');
       const headline = computeHeadline(
         rules,
         narration,
@@ -71,26 +66,6 @@ function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): bool
       return holders.every(has) && (isCommitted || !isKnown);
     }),
   );
-}
-
-function isStillTrue(event: TimelineEvent, narration: Narration, truth: ActualNodeStates): boolean {
-  switch (event.kind) {
-    case 'elected': {
-      // The report that this leader stepped down may be delayed. Its successor gets a separate event.
-      const isNext = (state: Observation | null): boolean =>
-        state !== null && state.leader !== null && state.epoch > event.epoch;
-      return isTrue({ ...event, votes: 0 }, narration, truth) || ![...truth.nodes.values()].some(isNext);
-    }
-    case 'committed':
-      // The commit was checked when it appeared as a headline. It remains true even if every node that stores
-      // the entry is down.
-      return true;
-    case 'crashed':
-      return event.nodes.length > 0 && event.nodes.every((node) => truth.nodes.get(node) === null);
-    default:
-      // Nodes report cuts exactly as they were injected.
-      return event.kind === 'cut';
-  }
 }
 
 /**

@@ -8,7 +8,7 @@ import { PauseIcon } from '../../../ui/icons.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
 import { narrationText } from '../headline/text.js';
 import { runControlsText } from '../text.js';
-import { describePauseCondition } from './PauseConditionSelect.js';
+import { describePauseCondition } from './PauseConditionMenu.js';
 import { stepText } from './text.js';
 import './playback.css';
 

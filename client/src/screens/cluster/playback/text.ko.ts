@@ -3,7 +3,6 @@ import type { stepText } from './text.js';
 export const step: typeof stepText.value = {
   pauseWhen: '자동 정지 조건…',
   invariantViolated: '불변식이 위반될 때',
-  stops: (what) => `자동 정지: ${what}`,
   stopped: (what) => `일시정지: ${what}`,
   pausedForCommands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   deliver: '지금 전달',

@@ -4,7 +4,6 @@ import { defineText } from '../../../ui/text/language.js';
 export const stepText = defineText('step', {
   pauseWhen: 'Pause when…',
   invariantViolated: 'an invariant is violated',
-  stops: (what: string) => `Pauses when ${what}`,
   stopped: (what: string) => `Paused: ${what}`,
   pausedForCommands: 'Paused: submit a command on each side',
   deliver: 'Deliver now',
