@@ -58,6 +58,8 @@ export type MessageDescription = {
   readonly value?: string | undefined;
   /** A `heartbeat` has an arrow while nothing else is in flight. `background` traffic never has one. */
   readonly routine?: 'heartbeat' | 'background';
+  /** True for a client's request. The trace does not say which value it carries. */
+  readonly isRequest?: boolean;
   /** True if no correct node would send this message. */
   readonly isFaulty?: boolean;
 };

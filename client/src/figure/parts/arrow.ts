@@ -57,7 +57,10 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
       drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }),
     ];
   const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
-  if (fate === 'delivered') return [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];
+  const solid = [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];
+  if (fate === 'delivered') return solid;
+  // The dot shows how far the message has come.
+  if (during !== undefined) return [...solid, marker];
   return [
     drawLine(from, to, 'dashed-line', tone),
     drawPath(head, 'outline', tone),

@@ -80,6 +80,7 @@ function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | '
           captionWidth: sideWidth,
         } as const);
   });
+  if (!isRows) places.push(...places.splice(0, firstCount - 1));
   const clearance = findMinDistance(places) - 2 * radius;
   const minSlot = isRows ? minCaptionWidth + 4 : Math.max(lines * lineHeight, 2 * radius + crown);
   return {

@@ -31,7 +31,7 @@ export const paxosFigure: ProtocolFigure = {
       case 'Ask':
         return describeBackground(message);
       case 'Propose':
-        return { label: text.request };
+        return { label: text.request, isRequest: true };
       case 'Refused':
         return { label: `${text.rejected} ${epoch}` };
       case 'Prepare':

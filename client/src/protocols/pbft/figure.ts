@@ -39,7 +39,7 @@ export const pbftFigure: ProtocolFigure = {
         return { label: `${name} ${epoch}` };
       case 'Request':
       case 'Read':
-        return { label: labelsText.value.request };
+        return { label: labelsText.value.request, isRequest: true };
       case 'Reply':
       case 'ReadReply':
         return { label: labelsText.value.reply };

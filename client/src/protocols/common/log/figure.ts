@@ -117,7 +117,7 @@ export function describeEntries(
 export function describeOtherMessage(message: TrackedMessage): MessageDescription {
   const text = labelsText.value;
   const { kind, answer } = message.info;
-  if (kind === 'ClientRequests' || kind === 'ControlRequest') return { label: text.request };
+  if (kind === 'ClientRequests' || kind === 'ControlRequest') return { label: text.request, isRequest: true };
   if (kind === 'ClientResponses') return { label: answer === 'yes' ? text.reply : text.redirect };
   return kind === 'ClusterServers' ? describeBackground(message) : { label: kind };
 }

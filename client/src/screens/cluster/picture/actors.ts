@@ -20,6 +20,8 @@ export type PictureSource = DrawnRun & {
   readonly figure: ProtocolFigure;
   readonly members: readonly Member[];
   readonly faults: readonly ActiveFault[];
+  /** Returns the value that a node is submitting. Only its own page knows it before a leader has logged it. */
+  findPendingValue(node: string): string | undefined;
 };
 
 /** Returns a member's reported state, or undefined if it has reported none. */

@@ -1,7 +1,7 @@
 import { affectsLink } from '@quorate/shared/faults';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { Arrow } from '../../../figure/parts/arrow.js';
-import { truncate } from '../../../figure/shapes.js';
+import { type Interval, truncate } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { isBackgroundProcess } from '../../../model/view-state/background-process.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
@@ -24,7 +24,7 @@ const maxCuts = 20;
 /** Returns a message with its label and colour. */
 export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
   const { id, from, to, end, reason } = tracked;
-  const { label, value, routine, isFaulty } = isBackgroundProcess(tracked.instance)
+  const { label, routine, isFaulty, isRequest, value = isRequest ? source.findPendingValue(from) : undefined } = isBackgroundProcess(tracked.instance)
     ? describeBackground(tracked)
     : source.figure.describeMessage(tracked, source);
   const text =
@@ -46,52 +46,55 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
  * be read. `untilMs` is when the first such arrow is due to disappear.
  */
 export function listArrows(source: PictureSource, actors: readonly string[], lingerMs: number) {
-  const { state, clusterMs, members, figure } = source;
-  const isDrawn = ({ from, to }: TrackedMessage): boolean =>
-    from !== to && actors.includes(from) && actors.includes(to);
+  const { state, clusterMs, figure } = source;
   const convert = (messages: Iterable<TrackedMessage>) =>
     [...messages]
-      .filter(isDrawn)
+      .filter(({ from, to }) => from !== to && actors.includes(from) && actors.includes(to))
       .slice(-maxMessages)
       .map((each) => toArrow(each, source));
-  const isActive = (node: string): boolean => members.some((each) => each.id === node && isResponding(each));
   const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
-  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
-    tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
-  const flying = convert(state.flights.values()).map(withTimes);
-  const ended = convert(state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs)).filter(
-    (arrow) => getExpiry(arrow) > clusterMs,
-  );
-  const held = convert(state.held.values()).map(
-    ({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }),
-  );
-  // An earlier wave of messages makes way for the one that is in flight.
-  const lingering = flying.some(({ isFaint }) => !isFaint)
-    ? ended.filter(({ fate }) => fate === 'lost')
-    : ended;
-  const notable = keepOnePerLink(
-    [
-      ...convert(figure.listTrail?.(source) ?? []),
-      ...lingering,
-      ...held,
-      ...flying.toSorted((a, b) => rank(a) - rank(b)),
-    ].filter(({ isFaint }) => !isFaint),
-  );
-  const heartbeats = [...ended, ...flying]
-    .filter(
-      ({ isHeartbeat, fate, from, to }) =>
-        isHeartbeat && fate !== 'lost' && isActive(from) && isActive(to) && !isCut(source, from, to),
-    )
-    .map((arrow): Arrow => ({ ...arrow, fate: 'delivered', isFaint: false }));
-  const shown = notable.length > 0 ? notable : keepOnePerLink(heartbeats);
+  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number => tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
+  const recent = state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs);
+  const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
+  const flying = convert(state.flights.values()).map((arrow) => ({ ...arrow, during: getFlightTime(arrow.tracked) }));
+  const held = convert(state.held.values()).map(({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }));
+  const notable = [
+    ...convert(figure.listTrail?.(source) ?? []),
+    ...held.filter(({ isFaint }) => !isFaint),
+    ...keepLatestWave([...ended, ...flying], source).toSorted((a, b) => rank(a) - rank(b)),
+  ];
+  const shown = keepOnePerLink(notable.length > 0 ? notable : listHeartbeats([...ended, ...flying], source));
   const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
   const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
-  return { arrows: [...shown, ...dots], untilMs: Math.min(...expiring.map(getExpiry)) };
+  return { arrows: [...omitRepeatedLossLabels(shown), ...dots], untilMs: Math.min(...expiring.map(getExpiry)) };
 }
 
-function withTimes(arrow: MessageArrow): MessageArrow {
-  const { sentMs, endMs } = arrow.tracked;
-  return { ...arrow, during: { fromMs: sentMs, untilMs: endMs ?? sentMs + slowMotionTransitMs } };
+function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
+  return { fromMs: sentMs, untilMs: endMs ?? sentMs + slowMotionTransitMs };
+}
+
+/** Omits routine traffic, and the messages of an earlier message delay that are no longer on their way. */
+function keepLatestWave(arrows: readonly MessageArrow[], { state, clusterMs }: PictureSource): readonly Arrow[] {
+  const notable = arrows.filter(({ isFaint }) => !isFaint);
+  const latestMs = Math.max(...notable.map(({ tracked }) => tracked.sentMs));
+  // The receiver's report of a delivery can be later than its reply.
+  const isOnItsWay = ({ during }: Arrow): boolean => during !== undefined && (state.clock.paused || during.untilMs > clusterMs);
+  return notable.filter((arrow) => isOnItsWay(arrow) || latestMs - arrow.tracked.sentMs < slowMotionTransitMs / 2);
+}
+
+/** Returns a still arrow for each heartbeat on a link that works. */
+function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource): readonly Arrow[] {
+  const isActive = (node: string): boolean => source.members.some((each) => each.id === node && isResponding(each));
+  return arrows
+    .filter(({ isHeartbeat, fate }) => isHeartbeat && fate !== 'lost')
+    .filter(({ from, to }) => isActive(from) && isActive(to) && !isCut(source, from, to))
+    .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false }));
+}
+
+/** A cross is enough for a lost message if an equal one has a label. */
+function omitRepeatedLossLabels(arrows: readonly Arrow[]): readonly Arrow[] {
+  const labels = new Set(arrows.map(({ fate, label }) => fate !== 'lost' && label));
+  return arrows.map((arrow) => (arrow.fate === 'lost' && labels.has(arrow.label) ? { ...arrow, label: undefined } : arrow));
 }
 
 /** Orders the messages on one link: a fault matters most, and then a value. */

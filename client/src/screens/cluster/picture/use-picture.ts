@@ -36,7 +36,7 @@ export function getPicture(stores: Stores) {
     members,
     actors,
     rows,
-    toArrow: (message: TrackedMessage) => toArrow(message, source),
+    toArrow: (message: TrackedMessage) => toArrow(message, { ...source, findPendingValue: () => undefined }),
     /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
     drawNodes() {
       const ids = actors.map(({ id }) => id);
@@ -66,6 +66,7 @@ export function getPicture(stores: Stores) {
 
 function getSource(stores: Stores): PictureSource {
   const { cluster, viewStore, roster } = stores;
+  const last = stores.commands.visibleLastMessage;
   const { voters } = cluster.status.value;
   // Every tab learns a chosen value, and so many learners would take the acceptors' space.
   const hidesLearners = getProtocolKind(cluster) === 'decision';
@@ -75,6 +76,7 @@ function getSource(stores: Stores): PictureSource {
     ...getNarratedRun(stores),
     clusterMs: viewStore.displayedClusterMs(),
     figure: getRunProtocol(cluster).figure,
+    findPendingValue: (node) => node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
     faults: viewStore.faults.value,
     members: getClusterMembers(stores)
       .filter(({ id, isSelf }) => !hidesLearners || isSelf || voters.includes(id))
