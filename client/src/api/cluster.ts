@@ -35,6 +35,8 @@ export type NodeInfo = {
    */
   readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
   readonly presence: 'here' | 'crashed' | 'left';
+  /** Present if the tab is absent but was not seen to close. It may only be asleep or offline. */
+  readonly vanished?: true;
   /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
   readonly nodeState: 'idle' | 'running' | 'crashed';
   /** The ids of the tabs to which this tab reports a link. Absent outside a room. */

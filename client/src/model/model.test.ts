@@ -74,10 +74,10 @@ describe('node appearance', () => {
     ...newNodeView('a', 1),
     observation: { ...observation, role, epoch, leader: role === 'leader' ? 'a' : null },
   });
-  const known = { tab: undefined, isCut: false, leader: null };
+  const known = { tab: undefined, isCut: false, ledEpoch: 3 };
 
-  it('shows a leader as stale once the others have moved to a newer epoch', () => {
-    expect(getNodeAppearance({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
+  it('shows a leader as stale once a later epoch has had a leader', () => {
+    expect(getNodeAppearance({ ...known, node: node('leader', 3) })).toBe('leader');
     expect(getNodeAppearance({ ...known, node: node('leader', 2) })).toBe('stale-leader');
   });
 

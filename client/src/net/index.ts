@@ -15,6 +15,7 @@ export { RelayVerifier, type Verdict } from './signaling/relay-verifier.js';
 export { parseConnectionSignal } from './signaling/signals.js';
 export type {
   AuthFailureReason,
+  LinkDownReason,
   LinkInfo,
   LinkState,
   Mesh,

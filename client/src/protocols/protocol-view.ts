@@ -19,8 +19,8 @@ export type ProtocolView = {
   readonly trace: TraceRules;
   readonly figure: ProtocolFigure;
   readonly diagram: DiagramStyle;
-  /** Returns the headline for the current state of the run, or null if there is nothing to report. */
-  readonly describeRun: (run: NarratedRun) => ExplainedSentence | null;
+  /** Describes the protocol's latest progress, or returns null. The screen itself reports crashes and cuts. */
+  readonly describeRun: (run: NarratedRun) => Report | null;
   /** Describes one node for the cluster diagram. `nodes` lists all nodes of its cluster. */
   readonly describeNode: (member: Member, state: ViewState, nodes: readonly NodeId[]) => NodeStatus;
   /** Returns the tables of the Store panel. */
@@ -33,6 +33,8 @@ export type ProtocolView = {
   readonly headline?: HeadlineRules;
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
+  /** Describes the nodes that try in vain to replace a working leader. Returns null if there are none. */
+  readonly describeStalledNodes?: (run: NarratedRun) => ExplainedSentence | null;
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   /** True if the first node whose election timeout expires tries to become leader. */
@@ -45,6 +47,16 @@ export type ProtocolView = {
 
 /** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */
 export type ExplainedSentence = { readonly text: string; readonly why: string };
+
+/** A candidate for the headline. `chooseReport` selects one of them. */
+export type Report = ExplainedSentence & {
+  /** When it happened, on this tab's clock. For `describeRun`, the default is the protocol's latest timeline event. */
+  readonly seenMs?: number;
+  /** True if it describes something unfinished, to which the headline returns after newer events. */
+  readonly isOngoing?: boolean;
+  /** The node whose crash the sentence includes, so that the crash needs no report of its own. */
+  readonly crashedNode?: NodeId;
+};
 
 /** What a protocol says about one node in the cluster diagram. */
 export type NodeStatus = {
@@ -79,6 +91,10 @@ export type NarratedRun = {
   /** The voters and the nodes' latest summaries. They describe the present, whichever time is displayed. */
   readonly status: Pick<ClusterStatus, 'voters' | 'nodes'>;
   readonly nameOf: (node: NodeId) => string;
+  /** The node that sentences address as "you". */
+  readonly self: NodeId | null;
+  /** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */
+  readonly wasSilent: (node: NodeId, atMs?: number) => boolean;
   readonly tabOf: (node: NodeId) => NodeInfo | undefined;
   /** Returns whether the whole room knows that a node is Byzantine. */
   readonly isKnownByzantine: (node: NodeId) => boolean;

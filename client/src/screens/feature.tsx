@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import type { TrackedMessage } from '../model/view-state/state.js';
-import type { ExplainedSentence } from '../protocols/protocol-view.js';
+import type { ExplainedSentence, NarratedRun, Report } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import type { Action } from './actions/action.js';
@@ -79,6 +79,8 @@ export type Feature = {
   readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
   /** Returns an action that saves each piece of data that a teacher could lose by closing this page. */
   readonly unsavedData?: (stores: Stores) => readonly Action[];
+  /** Returns further candidates for the usual headline. */
+  readonly reports?: (stores: Stores, run: NarratedRun) => readonly Report[];
   /** Returns a headline that replaces the usual one, or null. */
   readonly headline?: (stores: Stores) => HeadlineText | null;
 };

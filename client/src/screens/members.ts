@@ -8,7 +8,7 @@ import type { Member, MembershipRole } from '../model/membership/member.js';
 import { newNodeView } from '../model/view-state/reduce.js';
 import {
   emptyViewState,
-  findCurrentLeader,
+  findLatestLedEpoch,
   type NodeView,
   type ViewState,
 } from '../model/view-state/state.js';
@@ -19,7 +19,7 @@ import { useStores } from '../stores/index.js';
 import { faultsText, inspectorText } from './cluster/inspector/text.js';
 import { findAgreementViolation } from './cluster/safety/displayed-safety.js';
 import { nodeStateText } from './lobby/text.js';
-import { getRunProtocol } from './run-protocol.js';
+import { getRunProtocol, wasSilent } from './run-protocol.js';
 import { byzantineStateText, membershipStatusText, offlineText } from './text.js';
 
 /** A node of the cluster, with its protocol-specific status. */
@@ -105,7 +105,8 @@ function memberOf(
     node,
     tab: isPast ? undefined : tab,
     isCut: isNodeIsolated(id, nodes, faults),
-    leader: findCurrentLeader(view),
+    ledEpoch: findLatestLedEpoch(view),
+    isSilent: wasSilent({ viewStore, roster }, id, isPast ? node?.sinceMs : undefined),
   });
   const revealed = cluster.byzantineNodes.value.filter((each) => each.node === id && each.revealed);
   const [clockRate = 1] = faults.flatMap(({ fault }) =>

@@ -2,6 +2,7 @@ import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import { getQuorumSize } from '../api/wait-reason.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
+import { isSilentOutage } from '../model/narration/current-state.js';
 import { idleView } from '../protocols/idle-view.js';
 import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
@@ -32,7 +33,7 @@ export function getRunProtocolText(cluster: Cluster): ProtocolText {
  * Returns the data that a protocol needs to narrate the displayed run. It reads signals, so a calling
  * component re-renders when they change.
  */
-export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): NarratedRun {
+export function getNarratedRun(stores: Stores<'cluster' | 'viewStore' | 'roster'>): NarratedRun {
   const { cluster, viewStore, roster } = stores;
   return {
     text: getRunProtocolText(cluster),
@@ -41,10 +42,21 @@ export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' |
     quorum: getQuorumConfig(stores),
     status: cluster.status.value,
     nameOf: (node) => roster.nameOf(node),
+    self: roster.self?.id ?? null,
     tabOf: (node) => roster.tab(node),
+    wasSilent: (node, atMs) => wasSilent(stores, node, atMs),
     isKnownByzantine: (node) =>
       cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed),
   };
+}
+
+/** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */
+export function wasSilent(
+  { viewStore, roster }: Stores<'viewStore' | 'roster'>,
+  node: string,
+  atMs = Number.POSITIVE_INFINITY,
+): boolean {
+  return isSilentOutage(viewStore.timelineView.value.narration, node, roster.tab(node), atMs);
 }
 
 /**

@@ -26,7 +26,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
     equivocating: {
       name: '모순된 메시지',
-      text: '다른 노드와 공모하지 않고, 노드 절반에게 같은 요청을 다른 순서로 보냅니다(equivocation).',
+      text: '노드마다 서로 다른 내용을 보냅니다(equivocation).',
     },
     'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
     'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },

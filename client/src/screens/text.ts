@@ -32,7 +32,7 @@ export const byzantineStateText = defineText('byzantineState', {
     delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
     equivocating: {
       name: 'Equivocate',
-      text: 'Sends half of the nodes the same requests in a different order, without coordinating with other nodes.',
+      text: 'Sends conflicting messages to different nodes.',
     },
     'corrupt-digest': { name: 'Corrupt digests', text: 'Refers to requests and positions that don’t exist.' },
     'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
@@ -44,7 +44,7 @@ export const byzantineStateText = defineText('byzantineState', {
     targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
     colluding: {
       name: 'Collude',
-      text: 'Equivocates together with the others that collude, once they number more than f and include the primary or leader.',
+      text: 'Breaks agreement if more than f nodes choose it, including the primary or leader.',
     },
     manual: { name: 'Played by hand', text: 'A person chooses each message.' },
     random: { name: 'Random', text: 'Picks a different behaviour for each message.' },

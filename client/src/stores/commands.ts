@@ -22,6 +22,8 @@ import type { ViewStore } from './view-store.js';
 export type SentCommand = {
   readonly key: number;
   readonly text: string;
+  /** When it was submitted or got its outcome, on the clock of `Cluster.nowMs`. */
+  readonly changedMs: number;
   readonly outcome:
     | { readonly type: 'waiting' }
     | { readonly type: 'result'; readonly result: CommandResult }
@@ -31,6 +33,8 @@ export type SentCommand = {
 /** The last message that this tab broadcast or proposed, with its outcome. */
 export type SentMessage = {
   readonly text: string;
+  /** When it was submitted or got its outcome, on the clock of `Cluster.nowMs`. */
+  readonly changedMs: number;
   readonly outcome:
     | { readonly type: 'waiting' }
     /** The message was sent and got the number `sequence`, which is its log index if there is a log. */
@@ -117,9 +121,16 @@ export class CommandStore {
     this.#lastKey += 1;
     const key = this.#lastKey;
     const settle = (outcome: SentCommand['outcome']): void => {
-      this.sent.value = this.sent.value.map((sent) => (sent.key === key ? { ...sent, outcome } : sent));
+      this.sent.value = this.sent.value.map((sent) =>
+        sent.key === key ? { ...sent, outcome, changedMs: this.#cluster.nowMs() } : sent,
+      );
     };
-    const first: SentCommand = { key, text: formatCommandText(command), outcome: { type: 'waiting' } };
+    const first: SentCommand = {
+      key,
+      text: formatCommandText(command),
+      outcome: { type: 'waiting' },
+      changedMs: this.#cluster.nowMs(),
+    };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
     const run = this.#ownRun();
     (async () => (client ?? this.client()).submit(command))().then(
@@ -133,10 +144,11 @@ export class CommandStore {
 
   /** Broadcasts a message, or proposes it if the protocol chooses a single value. */
   sendMessage(text: string): void {
-    const first: SentMessage = { text, outcome: { type: 'waiting' } };
+    const first: SentMessage = { text, outcome: { type: 'waiting' }, changedMs: this.#cluster.nowMs() };
     const settle = (outcome: SentMessage['outcome']): void => {
       // Ignore the outcome if another message has been sent or another run has started since.
-      if (this.#lastMessage.value === first) this.#lastMessage.value = { text, outcome };
+      if (this.#lastMessage.value === first)
+        this.#lastMessage.value = { text, outcome, changedMs: this.#cluster.nowMs() };
     };
     this.#lastMessage.value = first;
     this.#broadcastOrPropose(text).then(settle, (error: unknown) =>

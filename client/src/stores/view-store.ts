@@ -155,6 +155,11 @@ export class ViewStore {
       // Redraw when the displayed run changes, because the new run may emit no events.
       if (isLoaded && shown.value !== this.#shown) this.#scheduleFrame();
     });
+    // A node that goes down emits no event, and neither may the others.
+    const down = computed(() => cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? tab.id : [])).join());
+    effect(() => {
+      if (down.value !== [...this.#view.down].join()) this.#scheduleFrame();
+    });
   }
 
   /** Whether the displayed run has ended and was loaded as a whole, so that it has no live view. */

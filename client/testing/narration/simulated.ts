@@ -27,6 +27,8 @@ export type ActualNodeStates = {
 export type NarrationSample = {
   readonly seed: number;
   readonly narration: Narration;
+  /** The trace events of this step. */
+  readonly events: readonly TraceEvent[];
   readonly when: EventTime;
   readonly voters: QuorumConfig['voters'];
   readonly recent: readonly ActualNodeStates[];
@@ -102,7 +104,8 @@ export function checkNarrationInSimulations(
         if (atMs - sentMs <= maxFlightMs) break;
         sentAtMs.delete(message);
       }
-      check({ seed, narration, when, voters: world.nodes.map(({ id }) => id), recent, inFlight: sentAtMs });
+      const voters = world.nodes.map(({ id }) => id);
+      check({ seed, narration, events, when, voters, recent, inFlight: sentAtMs });
     };
     runSeedSimulation({ protocol, nodes: 5, seed, steps, faults, onTrace });
   }

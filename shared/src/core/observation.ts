@@ -76,7 +76,7 @@ export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>):
 
 /**
  * Returns the cluster's current leader, given the states of the running nodes. This is the leader of the
- * highest epoch that has started, or null if that epoch has none yet. If the leader's own state is out of
+ * highest epoch that has had one, or null if it is not running. If the leader's own state is out of
  * date, the other nodes' states identify it.
  */
 export function findLeader(
@@ -84,7 +84,7 @@ export function findLeader(
 ): NodeId | null {
   // Ignore epochs that have been requested but not started, because they do not depose a leader.
   const settled = [...running].filter(([, { votesNeeded }]) => votesNeeded === undefined);
-  const highest = Math.max(0, ...settled.map(([, { epoch }]) => epoch));
+  const highest = Math.max(0, ...settled.flatMap(([, { epoch, leader }]) => (leader === null ? [] : epoch)));
   const newest = settled.filter(([, { epoch }]) => epoch === highest);
   const own = newest.find(([node, observation]) => isLeader(node, observation));
   if (own !== undefined) return own[0];

@@ -21,7 +21,7 @@ const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
 
 /** Returns the headline and its explanation as plain text. */
 function headline(stores: Stores): string {
-  const { text = '', why = '' } = chooseHeadline(stores, null, null) ?? {};
+  const { text = '', why = '' } = chooseHeadline(stores) ?? {};
   return parseSentenceMarkup(`${text} ${why}`.trim())
     .map((piece) => piece.text)
     .join('');
@@ -61,9 +61,7 @@ test('the on-screen headline keeps reporting an agreement violation after later 
     / but .*\(2 of 4\)/.test(headline(stores)),
   );
   const shown = headline(stores);
-  expect(shown).toMatch(
-    /^Agreement violated\. At sequence number \d+, \S.* has “pizza” but .+ has a null request/,
-  );
+  expect(shown).toMatch(/^Agreement violated\. At number \d+, \S.* has “pizza” but .+ has a null request/);
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');
   expect(await headlinesDuring(stores, 60)).toEqual([shown]);

@@ -4,7 +4,7 @@ import { describeAction, getBranchLabel } from '../../features/playground/descri
 import { createBidirectionalFaults } from '../../model/faults/node-faults.js';
 import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import { convertTimelinePositionToTime } from '../../model/timeline/timeline-position.js';
-import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
+import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
 import type { Stores } from '../../stores/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
@@ -30,7 +30,7 @@ async function startRaft() {
 
 const readTimeline = (stores: Stores) =>
   stores.viewStore.now.value.narration.events.map((event) => getTimelineEventLabel(stores, event));
-const readHeadline = (stores: Stores) => stripMarkup(describeCurrentState(stores)?.text ?? '');
+const readHeadline = (stores: Stores) => stripMarkup(chooseHeadline(stores)?.text ?? '');
 
 function showEvent({ viewStore, timeline }: Stores, index: number): void {
   timeline.showTime(convertTimelinePositionToTime(viewStore.now.value.narration.events, index, 0));
@@ -46,7 +46,7 @@ test('the headline reports that the network has healed, and does not fall back t
   await act(quorate.clearFaults());
   expect(readHeadline(stores)).toBe('The network has healed.');
   await pass(6_000);
-  expect(readHeadline(stores)).toBe('Ada is the leader.');
+  expect(readHeadline(stores)).toBe('The network has healed.');
   await partition();
   showEvent(stores, 4);
   expect(readHeadline(stores)).toBe('The network has healed.');
@@ -100,4 +100,17 @@ test('an action is described by all the faults that it injected', async () => {
     'First branch',
     'Without: Jun and Minji are partitioned from the others',
   ]);
+});
+
+test('the headline reports each tap while the simulation is paused', async () => {
+  const { now, pass, idOf, act } = await startRaft();
+  const { quorate, stores } = now();
+  await act(quorate.pause());
+  await act(quorate.crash(idOf('Jun')));
+  expect(readHeadline(stores)).toBe('Jun has crashed.');
+  stores.commands.sendMessage('tea');
+  await pass(500);
+  expect(readHeadline(stores)).toContain('“tea”');
+  await act(quorate.restart(idOf('Jun')));
+  expect(readHeadline(stores)).toBe('Jun restarted.');
 });

@@ -6,10 +6,9 @@ import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { startElection } from '../../course/raft/elections.js';
-import { addByzantineStrategy } from '../../features/byzantine/ByzantineControls.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
-import { describeCurrentState, describeNewEvidence } from '../../screens/cluster/headline/choose-headline.js';
+import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { reducers } from '../../screens/reducers.js';
@@ -51,7 +50,7 @@ test('Raft: the headline names all candidates of the same term', async () => {
   await stage.crash(leader);
   await startElection(stage, ...stage.status.voters.filter((node) => node !== leader));
   await stage.sleep(10_000);
-  expect(describeCurrentState(stores)?.text).toMatch(/ and .* became candidates\.$/);
+  expect(chooseHeadline(stores)?.text).toMatch(/ and .* became candidates\.$/);
 });
 
 test('textbook Raft: the headline explains why a server that missed its removal deposes leaders', async () => {
@@ -67,8 +66,8 @@ test('textbook Raft: the headline explains why a server that missed its removal 
     content: 'configuration',
   });
   await stage.setFaults([]);
-  await stage.until(() => describeCurrentState(stores)?.why.includes('missed its removal'));
-  expect(describeCurrentState(stores)?.why).toContain(stores.roster.nameOf(removed[0] ?? ''));
+  await stage.until(() => chooseHeadline(stores)?.why.includes('missed its removal'));
+  expect(chooseHeadline(stores)?.why).toContain(stores.roster.nameOf(removed[0] ?? ''));
 });
 
 test.each(['raft', 'multi-paxos', 'zab'])(
@@ -129,26 +128,6 @@ test('Multi-Paxos: the merged log identifies the no-op that fills a gap', async 
   const labels = commonPrefix.map((each) => (each.kind === 'command' ? each.entry.text : each.content));
   expect(labels).toEqual(['session', 'pizza', 'no-op', 'soup']);
 });
-
-test.each(['commit', 'crash'])(
-  'PBFT: a primary that the user makes Byzantine is marked, and the headline moves on after a %s',
-  async (next) => {
-    const { stage, stores } = await openStage('pbft');
-    await stage.setSpeed(1);
-    const primary = await stage.untilLeader();
-    const [backup = ''] = without(stage.status.voters, primary);
-    await addByzantineStrategy(stores, primary, 'equivocating');
-    const marked = getClusterMembers(stores).filter(
-      ({ byzantineStrategies }) => byzantineStrategies !== null,
-    );
-    expect(marked.map(({ id }) => id)).toEqual([primary]);
-    stage.beginSubmit(backup, 'pizza');
-    await stage.until(() => describeNewEvidence(stores) !== null);
-    if (next === 'crash') await stage.crash(backup);
-    await stage.sleep(next === 'crash' ? 500 : 7_000);
-    expect(describeNewEvidence(stores)).toBeNull();
-  },
-);
 
 test('Paxos: the label of a proposer in phase 1 shows its value', async () => {
   const { stage, stores } = await openStage('paxos');

@@ -13,7 +13,7 @@ import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { type Action, isActionAvailable, performAction } from '../../screens/actions/action.js';
 import { replaySlowly } from '../../screens/actions/run-actions.js';
 import { hasSharedWork, switchProtocol } from '../../screens/actions/switch-protocol.js';
-import { describeCurrentState } from '../../screens/cluster/headline/choose-headline.js';
+import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import {
   crashOrRestart,
   cutOrRestoreLinks,
@@ -140,11 +140,11 @@ test('the on-screen headline reports that the leader is not responding when its 
   phone.freeze();
   await advanceTimeUntilFound('another node is elected', () => findLeaders(narrationOf(stores)).length === 2);
   await advanceTimeUntilFound('the headline reports the silence', () =>
-    describeCurrentState(stores)?.why.endsWith(' is not responding.'),
+    chooseHeadline(stores)?.why.endsWith(' is not responding.'),
   );
   phone.kill();
-  await advanceTimeUntilFound('the phone is reported as offline', () =>
-    describeCurrentState(stores)?.text.endsWith(' went offline.'),
+  await advanceTimeUntilFound('the phone is reported as down', () =>
+    chooseHeadline(stores)?.text.match(/ (has crashed|is not responding)\.$/),
   );
   phone.open();
   await advanceTimeUntilFound(

@@ -6,7 +6,6 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
-import { describeLastMessage } from '../../screens/commands/MessageControls.js';
 import { getChosenOptions, getLobbyText } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
@@ -26,7 +25,7 @@ async function start(protocol: string, tabs: number, options = getChosenOptions(
   const others = app.sim.tabs.flatMap(({ id }) => (id === leader ? [] : id));
   const waitForHeadline = (pattern: RegExp) =>
     advanceTimeUntilFound(`the headline matches ${pattern}`, () => {
-      const { text = '', why = '' } = chooseHeadline(stores, null, null) ?? {};
+      const { text = '', why = '' } = chooseHeadline(stores) ?? {};
       const shown = parseSentenceMarkup(`${text} ${why}`).map((piece) => piece.text);
       return pattern.exec(shown.join(''))?.input;
     });
@@ -35,7 +34,7 @@ async function start(protocol: string, tabs: number, options = getChosenOptions(
 
 test('PBFT: the on-screen headline reports a view change without revealing which node is Byzantine', async () => {
   const { app, stores, leader, others, waitForHeadline } = await start('pbft', 4);
-  await waitForHeadline(/is the primary\. .*3f \+ 1/);
+  await waitForHeadline(/the primary\. .*3f \+ 1/);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'silent'));
   await app.sim.waitFor(app.quorate.speed.set(1 / 20));
   stores.commands.act(() => app.quorate.submitAt(others[0] ?? '', { op: 'put', path: '/a', value: 1 }));
@@ -63,7 +62,7 @@ test('Raft with the lobby’s default options: the headline explains a partition
   const { app, stores, leader, others, waitForHeadline } = await start('raft', 3);
   const [majority, minority] = [[leader, ...others.slice(0, 1)], others.slice(1)];
   await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults(minority, majority, [])));
-  await waitForHeadline(/is the leader\. .* keeps timing out and is now in term \d+/);
+  await waitForHeadline(/keeps timing out and is now in term \d+/);
   stores.commands.act(() => app.quorate.submitAt(leader, { op: 'put', path: '/a', value: 'pizza' }));
   await waitForHeadline(/“pizza” is committed/);
 });
@@ -78,7 +77,7 @@ test('Raft: after agreement is violated, the UI neither mentions 3f + 1 nor tell
     'the command is committed',
     () => stores.commands.visibleLastMessage?.outcome.type === 'sent',
   );
-  expect(describeLastMessage(stores)).toBeNull();
+  expect(chooseHeadline(stores)?.isViolation).toBe(true);
 });
 
 test('Raft with CheckQuorum: the headline explains why a leader in a minority steps down', async () => {

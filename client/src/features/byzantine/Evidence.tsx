@@ -6,21 +6,23 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
-import { getProposalCommands } from '../../model/narration/proposals.js';
 import {
   describeAccusedNodes,
   getAccusedNodesAtDisplayedTime,
 } from '../../screens/cluster/safety/displayed-safety.js';
-import { safetyText } from '../../screens/cluster/safety/text.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
+import { describeDigest } from './sent-messages.js';
 import { evidenceText } from './text.js';
 import './evidence.css';
 
-/** The number of digits of a digest or signature to display, enough to distinguish it from others. */
-const shownDigits = 12;
+/** Matches a value that contains a digest, which would mean nothing to a reader. */
+const digestPattern = /[0-9a-f]{8}/;
+
+const maxValueLength = 48;
 
 /** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
 export function EvidenceList() {
@@ -114,9 +116,8 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
           </tr>
         </thead>
         <tbody>
-          <RequestRow piece={piece} />
           {buildEvidenceRows(piece).map((row) => (
-            <Row key={row.name} row={row} />
+            <Row key={row.name} row={row} isProposal={kind === 'pre-prepare' || kind === 'prepare'} />
           ))}
           {piece.kind === 'signed' && (
             <tr>
@@ -126,7 +127,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
                   <span class="evidence-holds" aria-hidden="true">
                     ✓{' '}
                   </span>
-                  {shortened(signature)}
+                  {text.valid}
                 </td>
               ))}
             </tr>
@@ -134,33 +135,6 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
         </tbody>
       </table>
     </>
-  );
-}
-
-/**
- * A table row with the two commands that an equivocating node proposed. The evidence holds only their
- * digests, so the row appears only if this tab has seen both proposals.
- */
-function RequestRow({ piece }: { readonly piece: Piece }) {
-  const viewStore = useViewStore();
-  const { proposals } = viewStore.panels.value.narration;
-  const text = evidenceText.value;
-  const { a: view, b: sequence } = parseEquivocationPosition(piece.slot);
-  const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
-  const requests = digests.flatMap((digest) => {
-    const commands = getProposalCommands(proposals, view, sequence, digest);
-    return commands === null ? [] : [safetyText.value.commands(commands.map(redact))];
-  });
-  if (requests.length < 2) return null;
-  return (
-    <tr class="evidence-request">
-      <th scope="row">{text.request}</th>
-      {requests.map((request, i) => (
-        <td key={`${i}`}>
-          <strong>{request}</strong>
-        </td>
-      ))}
-    </tr>
   );
 }
 
@@ -174,13 +148,21 @@ function headsOf(piece: Piece, nameOf: (node: string) => string): { title: strin
   }));
 }
 
-function Row({ row }: { readonly row: EvidenceRow }) {
+function Row({ row, isProposal }: { readonly row: EvidenceRow; readonly isProposal: boolean }) {
   const roster = useRoster();
+  const { proposals } = useViewStore().panels.value.narration;
   const { name, values, differs } = row;
+  const describe = (value: string): string => {
+    if (roster.nodes.value.includes(value)) return roster.nameOf(value);
+    if (isProposal && name === 'digest') return stripMarkup(describeDigest(proposals, value));
+    return digestPattern.test(value)
+      ? evidenceText.value.version(values.indexOf(value) + 1)
+      : clipText(redact(value), maxValueLength);
+  };
   return (
     <tr class={differs ? 'differs' : 'identical'}>
       <th scope="row">
-        {evidenceText.value.field(name)}
+        {evidenceText.value.field(name === 'digest' && !isProposal ? '' : name)}
         {differs && (
           <span title={evidenceText.value.differs}>
             {' '}
@@ -190,15 +172,11 @@ function Row({ row }: { readonly row: EvidenceRow }) {
       </th>
       {values.map((value, i) => (
         <td key={`${i}`} title={redact(value)}>
-          {roster.nodes.value.includes(value) ? roster.nameOf(value) : shortened(redact(value))}
+          {describe(value)}
         </td>
       ))}
     </tr>
   );
-}
-
-function shortened(value: string): string {
-  return value.length > shownDigits + 2 ? `${clipText(value, shownDigits)}…` : value;
 }
 
 /**

@@ -5,7 +5,7 @@ import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 
 test('offers every Byzantine strategy for PBFT, with the most visible ones first', () => {
   const { featured, others } = getByzantineStrategyChoices(findManifest('pbft')?.mutator);
-  expect(featured).toEqual(['equivocating', 'silent', 'colluding']);
+  expect(featured).toEqual(['equivocating', 'forge-votes', 'silent', 'colluding']);
   expect([...featured, ...others].sort()).toEqual([...byzantineStrategies].sort());
 });
 

@@ -1,7 +1,12 @@
 import { type ByzantineStrategy, getSupportedStrategies } from '@quorate/shared/faults';
 
 /** The Byzantine strategies with the most visible effects, which are listed first. */
-const featuredStrategies: readonly ByzantineStrategy[] = ['equivocating', 'silent', 'colluding'];
+const featuredStrategies: readonly ByzantineStrategy[] = [
+  'equivocating',
+  'forge-votes',
+  'silent',
+  'colluding',
+];
 
 /**
  * Returns the Byzantine strategies that apply to a protocol, split into those with the most visible effects

@@ -1,19 +1,22 @@
-import { toleratesByzantine } from '../../cluster/cluster.js';
+import { isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../../screens/feature.js';
-import { ByzantineControls, canMakeOwnNodeByzantine } from './ByzantineControls.js';
+import { canMakeByzantine } from './actions.js';
+import { ByzantineMenu, ByzantineSubmenu } from './ByzantineMenu.js';
 import { EvidenceBanner, EvidenceList } from './Evidence.js';
-import { OwnByzantineControls } from './OwnByzantineControls.js';
+import { listByzantineReports } from './reports.js';
 
-/** Lets users make nodes Byzantine, and shows the evidence against nodes that have equivocated. */
+/** Lets users make nodes Byzantine, and shows what those nodes send and the evidence against them. */
 export const byzantine: Feature = {
   slots: {
     dialog: (_, { name }) => name === 'evidence' && <EvidenceList />,
     aboveInvariants: () => <EvidenceBanner />,
-    nodeFaults: (_, { member }) => <ByzantineControls key={member.id} member={member} />,
-    // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so a phone offers
-    // this only if the protocol tolerates it.
+    nodeFaults: (stores, { member }) =>
+      isRunActive(stores.cluster) && canMakeByzantine(stores, member) && <ByzantineSubmenu member={member} />,
+    // One Byzantine student could ruin a run of a protocol that assumes correct nodes, so the bar offers this
+    // only if the protocol tolerates it.
     ownFault: (stores, { member }) =>
       toleratesByzantine(stores.cluster) &&
-      canMakeOwnNodeByzantine(stores) && <OwnByzantineControls member={member} />,
+      canMakeByzantine(stores, member) && <ByzantineMenu member={member} />,
   },
+  reports: listByzantineReports,
 };

@@ -45,3 +45,7 @@ test('identifies a new leader from its followers before its own report arrives',
   // Here the node has reported that epoch itself and is not its leader.
   expect(findCurrentLeader(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
 });
+
+test('a later term without a leader does not replace the leader', () => {
+  expect(findCurrentLeader(viewOf(['a', 'leader', 1, 'a'], ['b', 'candidate', 5, null]))).toBe('a');
+});

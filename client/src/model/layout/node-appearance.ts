@@ -23,8 +23,10 @@ export type NodeAppearanceInput = {
   readonly node: NodeView | undefined;
   readonly tab: NodeInfo | undefined;
   readonly isCut: boolean;
-  /** The current leader of the node's run, or null. */
-  readonly leader: NodeId | null;
+  /** The highest epoch that has had a leader. */
+  readonly ledEpoch: number;
+  /** True if the node counts as down only because it has stopped responding. See `isSilentOutage`. */
+  readonly isSilent?: boolean;
 };
 
 /**
@@ -34,14 +36,15 @@ export type NodeAppearanceInput = {
 export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
   const { node, tab } = known;
   if (tab?.presence === 'left') return 'left';
-  if ((tab !== undefined && hasCrashed(tab)) || node?.nodeState === 'crashed') return 'crashed';
+  if ((tab !== undefined && hasCrashed(tab)) || node?.nodeState === 'crashed')
+    return known.isSilent === true ? 'silent' : 'crashed';
   if (node?.nodeState === 'stopped') return 'stopped';
   if (tab !== undefined && !isNodeUp(tab)) return 'silent';
   const observation = node?.observation ?? null;
   if (observation === null) return known.isCut ? 'cut' : 'unknown';
   // Do not compare the role's name, because each protocol has its own name for the leader.
   if (node !== undefined && isLeader(node.id, observation))
-    return node.id === known.leader ? 'leader' : 'stale-leader';
+    return observation.epoch < known.ledEpoch ? 'stale-leader' : 'leader';
   if (known.isCut) return 'cut';
   return observation.votes === undefined ? 'running' : 'candidate';
 }

@@ -1,20 +1,40 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { NodeInfo } from '../../api/types.js';
 import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { hasLogEntry } from './command-entry.js';
 import { isActingAsLeader } from './narration.js';
 import type { Narration } from './narration-state.js';
 
 /** A group of nodes that have crashed or restarted. */
-export type CrashedOrRestartedNodes = {
+type CrashedOrRestartedNodes = {
   readonly kind: 'crashed' | 'restarted';
   readonly nodes: readonly NodeId[];
 };
 
+/** How long an event keeps the headline from an ongoing problem, such as a lost quorum, in real-time ms. */
+export const headlineDisplayDurationMs = 4_000;
+
+/** Returns whether an event is a step of the protocol, as opposed to a fault or its repair. */
+export function isProgressEvent({ kind }: TimelineEvent): boolean {
+  return kind !== 'crashed' && kind !== 'restarted' && kind !== 'cut' && kind !== 'equivocation';
+}
+
 /**
- * How long an event, such as a new leader, stays in the on-screen status line, in real-time ms. An entry that
- * stays uncommitted for this long is reported as waiting.
+ * Returns whether a node that was down at the cluster time `atMs` is not known to have crashed then. Either it
+ * returned later with its memory, or its tab is still absent without having been seen to close.
  */
-export const headlineDisplayDurationMs = 6_000;
+export function isSilentOutage(
+  { events, members }: Narration,
+  node: NodeId,
+  tab: NodeInfo | undefined,
+  atMs: number,
+): boolean {
+  const end = events.find((event) => event.kind === 'restarted' && event.node === node && event.atMs >= atMs);
+  const member = members.get(node);
+  if (end?.kind === 'restarted') return end.isReconnection === true;
+  if (member?.hasReportedCrash === true || tab?.nodeState === 'crashed') return false;
+  return tab?.vanished === true || member?.isReturning === true;
+}
 
 /** Returns the running nodes that consider themselves leader, newest epoch first. */
 export function findLeaders({ members }: Narration): readonly NodeId[] {

@@ -100,7 +100,12 @@ function isFromOldIncarnation({ members }: Narration, { node, incarnation }: Nod
 export function markNodeReachableAgain(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member === undefined || member.isUp || member.hasReportedCrash === true) return narration;
-  const back = withMember(narration, node, { ...member, isUp: true, role: '', hasLeaderRole: false }, when);
+  const back = withMember(
+    narration,
+    node,
+    { ...member, isUp: true, isReturning: true, role: '', hasLeaderRole: false },
+    when,
+  );
   return withTimelineEvent(back, { ...when, kind: 'restarted', node });
 }
 
@@ -138,15 +143,32 @@ function applyRole(
     ...before,
     incarnation,
     isUp: before?.isUp ?? true,
+    isReturning: false,
     role,
+    roleSeenMs: when.seenMs,
     hasLeaderRole: role === rules.leaderRole,
     epoch,
     observation: before?.observation ?? null,
   };
-  const next = withMember(narration, node, now, when);
+  const next = withMember(
+    before?.isReturning === true ? markReconnected(narration, node) : narration,
+    node,
+    now,
+    when,
+  );
   return isActingAsLeader(now)
     ? withTimelineEvent(next, { ...when, kind: 'elected', node, epoch, untilMs: null })
     : next;
+}
+
+/** Records that a node's latest return was not a restart. */
+function markReconnected(narration: Narration, node: NodeId): Narration {
+  const { events } = narration;
+  const at = events.findLastIndex((event) => event.kind === 'restarted' && event.node === node);
+  const event = events[at];
+  return event?.kind === 'restarted'
+    ? { ...narration, events: events.with(at, { ...event, isReconnection: true }) }
+    : narration;
 }
 
 function applyState(

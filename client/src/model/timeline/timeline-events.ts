@@ -24,7 +24,8 @@ export type TimelineEvent = EventTime &
      * any.
      */
     | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
-    | { readonly kind: 'restarted'; readonly node: NodeId }
+    /** A node is up again. With `isReconnection`, it had only been unreachable and has kept its memory. */
+    | { readonly kind: 'restarted'; readonly node: NodeId; readonly isReconnection?: true }
     /** The set of disconnected network links changed. `links` is the new set. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
     /** `count` consecutive entries were committed, of which `entry` is the last. */

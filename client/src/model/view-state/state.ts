@@ -151,3 +151,16 @@ export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
     ),
   );
 }
+
+/** Returns the highest epoch that is known to have had a leader, even if that leader is down now. */
+export function findLatestLedEpoch({ nodes, narration }: ViewState): number {
+  return Math.max(
+    0,
+    ...narration.events.flatMap((event) =>
+      event.kind === 'elected' || event.kind === 'proposes' ? event.epoch : [],
+    ),
+    ...[...nodes.values()].flatMap(({ id, observation }) =>
+      observation?.leader === id ? observation.epoch : [],
+    ),
+  );
+}

@@ -1,3 +1,4 @@
+import { findLeaders } from '../../model/narration/current-state.js';
 import type { ReceivedProposal } from '../../model/narration/proposals.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
@@ -10,7 +11,7 @@ export type NodeEvent = Exclude<TimelineEvent, { readonly kind: 'cut' }>;
 
 /** Returns a label of two or three words for a timeline event. */
 export function getEventLabel(
-  { text: { wording }, nameOf }: Pick<NarratedRun, 'text' | 'nameOf'>,
+  { text: { wording }, nameOf, wasSilent }: NarratedRun,
   event: NodeEvent,
 ): string {
   const text = eventText.value.labels;
@@ -18,9 +19,11 @@ export function getEventLabel(
     case 'elected':
       return wording.electedLabel(nameOf(event.node));
     case 'crashed':
-      return text.crashed(event.nodes.map(nameOf));
+      return text[event.nodes.some((node) => wasSilent(node, event.atMs)) ? 'silent' : 'crashed'](
+        event.nodes.map(nameOf),
+      );
     case 'restarted':
-      return text.restarted(nameOf(event.node));
+      return text[event.isReconnection ? 'reconnected' : 'restarted'](nameOf(event.node));
     case 'committed':
       return event.count === 1 ? redact(event.entry.text) : text.commands(event.count);
     case 'overwritten':
@@ -52,9 +55,12 @@ export function describeEvent(run: NarratedRun, event: NodeEvent): string {
     case 'elected':
       return wording.elected(name(event.node));
     case 'crashed':
-      return text.crashed(event.nodes.map(name));
+      return describeOutage(run, event);
     case 'restarted':
-      return text.restarted([name(event.node)]);
+      if (event.node === run.self) return text.own.restarted;
+      return event.isReconnection || run.state.narration.members.get(event.node)?.isReturning
+        ? text.reconnected(name(event.node))
+        : text.restarted([name(event.node)]);
     case 'committed':
       return wording.committed(name(event.entry.author), quoteUserText(event.entry.text));
     case 'overwritten':
@@ -74,6 +80,28 @@ export function describeEvent(run: NarratedRun, event: NodeEvent): string {
     case 'delivered-by-all':
       return text.broadcast(name(event.node), quoteUserText(event.text));
   }
+}
+
+function describeOutage(
+  run: NarratedRun,
+  { nodes, leader, atMs }: Extract<NodeEvent, { readonly kind: 'crashed' }>,
+): string {
+  const text = eventText.value;
+  const only = nodes.length === 1 ? nodes[0] : undefined;
+  if (only === run.self) return text.own.crashed;
+  if (only === leader && findLeaders(run.state.narration).length === 0)
+    return describeLostLeader(run, { node: only, atMs });
+  const names = nodes.map((node) => markUpNodeName(run.nameOf(node)));
+  return nodes.some((node) => run.wasSilent(node, atMs)) ? text.silent(names) : text.crashed(names);
+}
+
+/** Says that the leader, which went down at `atMs`, has crashed or is not responding. */
+export function describeLostLeader(
+  run: NarratedRun,
+  { node, atMs }: { readonly node: string; readonly atMs: number },
+): string {
+  const { leaderSilent, leaderCrashed } = run.text.wording;
+  return (run.wasSilent(node, atMs) ? leaderSilent : leaderCrashed)(markUpNodeName(run.nameOf(node)));
 }
 
 /**

@@ -13,7 +13,6 @@ export const wording: typeof wordingText.value = {
   crashLeader: '리더 다운시키기',
   isolateLeader: '리더 고립시키기',
   noLeaderNow: '지금은 리더가 없습니다.',
-  waitsForLeader: '대기: 아직 리더 없음',
   epoch: '에포크',
   epochLabel: (epoch) => `에포크 ${epoch}`,
   electedLabel: (node) => `${node} 리더`,
@@ -26,9 +25,7 @@ export const wording: typeof wordingText.value = {
       : `리더 ${appendKoreanParticle(leader, '은/는')} 다른 노드 ${of - 1}개 중 ${up - 1}개에만 연결됩니다.`,
   noLeader: '리더가 없습니다.',
   leaderCrashed: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
-  leaderOffline: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.`,
-  commandsWaitForLeader: '리더가 없습니다. 명령은 리더가 선출될 때까지 대기합니다.',
-  leaderlessPartition: '리더가 없는',
+  leaderSilent: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
   groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
   groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
   partitionMinority: '리더를 소수 파티션에 두기',
@@ -54,15 +51,11 @@ export const wording: typeof wordingText.value = {
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
   overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
-  pendingWhy: {
-    paused: '클러스터가 일시정지되었습니다.',
-    'no-majority': '동작 중인 노드가 정족수(quorum)에 못 미칩니다.',
-    'no-leader': '리더가 선출되면 커밋할 수 있습니다.',
-  },
-  replyPending: '커밋되었지만 응답이 아직 오지 않았습니다.',
-  noReply: (needed, of) => `아직 응답이 없습니다. 커밋하려면 정족수(${of}개 중 ${needed}개)가 필요합니다.`,
-  ownCommitted: (word) => `내 명령 ${appendKoreanParticle(word, '이/가')} 커밋되었습니다.`,
-  ownNoQuorum: '정족수에 못 미쳐 명령이 커밋되지 않습니다.',
+  ownCommitted: (word) => `내 명령 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
+  appended: (leader, word, missing) =>
+    `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 추가했고, 커밋하려면 복제본이 ${missing}개 더 필요합니다.`,
+  replicated: (leader, word) =>
+    `${appendKoreanParticle(`“${word}”`, '이/가')} 정족수만큼 복제되었고, ${appendKoreanParticle(leader ?? '내 노드', '이/가')} 응답을 기다립니다.`,
   matchIndex: '일치 인덱스',
   nextIndex: '다음 인덱스',
   solidEntry: '실선: 커밋됨',
@@ -80,6 +73,8 @@ export const timelineEvents: typeof eventText.value = {
   labels: {
     crashed: (names) => `${shortNames(names)} 다운`,
     restarted: (node) => `${node} 재시작`,
+    silent: (names) => `${shortNames(names)} 응답 없음`,
+    reconnected: (node) => `${node} 복귀`,
     commands: (count) => `명령 ${formatNumber(count)}개`,
     broadcasts: (count) => `브로드캐스트 ${formatNumber(count)}개`,
     retried: (word) => `${word} 재시도`,
@@ -94,9 +89,14 @@ export const timelineEvents: typeof eventText.value = {
   crashed: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 다운되었습니다.`,
   restarted: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 재시작했습니다.`,
   upWhy: (up, of, needed) => `노드 ${of}개 중 ${up}개가 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
-  noQuorum: '정족수 미달로 진행할 수 없습니다.',
-  noQuorumWhy: (up, of, needed) =>
-    `노드 ${of}개 중 ${up}개만 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
+  noQuorum: (up, of, needed) => `정족수 미달: ${needed}개가 필요한데 노드 ${of}개 중 ${up}개만 동작합니다.`,
+  silent: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 응답하지 않습니다.`,
+  reconnected: (node) => `${appendKoreanParticle(node, '이/가')} 다시 응답합니다.`,
+  own: {
+    elected: (role) => `내 노드가 ${role}입니다.`,
+    crashed: '내 노드가 다운되었습니다.',
+    restarted: '내 노드가 재시작했습니다.',
+  },
   retried: (author, word) =>
     `${author}의 클라이언트가 ${appendKoreanParticle(`“${word}”`, '을/를')} 재시도했습니다.`,
   deduplicated: (author, word) => `${author}의 “${word}” 재시도는 중복 제거되었습니다.`,

@@ -15,7 +15,6 @@ export const wordingText = defineText('wording', {
   crashLeader: 'Crash the leader',
   isolateLeader: 'Isolate the leader',
   noLeaderNow: 'There is no leader.',
-  waitsForLeader: 'pending: no leader yet',
   epoch: 'epoch',
   epochLabel: (epoch: number) => `epoch ${epoch}`,
   electedLabel: (node: string) => `${node} leads`,
@@ -28,9 +27,7 @@ export const wordingText = defineText('wording', {
       : `The leader, ${leader}, reaches only ${up - 1} of ${of - 1} other nodes.`,
   noLeader: 'There is no leader.',
   leaderCrashed: (node: string) => `The leader, ${node}, has crashed.`,
-  leaderOffline: (node: string) => `The leader, ${node}, went offline.`,
-  commandsWaitForLeader: 'There is no leader. Your commands wait until there is one.',
-  leaderlessPartition: 'a partition with no leader',
+  leaderSilent: (node: string) => `The leader, ${node}, is not responding.`,
   groupLeader: (name: string, epoch: string) => `Leader ${name}, ${epoch}`,
   groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
   partitionMinority: 'Partition the leader into a minority',
@@ -57,15 +54,12 @@ export const wordingText = defineText('wording', {
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
-  pendingWhy: {
-    paused: 'The cluster is paused.',
-    'no-majority': 'Too few nodes are up to form a quorum.',
-    'no-leader': 'It can commit once there is a leader.',
-  },
-  replyPending: 'It is committed, but the reply has not arrived yet.',
-  noReply: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
-  ownCommitted: (word: string) => `Your command ${word} is committed.`,
-  ownNoQuorum: 'Without a quorum, your commands can’t commit.',
+  ownCommitted: (word: string) => `Your “${word}” is committed.`,
+  /** The progress of a new entry. `leader` is null if it is the user's own node. */
+  appended: (leader: string | null, word: string, missing: number) =>
+    `${leader ?? 'Your node'} has appended “${word}”, and needs ${formatCount(missing, 'more copy', 'more copies')} to commit it.`,
+  replicated: (leader: string | null, word: string) =>
+    `A quorum has “${word}”, and ${leader ?? 'your node'} is waiting for the replies.`,
   matchIndex: 'match index',
   nextIndex: 'next index',
   solidEntry: 'solid: committed',
@@ -84,6 +78,8 @@ export const eventText = defineText('timelineEvents', {
   labels: {
     crashed: (names: readonly string[]) => `${shortNames(names)} crashed`,
     restarted: (node: string) => `${node} restarted`,
+    silent: (names: readonly string[]) => `${shortNames(names)} not responding`,
+    reconnected: (node: string) => `${node} back`,
     commands: (count: number) => formatCount(count, 'command'),
     broadcasts: (count: number) => formatCount(count, 'broadcast'),
     retried: (word: string) => `${word} retried`,
@@ -101,9 +97,16 @@ export const eventText = defineText('timelineEvents', {
   restarted: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
   upWhy: (up: number, of: number, needed: number) =>
     `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
-  noQuorum: 'No quorum: the cluster is blocked.',
-  noQuorumWhy: (up: number, of: number, needed: number) =>
-    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
+  noQuorum: (up: number, of: number, needed: number) =>
+    `No quorum: ${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up, and ${needed} are needed.`,
+  silent: (names: readonly string[]) =>
+    `${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} not responding.`,
+  reconnected: (node: string) => `${node} is responding again.`,
+  own: {
+    elected: (role: string) => `You are the ${role}.`,
+    crashed: 'Your node has crashed.',
+    restarted: 'Your node has restarted.',
+  },
   retried: (author: string, word: string) => `${author}’s client retried “${word}”.`,
   deduplicated: (author: string, word: string) => `${author}’s retry of “${word}” is deduplicated.`,
   /**

@@ -7,7 +7,7 @@ import type { TraceRules } from '../../model/trace-rules.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import { combineText } from '../protocol-text.js';
-import type { ExplainedSentence, NarratedRun, ProtocolView, StoredTable } from '../protocol-view.js';
+import type { ExplainedSentence, NarratedRun, ProtocolView, Report, StoredTable } from '../protocol-view.js';
 import { customFigure } from './figure.js';
 import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
@@ -58,14 +58,14 @@ export const customView: ProtocolView = {
   listStored,
 };
 
-function describeRun(run: NarratedRun): ExplainedSentence {
+function describeRun(run: NarratedRun): Report {
   const text = customText.value;
   const { narration } = run.state;
   const note = narration.notes.findLast(({ code }) => code === 'program-failed');
   const progress = narration.events.findLast(({ kind }) => kind === 'elected' || kind === 'restarted');
   const isLatest = note !== undefined && (progress === undefined || note.seenMs >= progress.seenMs);
   const failure = isLatest ? describeFailure(run, note.node) : null;
-  if (failure !== null) return failure;
+  if (failure !== null) return { ...failure, seenMs: run.nowMs, isOngoing: true };
   const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
   const running = text.running(up, run.quorum.voters.length);
   const [leader] = findLeaders(narration);

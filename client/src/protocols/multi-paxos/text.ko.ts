@@ -68,15 +68,9 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committedOnRetry: '처음 슬롯은 다른 값이 차지했지만, 클라이언트가 재시도해 뒤 슬롯에서 선택되었습니다.',
     committedInARow: (count) => `${formatNumber(count)}건 연속 선택되었습니다.`,
     overwrittenWhy: '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
-    pendingWhy: {
-      paused: '클러스터가 일시정지되었습니다.',
-      'no-majority': '동작 중인 노드가 정족수(quorum)에 못 미칩니다.',
-      'no-leader': '리더가 1단계를 마치면 선택될 수 있습니다.',
-    },
-    replyPending: '선택되었지만 응답이 아직 오지 않았습니다.',
-    noReply: (needed, of) => `아직 응답이 없습니다. 정족수(${of}개 중 ${needed}개)가 수락해야 선택됩니다.`,
-    ownCommitted: (command) => `내 명령 ${appendKoreanParticle(command, '이/가')} 선택되었습니다.`,
-    ownNoQuorum: '정족수에 못 미쳐 명령이 선택되지 않습니다.',
+    ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
+    appended: (leader, command, missing) =>
+      `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${command}”`, '을/를')} 제안했고, 수락이 ${missing}개 더 필요합니다.`,
     solidEntry: '실선: 선택됨',
     dashedEntry: '점선: 수락됨',
     committedEntry: '선택됨',

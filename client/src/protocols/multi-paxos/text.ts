@@ -70,15 +70,9 @@ export const multiPaxosText = defineText('multiPaxos', {
       'Another value took its first slot. The client retried, and it was chosen for a later one.',
     committedInARow: (count) => `${formatCount(count, 'command')} chosen in a row.`,
     overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
-    pendingWhy: {
-      paused: 'The cluster is paused.',
-      'no-majority': 'Too few nodes are up to form a quorum.',
-      'no-leader': 'It can be chosen once a leader completes phase 1.',
-    },
-    replyPending: 'It is chosen, but the reply has not arrived yet.',
-    noReply: (needed, of) => `No reply yet. It is chosen once a quorum accepts it: ${needed} of ${of}.`,
-    ownCommitted: (command) => `Your command ${command} is chosen.`,
-    ownNoQuorum: 'Without a quorum, your commands can’t be chosen.',
+    ownCommitted: (command) => `Your “${command}” is chosen.`,
+    appended: (leader, command, missing) =>
+      `${leader ?? 'Your node'} has proposed “${command}”, and needs ${formatCount(missing, 'more acceptor')} to accept it.`,
     solidEntry: 'solid: chosen',
     dashedEntry: 'dashed: accepted',
     committedEntry: 'chosen',

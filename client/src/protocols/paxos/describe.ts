@@ -4,27 +4,34 @@ import type { Member } from '../../model/membership/member.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { eventText } from '../common/text.js';
-import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
+import type { ExplainedSentence, NarratedRun, Report } from '../protocol-view.js';
 import {
   computePaxosProgress,
   getPaxosNodeState,
   getPaxosNodeStates,
   type ReportingMember,
 } from './ballots.js';
-import { computePaxosHeadline } from './headline.js';
+import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
 import { ballotsText } from './text.js';
 
 /** Returns the current headline and its explanation. */
-export function describePaxos(run: NarratedRun): ExplainedSentence {
+export function describePaxos(run: NarratedRun): Report {
+  const headline = computePaxosHeadline(run.state.narration, run.quorum);
+  return {
+    ...describeHeadline(run, headline),
+    isOngoing: headline.kind !== 'idle' && headline.kind !== 'chosen',
+  };
+}
+
+function describeHeadline(run: NarratedRun, headline: PaxosHeadline): ExplainedSentence {
   const [events, text] = [eventText.value, ballotsText.value.headline];
-  const headline = computePaxosHeadline(run.state.narration, run.quorum, run.nowMs);
   const { of, needed } = headline;
   const name = (node: string): string => markUpNodeName(run.nameOf(node));
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
     case 'no-quorum':
-      return { text: text.noQuorum, why: events.noQuorumWhy(headline.up, of, needed) };
+      return { text: text.noQuorum, why: events.upWhy(headline.up, of, needed) };
     case 'prepare': {
       const { node, ballot, promises, preempted } = headline;
       return {
@@ -47,14 +54,6 @@ export function describePaxos(run: NarratedRun): ExplainedSentence {
       };
     case 'chosen':
       return { text: events.chosen(quoteUserText(headline.value)), why: text.chosenWhy(headline.votes, of) };
-    case 'crashed':
-    case 'restarted': {
-      const { kind, nodes, up, chosen } = headline;
-      return {
-        text: events[kind](nodes.map(name)),
-        why: chosen === null ? events.upWhy(up, of, needed) : text.stays(quoteUserText(chosen)),
-      };
-    }
   }
 }
 

@@ -15,17 +15,17 @@ test('every Paxos headline matches the actual state of the simulated nodes', () 
   const headlineKinds = new Set<string>();
   checkNarrationInSimulations('paxos', seeds, ({ seed, narration, when, voters, recent }) => {
     const quorum = { voters, needed: majority(voters.length) };
-    const headline = computePaxosHeadline(narration, quorum, when.seenMs);
+    const headline = computePaxosHeadline(narration, quorum);
     headlineKinds.add(headline.kind);
     if (!recent.some((truth) => isTrue(headline, truth)))
       expect({ seed, when, headline, recent }).toBe('true');
   });
   if (isSweep) return;
-  for (const kind of ['prepare', 'proposes', 'chosen', 'crashed']) expect(headlineKinds).toContain(kind);
+  for (const kind of ['prepare', 'proposes', 'chosen']) expect(headlineKinds).toContain(kind);
 });
 
 test('does not report a lost quorum before the first trace event', () => {
-  expect(computePaxosHeadline(emptyNarration, { voters: ['a', 'b', 'c'], needed: 2 }, 0).kind).toBe('idle');
+  expect(computePaxosHeadline(emptyNarration, { voters: ['a', 'b', 'c'], needed: 2 }).kind).toBe('idle');
 });
 
 function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
@@ -62,12 +62,5 @@ function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
       return votes(({ value }) => value.text === headline.value) > 0;
     case 'chosen':
       return isChosen(headline.value) && headline.votes >= headline.needed;
-    case 'crashed':
-    case 'restarted':
-      return (
-        headline.nodes.every((node) => (nodes.get(node) === null) === (headline.kind === 'crashed')) &&
-        acceptors.length === headline.up &&
-        (headline.chosen === null || isChosen(headline.chosen))
-      );
   }
 }

@@ -1,10 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { QuorumConfig } from '../../model/membership/voters.js';
-import {
-  type CrashedOrRestartedNodes,
-  findNodesStillAffectedByEvent,
-  headlineDisplayDurationMs,
-} from '../../model/narration/current-state.js';
 import type { Narration } from '../../model/narration/narration-state.js';
 import {
   getPaxosNodeState,
@@ -49,21 +44,15 @@ export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
   | BallotProgress
   | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
-  | (CrashedOrRestartedNodes & { readonly up: number; readonly chosen: string | null })
 );
 
 type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: PaxosNodeState | null };
 
 /**
- * Returns the headline for single-decree Paxos. In order of priority, it reports a recent crash or restart,
- * the chosen value, the lack of a quorum, or the progress of the highest ballot. `nowMs` is on this tab's
- * clock.
+ * Returns the headline for single-decree Paxos. In order of priority, it reports the chosen value,
+ * the lack of a quorum, or the progress of the highest ballot.
  */
-export function computePaxosHeadline(
-  narration: Narration,
-  quorum: QuorumConfig,
-  nowMs: number,
-): PaxosHeadline {
+export function computePaxosHeadline(narration: Narration, quorum: QuorumConfig): PaxosHeadline {
   const acceptors = acceptorsOf(narration, quorum);
   const up = acceptors.filter(({ isUp }) => isUp).length;
   const needed = acceptors.find(({ ballots }) => ballots !== null)?.ballots?.quorum ?? quorum.needed;
@@ -73,15 +62,6 @@ export function computePaxosHeadline(
   const accepted = findRunningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
   const chosen = findChosenValue(narration);
   const state = chosen === null ? ballotProgressOf(narration, quorum) : null;
-  const last = narration.events.at(-1);
-  const statusChange =
-    nowMs - (last?.seenMs ?? 0) < headlineDisplayDurationMs
-      ? findNodesStillAffectedByEvent(narration, last)
-      : null;
-  // A value that a crashed proposer left accepted, or that a quorum has accepted, matters more than a crash.
-  const outranksCrash = state?.kind === 'accepted' || (state?.kind === 'proposes' && state.votes >= needed);
-  if (statusChange !== null && (up >= needed || chosen !== null) && !outranksCrash)
-    return { ...counts, ...statusChange, up, chosen: chosen?.text ?? null };
   if (chosen !== null) {
     const { text: value, by } = chosen;
     // A majority accepted the value, even if some of those acceptors are down now.

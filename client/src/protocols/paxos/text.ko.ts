@@ -144,6 +144,5 @@ export const paxosBallots: typeof ballotsText.value = {
     acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
     chosenWhy: (votes, of) =>
       `${of}개 중 ${votes}개가 수락해 정족수를 채웠습니다. 이후 어떤 제안도 이 값을 바꾸지 못합니다.`,
-    stays: (value) => `선택된 값 ${appendKoreanParticle(`“${value}”`, '은/는')} 그대로입니다.`,
   },
 };

@@ -154,6 +154,5 @@ export const ballotsText = defineText('paxosBallots', {
     acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
     chosenWhy: (votes: number, of: number) =>
       `A quorum (${votes} of ${of}) accepted it. Later proposals can’t change it.`,
-    stays: (value: string) => `“${value}” remains chosen.`,
   },
 });

@@ -106,7 +106,6 @@ export const pbft: typeof pbftText.value = {
     noLeaderNow: '지금은 프라이머리가 없습니다.',
     epoch: '뷰',
     pauseAtVote: 'VIEW-CHANGE가 집계될 때',
-    waitsForLeader: '대기: 아직 프라이머리 없음',
     epochLabel: (epoch) => `뷰 ${epoch}`,
     electedLabel: (node) => `${node} 프라이머리`,
     elected: (node) => `${appendKoreanParticle(node, '이/가')} 프라이머리입니다.`,
@@ -119,14 +118,7 @@ export const pbft: typeof pbftText.value = {
         : `프라이머리 ${appendKoreanParticle(primary, '은/는')} 백업 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
     noLeader: '프라이머리가 없습니다.',
     leaderCrashed: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
-    leaderOffline: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.`,
-    pendingWhy: {
-      paused: '클러스터가 일시정지되었습니다.',
-      'no-majority': '동작 중인 레플리카가 정족수(quorum)에 못 미칩니다.',
-      'no-leader': '뷰 변경으로 새 프라이머리가 정해지면 커밋할 수 있습니다.',
-    },
-    commandsWaitForLeader: '프라이머리가 없습니다. 명령은 뷰 변경이 끝날 때까지 대기합니다.',
-    leaderlessPartition: '프라이머리가 없는',
+    leaderSilent: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     partitionMinority: '프라이머리를 소수 파티션에 두기',
@@ -250,9 +242,8 @@ export const pbftSequences: typeof sequencesText.value = {
   youLack: (sequence) =>
     `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다른 레플리카에 요청하고 있습니다.`,
   loneViewChange: (who) =>
-    `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀔 때까지 투표 없이 실행만 합니다.`,
-  ownLoneViewChange: (primary) =>
-    `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 커밋된 요청은 계속 실행하고, 투표는 다음 뷰 변경 뒤에 다시 합니다.`,
+    `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 홀로 뷰 변경을 시작해, 프라이머리가 바뀔 때까지 투표하지 못합니다.`,
+  loneViewChangeWhy: '한번 떠난 뷰로는 돌아갈 수 없지만, 다른 노드가 커밋한 요청은 계속 실행합니다.',
   lacksShort: (sequence) => `${formatNumber(sequence)}번 대기 중`,
   conflictShort: '다른 요청을 받음',
 };

@@ -114,7 +114,6 @@ export const pbftText = defineText('pbft', {
     noLeaderNow: 'There is no primary.',
     epoch: 'view',
     pauseAtVote: 'a VIEW-CHANGE is counted',
-    waitsForLeader: 'pending: no primary yet',
     epochLabel: (epoch) => `view ${epoch}`,
     electedLabel: (node) => `primary ${node}`,
     elected: (node) => `${node} is the primary.`,
@@ -126,14 +125,7 @@ export const pbftText = defineText('pbft', {
         : `The primary, ${primary}, reaches only ${up - 1} of ${of - 1} backups.`,
     noLeader: 'There is no primary.',
     leaderCrashed: (node) => `The primary, ${node}, has crashed.`,
-    leaderOffline: (node) => `The primary, ${node}, went offline.`,
-    pendingWhy: {
-      paused: 'The cluster is paused.',
-      'no-majority': 'Too few replicas are up to form a quorum.',
-      'no-leader': 'It can commit after a view change installs a new primary.',
-    },
-    commandsWaitForLeader: 'There is no primary. Your commands wait for a view change.',
-    leaderlessPartition: 'a partition with no primary',
+    leaderSilent: (node) => `The primary, ${node}, is not responding.`,
     groupLeader: (name, view) => `Primary ${name}, ${view}`,
     groupNoLeader: (view) => `No primary, ${view}`,
     partitionMinority: 'Partition the primary into a minority',
@@ -257,10 +249,10 @@ export const sequencesText = defineText('pbftSequences', {
     `${who} is missing sequence number ${formatNumber(sequence)} and is asking the other replicas for it.`,
   youLack: (sequence: number) =>
     `You are missing sequence number ${formatNumber(sequence)} and are asking the other replicas for it.`,
-  loneViewChange: (who: readonly string[]) =>
-    `${summarizeNames(who)} started a view change without a quorum, and will only execute, not vote, until the primary changes.`,
-  ownLoneViewChange: (primary: string) =>
-    `The others still follow ${primary}. You execute what they commit, and vote again after the next view change.`,
+  loneViewChange: (who: readonly string[] | null) =>
+    `${who === null ? 'You' : summarizeNames(who)} started a view change alone, and can’t vote until the primary changes.`,
+  loneViewChangeWhy:
+    'A replica never returns to a view that it has left, but it still executes what the others commit.',
   lacksShort: (sequence: number) => `waiting for no. ${formatNumber(sequence)}`,
   /** Labels a replica to which an equivocating primary sent another batch than to the rest. */
   conflictShort: 'got another request',

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { epochColourIndex, messageColourIndex } from '../../model/layout/diagram-style.js';
 import { findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
 import { applyEventsToViewState, newNodeView } from '../../model/view-state/reduce.js';
-import { emptyViewState, findCurrentLeader } from '../../model/view-state/state.js';
+import { emptyViewState, findCurrentLeader, findLatestLedEpoch } from '../../model/view-state/state.js';
 import { getProtocolView, protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
@@ -52,7 +52,7 @@ describe('display of PBFT views', () => {
     } as const;
     const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
     expect(findCurrentLeader(view)).toBe('a');
-    const known = { tab: undefined, isCut: false, leader: findCurrentLeader(view) };
+    const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view) };
     expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
     expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
   });

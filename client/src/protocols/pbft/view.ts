@@ -7,6 +7,7 @@ import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 import { pbftFigure } from './figure.js';
+import { describeLoneViewChange } from './lone-view-change.js';
 import { logPhaseChange } from './phase-changes.js';
 import { isViewChanging } from './phases.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
@@ -100,4 +101,5 @@ export const pbftView: ProtocolView = {
       remark: missing === null ? undefined : describeCause(missing),
     };
   },
+  describeStalledNodes: describeLoneViewChange,
 };

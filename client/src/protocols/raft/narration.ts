@@ -12,7 +12,7 @@ import {
   type HeadlineRules,
   type LeaderChange,
 } from '../common/log/headline.js';
-import type { NarratedRun } from '../protocol-view.js';
+import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
 import { type RaftElectionStep, raftText } from './text.js';
 
 /** The codes of the `note` trace events that are kept so that the headline can explain an election. */
@@ -92,11 +92,7 @@ export function explainHeadline(run: NarratedRun, headline: Headline): string | 
   const isElection = headline.kind === 'leader-change';
   if (!isElection && headline.kind !== 'elected' && headline.kind !== 'leaderless') return null;
   const isContested = isElection && (headline.step === 'election' || headline.step === 'split-vote');
-  return (
-    explainRemovedCandidate(run) ??
-    (isContested ? null : explainStepDown(run)) ??
-    (headline.kind === 'elected' ? explainPartitionedCandidate(run, headline.epoch) : null)
-  );
+  return explainRemovedCandidate(run) ?? (isContested ? null : explainStepDown(run));
 }
 
 /** Explains the disruption by a server that has not learned of its removal (dissertation 4.2.3). */
@@ -120,10 +116,11 @@ function explainStepDown({ state, nowMs, nameOf }: NarratedRun): string | null {
     : null;
 }
 
-function explainPartitionedCandidate({ state, nameOf }: NarratedRun, leaderTerm: number): string | null {
+/** Describes the candidates that a partition separates from the leader and its majority. */
+export function describePartitionedCandidates({ state, nameOf }: NarratedRun): ExplainedSentence | null {
   const { nodes = [], epoch = 0 } = findNodesInRole(state.narration, 'candidate') ?? {};
   const names = nodes.flatMap((node) =>
     isCutOffFromLeader(state.narration, node) ? markUpNodeName(nameOf(node)) : [],
   );
-  return names.length > 0 && epoch > leaderTerm ? raftText.value.partitionedCandidates(names, epoch) : null;
+  return names.length > 0 ? { text: raftText.value.partitionedCandidates(names, epoch), why: '' } : null;
 }

@@ -2,7 +2,12 @@ import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { raftFigure } from './figure.js';
-import { explainHeadline, keepElectionNotes, raftHeadlineRules } from './narration.js';
+import {
+  describePartitionedCandidates,
+  explainHeadline,
+  keepElectionNotes,
+  raftHeadlineRules,
+} from './narration.js';
 import { raftText } from './text.js';
 
 export const raftView: ProtocolView = {
@@ -50,6 +55,7 @@ export const raftView: ProtocolView = {
     explainHeadline,
     impliedRole: 'follower',
   }),
+  describeStalledNodes: describePartitionedCandidates,
   paperInvariants: {
     figure: 3,
     names: [

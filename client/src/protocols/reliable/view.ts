@@ -1,7 +1,7 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
-import type { ExplainedSentence, NarratedRun, ProtocolView } from '../protocol-view.js';
+import type { NarratedRun, ProtocolView, Report } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
@@ -28,7 +28,7 @@ export function getSuspects(observation: Observation | null | undefined): readon
 }
 
 /** Names the suspected nodes. Returns null if there are none, or if there is a broadcast to describe instead. */
-function describeSuspicions({ state, nameOf }: NarratedRun): ExplainedSentence | null {
+function describeSuspicions({ state, nameOf }: NarratedRun): Report | null {
   const running = [...state.nodes.values()].filter(({ nodeState }) => nodeState === 'running');
   // A node's report is untrusted, and could put any text in the headline.
   const reported = running.flatMap(({ observation }) => getSuspects(observation));
@@ -36,5 +36,5 @@ function describeSuspicions({ state, nameOf }: NarratedRun): ExplainedSentence |
   if (suspects.size === 0 || state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
   const names = [...suspects].map(nameOf).toSorted().map(markUpNodeName);
-  return { text: text.suspected(names), why: text.suspectedWhy };
+  return { text: text.suspected(names), why: text.suspectedWhy, isOngoing: true };
 }

@@ -10,7 +10,7 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { restoreRejoinedVoters } from '../../features/membership/actions.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
-import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/LoneViewChangeNote.js';
+import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/lone-view-change.js';
 
 /*
  * Tests situations in which a room gets stuck and how users recover from them, with whole

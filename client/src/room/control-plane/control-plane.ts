@@ -84,6 +84,7 @@ export class ControlPlane {
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
+        this.#context.reachability.recordLinkDown(peer, reason);
         reachability.peers.delete(peer);
         this.#outOfScope.delete(peer);
         this.overlay.peer(peer, false);

@@ -46,6 +46,7 @@ export type OwnRecordDependencies = {
     | 'isConfirmed'
     | 'isInScope'
     | 'isSilent'
+    | 'hasVanished'
   >;
 };
 

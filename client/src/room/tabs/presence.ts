@@ -298,6 +298,7 @@ export class TabPresenceTracker {
       ...(record.extra && { extra: true }),
       link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
       presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
+      ...(!record.left && reachability.hasVanished(id) && { vanished: true }),
       nodeState: this.#nodeStateOf(record),
       hidden,
       browser,

@@ -1,8 +1,8 @@
-import type { NodeId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { RoomInfo } from '../../api/types.js';
-import type { LinkInfo, Mesh } from '../../net/index.js';
+import type { LinkDownReason, LinkInfo, Mesh } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { maxFullMeshSize } from './link-limits.js';
 import { maxTabs, type Roster, type TabRecord } from './roster.js';
@@ -43,6 +43,8 @@ export class Reachability {
   #members: readonly Member[] = [];
   /** The records that tabs had when their links fell silent. */
   readonly #silentRecords = new WeakSet<TabRecord>();
+  /** The tabs whose latest link ended because their page closed. */
+  readonly #closed = new Set<NodeId>();
   /** The present tabs that are in scope, other than this one. */
   present: ReadonlySet<NodeId> = new Set();
   /** The present tabs that are reachable over links. */
@@ -166,6 +168,18 @@ export class Reachability {
     const record = this.#context.roster.get(node);
     if (record !== undefined && this.#silentRecords.has(record)) return true;
     return !this.reachable.has(node) && this.hasFailedLink(node);
+  }
+
+  /** Records why the link to a tab has gone down. */
+  recordLinkDown(node: NodeId, reason: LinkDownReason): void {
+    if (reason === 'crashed') this.#closed.add(node);
+    else this.#closed.delete(node);
+    evictOldest(this.#closed, maxTabs);
+  }
+
+  /** Returns whether a tab is absent although this tab has not seen it close. */
+  hasVanished(node: NodeId): boolean {
+    return !this.isPresent(node) && !this.#closed.has(node);
   }
 
   /** The number of present tabs, including this one. */

@@ -165,7 +165,7 @@ export const nodeStateText = defineText('nodeState', {
   leader: 'leader',
   'stale-leader': 'stale leader',
   cut: 'partitioned',
-  silent: 'silent',
+  silent: 'not responding',
   crashed: 'crashed',
   left: 'left',
   stopped: 'stopped',

@@ -72,12 +72,8 @@ function isTrue(
   switch (headline.kind) {
     case 'idle':
       return running.every(({ detail }) => detail['delivered'] === 0);
-    case 'crashed':
-    case 'restarted':
-      return (
-        headline.nodes.every((node) => (nodes.get(node) === null) === (headline.kind === 'crashed')) &&
-        running.length === headline.up
-      );
+    case 'all-down':
+      return running.length === 0;
     default: {
       const { has, of, origin } = headline;
       const delivered = [...nodes].filter(([node, state]) => state !== null && hasDelivered(node, origin));

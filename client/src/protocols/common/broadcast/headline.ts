@@ -1,9 +1,4 @@
 import type { MessageId } from '@quorate/shared/trace';
-import {
-  type CrashedOrRestartedNodes,
-  findNodesStillAffectedByEvent,
-  headlineDisplayDurationMs,
-} from '../../../model/narration/current-state.js';
 import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
 
 /**
@@ -24,7 +19,7 @@ export type BroadcastHeadline =
          */
         | { readonly kind: 'partially-delivered' }
       ))
-  | (CrashedOrRestartedNodes & { readonly up: number });
+  | { readonly kind: 'all-down' };
 
 export type BroadcastHeadlineInput = {
   /** True if only the sender transmits a message. */
@@ -39,15 +34,15 @@ export type BroadcastHeadlineInput = {
 const crashSettleMs = 1_000;
 
 /**
- * Returns the one-sentence status to show on screen for a broadcast protocol. It reports a recent crash or
- * restart, or else how many nodes have delivered the latest message. `nowMs` is on this tab's clock.
+ * Returns the one-sentence status to show on screen for a broadcast protocol. It reports how many nodes
+ * have delivered the latest message. `nowMs` is on this tab's clock.
  */
 export function computeBroadcastHeadline(
   narration: Narration,
   context: BroadcastHeadlineInput,
   nowMs: number,
 ): BroadcastHeadline {
-  const { members, broadcasts, events } = narration;
+  const { members, broadcasts } = narration;
   const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
   const last = [...broadcasts.values()].at(-1);
   const counted = last && {
@@ -58,17 +53,10 @@ export function computeBroadcastHeadline(
   };
   if (last !== undefined && counted !== undefined && isPartiallyDelivered(narration, last, context, nowMs))
     return { kind: 'partially-delivered', ...counted };
-  const isIncomplete = counted !== undefined && counted.has < counted.of;
-  const lastEvent = events.at(-1);
-  // With no node running, "all have delivered it" would be true only vacuously.
-  const statusChange =
-    running.length === 0 || nowMs - (lastEvent?.seenMs ?? 0) < headlineDisplayDurationMs
-      ? findNodesStillAffectedByEvent(narration, lastEvent)
-      : null;
-  if (statusChange !== null && !(isIncomplete && statusChange.nodes.includes(counted.origin)))
-    return { ...statusChange, up: running.length };
   if (counted === undefined) return { kind: 'idle' };
-  if (!isIncomplete) return { kind: 'delivered-by-all', ...counted };
+  // With no node running, "all have delivered it" would be true only vacuously.
+  if (running.length === 0) return { kind: 'all-down' };
+  if (counted.has === counted.of) return { kind: 'delivered-by-all', ...counted };
   return { kind: 'spreading', ...counted, isSenderDown: members.get(counted.origin)?.isUp === false };
 }
 

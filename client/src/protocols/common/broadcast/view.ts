@@ -14,15 +14,8 @@ import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { combineText, type ProtocolSpecificText } from '../../protocol-text.js';
-import type {
-  ExplainedSentence,
-  NarratedRun,
-  NodeStatus,
-  ProtocolView,
-  StoredTable,
-} from '../../protocol-view.js';
+import type { NarratedRun, NodeStatus, ProtocolView, Report, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
-import { eventText } from '../text.js';
 import { broadcastFigure } from './figure.js';
 import { computeBroadcastHeadline } from './headline.js';
 import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
@@ -108,7 +101,7 @@ function describeReceiver({ id, node, look }: Member, { narration }: ViewState):
   return { number, isPending: !hasDelivered && isNodeShownAsRunning(look), role, tint: hasDelivered ? 1 : 0 };
 }
 
-function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed: boolean): ExplainedSentence {
+function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed: boolean): Report {
   const text = broadcastText.value;
   const { narration, flights } = run.state;
   const headline = computeBroadcastHeadline(narration, { isNeverRelayed, inFlight: flights }, run.nowMs);
@@ -116,25 +109,29 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
-    case 'crashed':
-    case 'restarted':
-      return { text: eventText.value[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
+    case 'all-down':
+      return { text: text.allDown, why: '', isOngoing: true };
   }
-  const { has, of } = headline;
-  const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
-  switch (headline.kind) {
-    case 'spreading':
-      return headline.isSenderDown
-        ? { text: text.senderCrashed(by, message, has, of), why: own.senderCrashedWhy }
-        : { text: text.spreads(message, has, of), why: own.spreadsWhy(by) };
-    case 'delivered-by-all':
-      return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
-    case 'partially-delivered':
-      return {
+  const { has, of, origin } = headline;
+  const [by, message] = [name(origin), quoteUserText(headline.text)];
+  if (headline.kind === 'delivered-by-all')
+    return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
+  const isOngoing = true;
+  if (run.wasSilent(origin) || (headline.kind === 'spreading' && !headline.isSenderDown))
+    return { text: text.spreads(message, has, of), why: own.spreadsWhy(by), isOngoing };
+  return headline.kind === 'spreading'
+    ? {
+        text: text.senderCrashed(by, message, has, of),
+        why: own.senderCrashedWhy,
+        isOngoing,
+        crashedNode: origin,
+      }
+    : {
         text: text.crashedMidBroadcast(by, message, has, of - has),
         why: own.neverDeliveredWhy ?? own.senderCrashedWhy,
+        isOngoing,
+        crashedNode: origin,
       };
-  }
 }
 
 /** Maximum number of broadcasts to track. The oldest are evicted first. */

@@ -4,7 +4,7 @@ import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
 import type { ConsensusText } from '../consensus.js';
-import { describeEquivocation } from '../describe-event.js';
+import { describeLostLeader } from '../describe-event.js';
 import { eventText } from '../text.js';
 import type { Headline } from './headline.js';
 import { logText } from './text.js';
@@ -41,7 +41,7 @@ export function describeHeadline<Step extends string>(
     case 'elected': {
       const leader = name(headline.node);
       return {
-        text: wording.elected(leader),
+        text: headline.node === run.self ? events.own.elected(wording.leader) : wording.elected(leader),
         why: own.electedWhy(leader, headline.epoch, headline.votes, of),
       };
     }
@@ -54,23 +54,36 @@ export function describeHeadline<Step extends string>(
     case 'no-quorum':
       return headline.up === 0
         ? { text: text.allDown, why: wording.allDownWhy(run.state.narration.committed.size) }
-        : { text: events.noQuorum, why: events.noQuorumWhy(headline.up, of, needed) };
+        : { text: events.noQuorum(headline.up, of, needed), why: '' };
     case 'leaderless':
-      return { text: describeLostLeader(run, headline.crashed), why: own.noLeaderWhy };
-    case 'uncommitted':
-    case 'voting': {
-      const count = headline.kind === 'voting' ? headline.votes : headline.holders;
       return {
-        text: wording.notCommitted(...quote(headline.entry)),
-        why: wording.notCommittedWhy(count, of, needed),
+        text: headline.crash === null ? wording.noLeader : describeLostLeader(run, headline.crash),
+        why: own.noLeaderWhy,
+      };
+    case 'uncommitted': {
+      const { node, entry, holders } = headline;
+      const [leader, word] = [node === run.self ? null : name(node), quoteUserText(entry.text)];
+      const isOwnEpoch = run.state.narration.members.get(node)?.epoch === entry.epoch;
+      const progress =
+        holders < needed
+          ? wording.appended(leader, word, needed - holders)
+          : wording.replicated(leader, word);
+      return {
+        // Copies alone do not commit an entry of an earlier epoch.
+        text: isOwnEpoch ? progress : wording.notCommitted(...quote(entry)),
+        why: wording.notCommittedWhy(holders, of, needed),
       };
     }
-    case 'equivocation':
-      return describeEquivocation(run, headline);
+    case 'voting':
+      return { text: text.voting(quoteUserText(headline.entry.text), needed - headline.votes), why: '' };
     case 'committed': {
       const { entry, count, holders, isRetry } = headline;
       const why = count === 1 ? wording.committedWhy(holders, of, needed) : wording.committedInARow(count);
-      return { text: wording.committed(...quote(entry)), why: isRetry ? wording.committedOnRetry : why };
+      const sentence =
+        entry.author === run.self
+          ? wording.ownCommitted(quoteUserText(entry.text))
+          : wording.committed(...quote(entry));
+      return { text: sentence, why: isRetry ? wording.committedOnRetry : why };
     }
     case 'overwritten':
       return {
@@ -84,12 +97,6 @@ export function describeHeadline<Step extends string>(
         text: events.deduplicated(...quote(headline.entry)),
         why: text.deduplicatedWhy(headline.original.index, headline.entry.index),
       };
-    case 'crashed': {
-      const crashed = areTabsAbsent(run, headline.nodes) ? text.offline : events.crashed;
-      return { text: crashed(headline.nodes.map(name)), why: events.upWhy(headline.up, of, needed) };
-    }
-    case 'restarted':
-      return { text: events.restarted(headline.nodes.map(name)), why: text.restartedWhy };
   }
 }
 
@@ -106,19 +113,4 @@ function describeTwoLeaders(run: NarratedRun, node: NodeId, stale: NodeId): Expl
     text: wording.twoLeaders(newer, older),
     why: logText.value.headline.twoLeadersWhy(older, epochOf(stale), epochOf(node)),
   };
-}
-
-function describeLostLeader(run: NarratedRun, crashed: NodeId | null): string {
-  const { wording } = run.text;
-  if (crashed === null) return wording.noLeader;
-  const describe = areTabsAbsent(run, [crashed]) ? wording.leaderOffline : wording.leaderCrashed;
-  return describe(markUpNodeName(run.nameOf(crashed)));
-}
-
-/**
- * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
- * crashed on purpose.
- */
-function areTabsAbsent(run: NarratedRun, nodes: readonly NodeId[]): boolean {
-  return nodes.every((node) => run.tabOf(node)?.presence === 'crashed');
 }

@@ -2,7 +2,7 @@ import { emptyLogObservation, type Observation, serverInstanceName } from '@quor
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
-import { applyTraceEvent, markNodeCrashed } from '../../../model/narration/narration.js';
+import { applyTraceEvent } from '../../../model/narration/narration.js';
 import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
 import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { findRecentStepDown, raftHeadlineRules } from '../../raft/narration.js';
@@ -31,29 +31,6 @@ test('the headline reports an election instead of the old leader once there is a
     nodes: ['n2'],
     epoch: 7,
   });
-});
-
-test('the headline does not report the crash of a node that is no longer a voter', () => {
-  const narration = narrationOf({
-    n1: ['leader', 5],
-    n2: ['follower', 5],
-    n3: ['follower', 5],
-    n4: ['follower', 5],
-  });
-  const gone = markNodeCrashed(narration, 'n4', { atMs: 0, seenMs: 0 });
-  expect(
-    computeHeadline(raftHeadlineRules, gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind,
-  ).toBe('crashed');
-  expect(computeHeadline(raftHeadlineRules, gone, quorum, lateMs)?.kind).toBe('elected');
-});
-
-test('the headline returns to the leader if a page learns late of a crash in an earlier term', () => {
-  const narration = narrationOf({ n1: ['leader', 5], n2: ['leader', 6], n3: ['follower', 6] });
-  const getKind = (crashed: Narration, nowMs: number) =>
-    computeHeadline(raftHeadlineRules, crashed, quorum, nowMs)?.kind;
-  const gone = markNodeCrashed(narration, 'n1', { atMs: 0, seenMs: 0 });
-  expect(getKind(gone, 1_000)).toBe('crashed');
-  expect(getKind(gone, headlineDisplayDurationMs)).toBe('elected');
 });
 
 test("the headline keeps reporting an overwritten entry for a few seconds, even if the client's retry commits at once", () => {

@@ -6,37 +6,35 @@ import {
   type SubmittedCommand,
 } from '../../../model/narration/command-entry.js';
 import {
-  type CrashedOrRestartedNodes,
   doesEventStillDescribeCluster,
   findLeaders,
-  findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
+  isProgressEvent,
 } from '../../../model/narration/current-state.js';
 import { isEntryRetried, isReportedAsRetry } from '../../../model/narration/log-entries.js';
 import type { Narration } from '../../../model/narration/narration-state.js';
-import type { ReceivedProposal } from '../../../model/narration/proposals.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 
 /**
  * The one-sentence summary shown at the top of the screen, with the data for its explanation. `up` counts the
  * running voters, and `holders` counts the voters that store the entry.
  */
-export type Headline<Step extends string = string> =
+export type Headline<Step extends string = string> = { readonly seenMs?: number } & (
   | { readonly kind: 'elected'; readonly node: NodeId; readonly epoch: number; readonly votes: number }
   /** Two nodes act as leader: `stale` is the old leader, which has not yet learned of the newer epoch. */
   | { readonly kind: 'two-leaders'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
   | { readonly kind: 'no-quorum'; readonly up: number }
-  | { readonly kind: 'leaderless'; readonly crashed: NodeId | null }
+  | { readonly kind: 'leaderless'; readonly crash: { readonly node: NodeId; readonly atMs: number } | null }
   | (LeaderChange<Step> & { readonly kind: 'leader-change' })
-  | { readonly kind: 'uncommitted'; readonly entry: CommandLogEntry; readonly holders: number }
-  /** A command has been collecting votes for a while. */
-  | { readonly kind: 'voting'; readonly entry: SubmittedCommand; readonly votes: number }
-  /** `node` has equivocated: it sent conflicting proposals to two other nodes. */
+  /** The leader `node` stores an entry that is not known to be committed. */
   | {
-      readonly kind: 'equivocation';
+      readonly kind: 'uncommitted';
       readonly node: NodeId;
-      readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
+      readonly entry: CommandLogEntry;
+      readonly holders: number;
     }
+  /** A command is collecting votes. */
+  | { readonly kind: 'voting'; readonly entry: SubmittedCommand; readonly votes: number }
   /**
    * An entry has been committed. `isRetry` is true if the client resubmitted the command after an earlier
    * entry for it was not committed.
@@ -55,7 +53,7 @@ export type Headline<Step extends string = string> =
       readonly isRetried: boolean;
     }
   | Extract<TimelineEvent, { readonly kind: 'retried' | 'deduplicated' }>
-  | (CrashedOrRestartedNodes & { readonly up: number });
+);
 
 /** An attempt to replace the leader: `nodes` are at the same `step` of it, in the same epoch. */
 export type LeaderChange<Step extends string = string> = {
@@ -67,7 +65,7 @@ export type LeaderChange<Step extends string = string> = {
   readonly epoch: number;
   /**
    * Whether the headline reports this attempt even while some node still acts as leader. With `newer-epoch`,
-   * it does so only if the attempt's epoch is higher than the leader's and that leader was not just elected.
+   * it does so only if the attempt's epoch is higher than the leader's.
    */
   readonly overridesLeader: 'never' | 'newer-epoch' | 'always';
 };
@@ -105,7 +103,7 @@ export function findNodesInRole(
 
 /**
  * Returns the one-sentence status to show on screen for a log-based protocol, or null if there is nothing to
- * report. A newly elected leader comes first, then anything that blocks commits, then the latest event.
+ * report. Anything that blocks all commits comes first, and then the latest progress.
  * `nowMs` is on this tab's clock.
  */
 export function computeHeadline<Step extends string>(
@@ -117,32 +115,21 @@ export function computeHeadline<Step extends string>(
   // Ignore nodes that are no longer voters.
   const members = new Map([...fullNarration.members].filter(([node]) => voters.includes(node)));
   const narration = { ...fullNarration, members };
+  if (members.size === 0) return null;
+  const up = voters.filter((node) => members.get(node)?.isUp).length;
+  if (up < needed) return { kind: 'no-quorum', up };
   const leaders = findLeaders(narration);
-  const up = voters.filter((node) => narration.members.get(node)?.isUp).length;
-  const elected = narration.events.findLast((event) => event.kind === 'elected' && event.node === leaders[0]);
-  // Keep showing two rival leaders until one of them commits an entry.
-  const hasRivalLeaders = leaders.length > 1 && narration.events.at(-1)?.kind !== 'committed';
-  const change = rules.findLeaderChange(narration, { voters, needed });
-  const isNewlyElected =
-    elected !== undefined && (hasRivalLeaders || nowMs - elected.seenMs < headlineDisplayDurationMs);
-  if (isNewlyElected && change?.overridesLeader !== 'always')
-    return leaderHeadline(rules, narration, leaders);
-  if (members.size > 0 && up < needed) return { kind: 'no-quorum', up };
   const [leader] = leaders;
-  if (change !== null && (leader === undefined || overrides(change, members.get(leader)?.epoch ?? 0)))
-    return { ...change, kind: 'leader-change' };
+  const change = rules.findLeaderChange(narration, { voters, needed });
+  if (change !== null && (leader === undefined || overrides(change, members.get(leader)?.epoch ?? 0))) {
+    const seenMs = Math.max(...change.nodes.map((node) => members.get(node)?.roleSeenMs ?? 0));
+    return { ...change, kind: 'leader-change', seenMs };
+  }
   if (leader === undefined) return leaderlessHeadline(narration);
-  const late = [...narration.uncommitted.values()].findLast(
-    (entry) => nowMs - entry.seenMs >= headlineDisplayDurationMs && isStoredOnRunningNode(narration, entry),
-  );
   const last = latestRelevantEvent(narration, leaders, nowMs);
-  const voting = rules
-    .findCommandsInVoting?.(narration)
-    .find(({ seenMs }) => nowMs - seenMs >= headlineDisplayDurationMs);
-  if (voting !== undefined && voting.seenMs + headlineDisplayDurationMs > (last?.seenMs ?? 0))
-    return { kind: 'voting', entry: voting.command, votes: voting.votes };
-  if (late !== undefined && late.seenMs + headlineDisplayDurationMs > (last?.seenMs ?? 0))
-    return { kind: 'uncommitted', entry: late, holders: countHolders(narration, voters, late) };
+  const pending = findPendingCommand(rules, narration, leaders);
+  const isRecent = last !== undefined && nowMs - last.seenMs < headlineDisplayDurationMs;
+  if (pending !== null && (!isRecent || (pending.isNew && pending.seenMs >= last.seenMs))) return pending;
   switch (last?.kind) {
     case 'committed':
       return {
@@ -150,7 +137,7 @@ export function computeHeadline<Step extends string>(
         entry: last.entry,
         count: last.count,
         // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
-        holders: Math.max(needed, countHolders(narration, voters, last.entry)),
+        holders: Math.max(needed, countHolders(narration, last.entry)),
         isRetry: isReportedAsRetry(narration, last.entry),
       };
     case 'overwritten':
@@ -163,13 +150,31 @@ export function computeHeadline<Step extends string>(
     case 'retried':
     case 'deduplicated':
       return last;
-    case 'equivocation':
-      return { kind: 'equivocation', node: last.node, proposals: last.proposals };
-    default: {
-      const statusChange = findNodesStillAffectedByEvent(narration, last);
-      return statusChange === null ? leaderHeadline(rules, narration, leaders) : { ...statusChange, up };
-    }
+    default:
+      return leaderHeadline(rules, narration, leaders);
   }
+}
+
+/** Returns the newest command that a leader is trying to commit. `isNew` is false for a client's retry. */
+function findPendingCommand(
+  rules: HeadlineRules,
+  narration: Narration,
+  leaders: readonly NodeId[],
+): (Headline<never> & { readonly seenMs: number; readonly isNew: boolean }) | null {
+  const voting = rules.findCommandsInVoting?.(narration).at(-1);
+  if (voting !== undefined)
+    return { kind: 'voting', entry: voting.command, votes: voting.votes, seenMs: voting.seenMs, isNew: true };
+  const { members, uncommitted } = narration;
+  for (const entry of [...uncommitted.values()].reverse()) {
+    const node = leaders.find((leader) => {
+      const observation = members.get(leader)?.observation ?? null;
+      return observation !== null && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
+    });
+    if (node === undefined) continue;
+    const [holders, isNew] = [countHolders(narration, entry), !isReportedAsRetry(narration, entry)];
+    return { kind: 'uncommitted', node, entry, holders, seenMs: entry.seenMs, isNew };
+  }
+  return null;
 }
 
 /**
@@ -181,14 +186,8 @@ function latestRelevantEvent(
   leaders: readonly NodeId[],
   nowMs: number,
 ): TimelineEvent | undefined {
-  const getEpoch = (node = ''): number => narration.members.get(node)?.epoch ?? 0;
-  // A page that has just joined can learn of a crash after the election that followed it.
-  const isOldCrash = (event: TimelineEvent): boolean =>
-    event.kind === 'crashed' &&
-    nowMs - event.seenMs >= headlineDisplayDurationMs &&
-    event.nodes.every((node) => getEpoch(node) < getEpoch(leaders[0]));
   const current = narration.events.filter(
-    (event) => !isOldCrash(event) && doesEventStillDescribeCluster(narration, leaders, event),
+    (event) => isProgressEvent(event) && doesEventStillDescribeCluster(narration, leaders, event),
   );
   const before = current.findLast(({ kind }) => kind !== 'retried' && kind !== 'committed');
   const isRecentOverwrite =
@@ -213,28 +212,19 @@ function overrides({ overridesLeader, epoch }: LeaderChange, leaderEpoch: number
   return overridesLeader === 'always' || (overridesLeader === 'newer-epoch' && epoch > leaderEpoch);
 }
 
-function leaderlessHeadline({ members, events }: Narration): Headline<never> | null {
-  if (members.size === 0) return null;
+function leaderlessHeadline({ members, events }: Narration): Headline<never> {
   const last = events.findLast(
     (event) => event.kind === 'elected' || (event.kind === 'crashed' && event.leader !== null),
   );
-  const leader = last?.kind === 'crashed' ? last.leader : null;
-  return { kind: 'leaderless', crashed: members.get(leader ?? '')?.isUp === false ? leader : null };
+  if (last?.kind !== 'crashed' || last.leader === null || members.get(last.leader)?.isUp !== false)
+    return { kind: 'leaderless', crash: null };
+  return { kind: 'leaderless', crash: { node: last.leader, atMs: last.atMs } };
 }
 
-/**
- * Counts the voters that store the entry. An index that a snapshot covers is committed and counts as stored.
- */
-function countHolders({ members }: Narration, voters: readonly NodeId[], entry: CommandLogEntry): number {
-  return voters.filter((node) => {
-    const observation = members.get(node)?.observation ?? null;
-    return observation !== null && hasLogEntry(observation, entry) !== false;
-  }).length;
-}
-
-/** Returns whether a running node stores the entry, so that it can still be committed. */
-function isStoredOnRunningNode({ members }: Narration, entry: CommandLogEntry): boolean {
-  return [...members.values()].some(
-    ({ isUp, observation }) => isUp && observation !== null && hasLogEntry(observation, entry) === true,
-  );
+/** Counts the nodes that store the entry. A snapshot counts only if the entry is the committed one. */
+function countHolders({ members, committed }: Narration, entry: CommandLogEntry): number {
+  return [...members.values()].filter(
+    ({ observation }) =>
+      observation !== null && (hasLogEntry(observation, entry) ?? committed.get(entry.index) === entry),
+  ).length;
 }

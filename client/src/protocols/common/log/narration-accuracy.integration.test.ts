@@ -107,16 +107,18 @@ function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeS
       return [...nodes.keys()].every((node) => !leads(node));
     case 'no-quorum':
       return states.length === headline.up;
-    case 'uncommitted':
-      return has(headline.entry) && !isCommitted(headline.entry);
+    case 'uncommitted': {
+      const { node, entry, holders } = headline;
+      const running = states.filter((state) => hasLogEntry(state, entry) === true).length;
+      // A node that is down may have a copy on its disk.
+      const isCountRight = holders >= running && holders <= running + nodes.size - states.length;
+      return leads(node) && has(entry) && isCountRight && !isCommitted(entry);
+    }
     case 'voting': {
       const executed = Math.max(...states.map(({ slots }) => slots?.executed ?? 0));
       const open = states.flatMap(({ slots }) => slots?.shown ?? []);
       return open.some(({ sequence, prepares }) => sequence > executed && prepares === headline.votes);
     }
-    // These runs have no Byzantine nodes.
-    case 'equivocation':
-      return false;
     case 'committed':
     case 'deduplicated':
       return has(headline.entry);
@@ -126,9 +128,5 @@ function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeS
       const state = nodes.get(headline.node) ?? null;
       return state !== null && hasLogEntry(state, headline.entry) === false;
     }
-    case 'crashed':
-      return headline.nodes.every((node) => nodes.get(node) === null) && states.length === headline.up;
-    case 'restarted':
-      return headline.nodes.every((node) => nodes.get(node) !== null) && states.length === headline.up;
   }
 }

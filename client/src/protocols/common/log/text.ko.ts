@@ -48,8 +48,10 @@ export const log: typeof logText.value = {
       `결과를 받지 못해 같은 명령을 다시 보냈습니다. 새 엔트리의 인덱스는 ${formatNumber(index)}입니다.`,
     deduplicatedWhy: (original, duplicate) =>
       `인덱스 ${formatNumber(original)}, ${formatNumber(duplicate)}에 두 번 있지만 세션이 중복을 걸러 한 번만 실행됩니다.`,
-    restartedWhy: '디스크에서 로그를 복구하고, 놓친 엔트리는 다른 노드에서 받습니다.',
-    offline: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 오프라인이 되었습니다.`,
+    voting: (word, missing) =>
+      missing > 0
+        ? `${appendKoreanParticle(`“${word}”`, '이/가')} 제안되었고, PREPARE가 ${missing}개 더 필요합니다.`
+        : `“${word}”의 prepare가 끝나 COMMIT을 주고받습니다.`,
   },
   contents: { 'no-op': 'no-op', session: '세션', configuration: '구성', internal: '기타', duplicate: '중복' },
   contentDescriptions: {

@@ -55,8 +55,10 @@ export const logText = defineText('log', {
       `It got no result, so it sent the command again. The new entry has index ${formatNumber(index)}.`,
     deduplicatedWhy: (original: number, duplicate: number) =>
       `It is in the log at indexes ${formatNumber(original)} and ${formatNumber(duplicate)}, but its session ensures that it is executed once.`,
-    restartedWhy: 'A node recovers its log from disk, then catches up with the others.',
-    offline: (names: readonly string[]) => `${summarizeNames(names)} went offline.`,
+    voting: (word: string, missing: number) =>
+      missing > 0
+        ? `“${word}” is proposed, and needs ${formatCount(missing, 'more PREPARE')}.`
+        : `“${word}” is prepared, and the replicas exchange COMMITs.`,
   },
   /** Labels for the entries that hold no command to execute. */
   contents: {

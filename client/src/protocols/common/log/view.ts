@@ -22,6 +22,15 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'diagra
   readonly impliedRole?: string;
 };
 
+const ongoingKinds: ReadonlySet<Headline['kind']> = new Set([
+  'no-quorum',
+  'leaderless',
+  'leader-change',
+  'two-leaders',
+  'uncommitted',
+  'voting',
+]);
+
 /** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
 export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
   const { text, trace, diagram, headline, explainHeadline, sharedText, impliedRole } = options;
@@ -43,7 +52,14 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
       const current = computeHeadline(headline, run.state.narration, run.quorum, run.nowMs);
       if (current === null) return null;
       const usual = describeHeadline(run, text.value, current);
-      return { ...usual, why: explainHeadline?.(run, current) ?? usual.why };
+      const { kind, seenMs } = current;
+      const why = explainHeadline?.(run, current) ?? usual.why;
+      return {
+        text: usual.text,
+        why,
+        isOngoing: ongoingKinds.has(kind),
+        ...(seenMs !== undefined && { seenMs }),
+      };
     },
     describeNode: (member) => ({
       ...describeVoter(text.value, member),

@@ -1,7 +1,12 @@
 import { useLayoutEffect } from 'preact/hooks';
+import { useStores } from '../../../stores/index.js';
+import { Button } from '../../../ui/Button.js';
+import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { UserText } from '../../UserText.js';
+import { dismissViolation } from '../safety/describe-violation.js';
+import { safetyText } from '../safety/text.js';
 import { useHeadline } from './choose-headline.js';
 import { narrationText } from './text.js';
 import './headline.css';
@@ -29,7 +34,29 @@ export function Headline() {
           <Sentence text={why} />
         </p>
       </div>
+      {isViolation && <ViolationButtons />}
     </section>
+  );
+}
+
+function ViolationButtons() {
+  const stores = useStores();
+  const { navigation, selection } = stores;
+  const isLarge = useIsLarge();
+  const text = safetyText.value;
+  if (navigation.isProjector) return null;
+  const showDetails = (): void => {
+    selection.inspect(null);
+    navigation.showPanel('safety');
+    if (!isLarge) navigation.overlay.value = 'panels';
+  };
+  return (
+    <>
+      <Button onClick={showDetails}>{text.details}</Button>
+      <Button kind="quiet" label={text.dismiss} title={text.dismiss} onClick={() => dismissViolation(stores)}>
+        ×
+      </Button>
+    </>
   );
 }
 

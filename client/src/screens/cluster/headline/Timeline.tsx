@@ -8,7 +8,7 @@ import { getEventLabel } from '../../../protocols/common/describe-event.js';
 import type { Stores } from '../../../stores/index.js';
 import { useStores } from '../../../stores/index.js';
 import { rootFontPx } from '../../../ui/font.js';
-import { getRunProtocolText } from '../../run-protocol.js';
+import { getNarratedRun } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';
@@ -87,16 +87,12 @@ export function Timeline() {
 
 /** Returns a label of two or three words for a timeline event. */
 export function getTimelineEventLabel(
-  stores: Stores<'cluster' | 'roster'>,
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
   timelineEvent: TimelineEvent | undefined,
 ): string {
-  const { cluster, roster } = stores;
   if (timelineEvent === undefined) return '';
   if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
-  return getEventLabel(
-    { text: getRunProtocolText(cluster), nameOf: (node) => roster.nameOf(node) },
-    timelineEvent,
-  );
+  return getEventLabel(getNarratedRun(stores), timelineEvent);
 }
 
 /** Returns the CSS gradient of the timeline's track, which is darker while there is a leader. */

@@ -9,6 +9,7 @@ import { narrationText } from './text.js';
 export function describePartition(
   stores: Stores<'cluster' | 'roster'>,
   links: CutLinks,
+  self: string | null = null,
 ): { readonly text: string; readonly why: string } {
   const text = narrationText.value.cut;
   const { voters } = getQuorumConfig(stores);
@@ -18,7 +19,12 @@ export function describePartition(
     case 'none':
       return { text: text.healed, why: text.healedWhy };
     case 'minority':
-      return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
+      return {
+        text: shape.nodes.every((node) => node === self)
+          ? text.ownPartitioned
+          : text.partitioned(shape.nodes.map(name)),
+        why: text.partitionedWhy,
+      };
     case 'split':
       return { text: text.parts(shape.count), why: text.partsWhy };
     case 'link': {

@@ -43,6 +43,7 @@ export const narrationText = defineText('narration', {
     healedWhy: 'No link is cut any more.',
     partitioned: (names: readonly string[]) =>
       `Network partition: ${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} isolated.`,
+    ownPartitioned: 'Network partition: your node is isolated.',
     partitionedWhy: 'No messages cross the partition in either direction.',
     parts: (count: number) => `The network has ${count} partitions.`,
     partsWhy: 'No messages get from one partition to another.',
@@ -59,10 +60,35 @@ export const narrationText = defineText('narration', {
     links: 'Some links are cut.',
     linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
   },
+  noQuorum: (needed: number) => `No quorum: no side of the partition has ${needed} running nodes.`,
+  silentWhy: 'The other nodes cannot tell a crashed node from a slow one.',
   leaderInMinorityWhy: (needed: number, of: number) =>
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
   phase: 'Phase',
   toEnd: 'Skip to end',
   end: 'End',
+});
+
+/** Sentences about the user's latest command. */
+export const ownCommandText = defineText('ownCommand', {
+  submitted: (command: string) => `You submitted “${command}”.`,
+  paused: (command: string) => `Your “${command}” is waiting, because the cluster is paused.`,
+  waiting: {
+    'no-majority': (command: string) =>
+      `Your “${command}” is waiting, because too few nodes are up for a quorum.`,
+    partitioned: (command: string) => `Your “${command}” is waiting, because your node can’t reach a quorum.`,
+    'no-leader': (command: string, leader: string) => `Your “${command}” is waiting for a new ${leader}.`,
+  },
+  failed: (command: string, reason: string) => `Your “${command}” got no result. ${reason}`,
+  chosen: (value: string) => `“${value}” is chosen.`,
+  notChosen: (own: string, by: string, value: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
+  returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
+  notFound: (command: string) => `Your “${command}” found nothing.`,
+  upToDate: 'Your next read will see all earlier writes.',
+  mismatch: (value: string) => `Nothing was swapped, because the value is “${value}”.`,
+  noSpace: {
+    'quota-exceeded': 'Nothing was written, because your share of the store is full.',
+    full: 'Nothing was written, because the store is full.',
+  },
 });

@@ -1,5 +1,4 @@
 import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
-import { clipText } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../../cluster/cluster.js';
@@ -290,7 +289,7 @@ function reasonOf(
       return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
     case 'applied':
       if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
-      return reasons.applied(last, first, clipText(one.value, 6), second, clipText(other.value, 6));
+      return reasons.applied(last, first, second);
     case 'prepared':
       return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
     case 'append-only':

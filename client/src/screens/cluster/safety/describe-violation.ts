@@ -1,43 +1,76 @@
+import { signal } from '@preact/signals';
 import type { TraceViolation } from '@quorate/shared/check';
 import { getOwn } from '@quorate/shared/core';
-import { toleratesByzantine } from '../../../cluster/cluster.js';
+import { type Cluster, toleratesByzantine } from '../../../cluster/cluster.js';
 import { getProposalCommands } from '../../../model/narration/proposals.js';
 import { describeInvariant, type InvariantText } from '../../../protocols/common/invariant-text.js';
 import { describeProblem } from '../../../protocols/custom/problem.js';
+import type { ExplainedSentence } from '../../../protocols/protocol-view.js';
 import type { Stores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { getRunProtocolText } from '../../run-protocol.js';
-import { findAgreementViolation } from './displayed-safety.js';
-import { describeFirstConflict } from './InvariantsPanel.js';
+import {
+  type AgreementViolation,
+  findAgreementViolation,
+  getDisplayedSafetyReport,
+  isViolationAnnounced,
+} from './displayed-safety.js';
+import { describeFirstConflict, explainViolation } from './InvariantsPanel.js';
 import { safetyText } from './text.js';
 
-/**
- * Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine.
- * Null without a violation.
- */
-export function describeViolation(
-  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
-): { readonly text: string; readonly why: string } | null {
-  const violation = findAgreementViolation(stores);
-  if (violation === null) return null;
+/** The violations that the user has dismissed, as the key that `identifyViolations` returned. */
+const dismissed = signal<{ readonly cluster: Cluster; readonly key: string } | null>(null);
+
+/** Hides the current violations from the headline, until another invariant is violated. */
+export function dismissViolation(stores: Stores): void {
+  dismissed.value = { cluster: stores.cluster, key: identifyViolations(stores) };
+}
+
+function identifyViolations({ cluster, viewStore }: Stores): string {
+  const violated = viewStore.safety.value?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
+  return [cluster.status.value.run, ...violated.map(({ invariant }) => invariant)].join();
+}
+
+/** Returns the headline for a violated invariant. Returns null if there is none, or if the user has dismissed it. */
+export function describeViolation(stores: Stores): ExplainedSentence | null {
+  const { cluster, viewStore } = stores;
+  if (dismissed.value?.cluster === cluster && dismissed.value.key === identifyViolations(stores)) return null;
+  const disagreement = findAgreementViolation(stores);
+  if (disagreement !== null) return describeDisagreement(stores, disagreement);
+  const safety = getDisplayedSafetyReport(stores);
+  const violated = safety?.invariants.find(({ verdict }) => verdict === 'violated');
+  if (safety !== null && violated !== undefined)
+    return {
+      text: summarizeViolation(getRunProtocolText(cluster).invariants, violated),
+      why: explainViolation(violated, safety, stores),
+    };
+  // A tab that joined late may lack the reports that prove the violation.
+  const isAnnounced = viewStore.past.shown.value === null && isViolationAnnounced(stores);
+  return isAnnounced ? { text: safetyText.value.violation.title, why: '' } : null;
+}
+
+/** Says what conflicts, and which nodes are known to be Byzantine. */
+function describeDisagreement(stores: Stores, { invariant, safety }: AgreementViolation): ExplainedSentence {
+  const { cluster, roster } = stores;
   const text = safetyText.value.violation;
-  const { invariant, safety } = violation;
-  const descriptions =
+  const protocol = getRunProtocolText(cluster);
+  const problem = invariant.violations[0]?.problem;
+  const reason = describeFirstConflict(invariant, stores);
+  if (problem !== undefined) return { text: describeProblem(problem, []).text, why: reason };
+  const [conflict = summarizeViolation(protocol.invariants, invariant)] =
     invariant.kind === 'prepared'
       ? invariant.violations.flatMap((each) => describeConflict(stores, each) ?? [])
       : [];
-  const conflict = descriptions[0] ?? describeFirstConflict(invariant, stores);
-  const problem = invariant.violations[0]?.problem;
-  if (problem !== undefined) return { text: describeProblem(problem, []).text, why: conflict };
-  if (safety.excluded.length === 0) return { text: text.title, why: conflict };
-  const byzantine = namesOf(stores.roster, safety.excluded);
-  const { voters } = stores.cluster.status.value;
-  const limit = toleratesByzantine(stores.cluster)
+  const byzantine = text.byzantine(namesOf(roster, safety.excluded), cluster.status.value.voters.length);
+  const limit = toleratesByzantine(cluster)
     ? text.limit(safety.byzantineTolerated)
-    : text.crashesOnly(getRunProtocolText(stores.cluster).name);
-  return { text: text.title, why: `${conflict} ${text.byzantine(byzantine, voters.length)} ${limit}` };
+    : text.crashesOnly(protocol.name);
+  return {
+    text: `${text.title} ${conflict}`,
+    why: safety.excluded.length === 0 ? reason : `${byzantine} ${limit}`,
+  };
 }
 
 /** Returns a sentence that says what has happened when an invariant is violated. */

@@ -19,7 +19,7 @@ export function getDisplayedSafetyReport({ viewStore }: Stores<'viewStore'>): Sa
 /**
  * An invariant violation in which nodes have decided different values. Nothing later in the run can undo it.
  */
-type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
+export type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
 
 /** Returns the agreement violation that had occurred by the displayed time, or null. */
 export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>): AgreementViolation | null {
@@ -31,17 +31,8 @@ export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>):
   return safety === null || invariant === undefined ? null : { invariant, safety };
 }
 
-/**
- * Returns whether the host's tab has announced that agreement is violated in the displayed run. Unlike
- * `findAgreementViolation`, this does not make the page download every node's trace.
- */
-export function isViolationAnnounced({
-  cluster,
-  room,
-  viewStore,
-}: Stores<'cluster' | 'room' | 'viewStore'>): boolean {
-  // Without a room, the page has all traces anyway.
-  if (room === null) return findAgreementViolation({ cluster, viewStore }) !== null;
+/** Returns whether the host's tab has announced that agreement is violated in the displayed run. */
+export function isViolationAnnounced({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
   return getRoomInfo(room)?.violatedRuns.some((run) => run === cluster.status.value.run) ?? false;
 }
 

@@ -27,7 +27,6 @@ export const safety: typeof safetyText.value = {
   dismiss: '알림 닫기',
   holdInShort: (all) => `불변식 ${all}개 유지`,
   violatedInShort: (violated) => `불변식 ${violated}개 위반`,
-  byzantineDetected: '비잔틴 장애를 감지했습니다. 위반된 불변식은 없습니다.',
   isViolated: (invariant) => `“${invariant}” 불변식이 깨졌습니다.`,
   violations: {
     'fresh-reads': '오래된 읽기(stale read)가 발생했습니다.',
@@ -57,7 +56,7 @@ export const safety: typeof safetyText.value = {
     'view-monotonic': '레플리카의 뷰 번호가 줄었습니다.',
   },
   violation: {
-    title: '일치성(agreement)이 위반되었습니다.',
+    title: '일치성 위반.',
     conflict: (sequence, first, second) =>
       `순번 ${formatNumber(sequence)}에서 ${first.nodes.join(', ')}의 요청은 ${listCommands(first.commands)}, ${second.nodes.join(', ')}의 요청은 ${listCommands(second.commands)}입니다.`,
     byzantine: (names, all) => `비잔틴 노드: ${names.join(', ')}(${all}개 중 ${names.length}개).`,
@@ -105,8 +104,8 @@ export const safety: typeof safetyText.value = {
       `${appendKoreanParticle(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     accepted: (ballot, one, other) =>
       `제안 번호 ${ballot}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 수락한 값이 ${other.join(', ')}의 값과 다릅니다.`,
-    applied: (index, one, a, other, b) =>
-      `${index}번 엔트리 적용 후 저장소 다이제스트가 ${one.join(', ')}에서는 ${a}, ${other.join(', ')}에서는 ${b}입니다.`,
+    applied: (index, one, other) =>
+      `${index}번 엔트리 적용 후 ${one.join(', ')}의 저장소가 ${other.join(', ')}의 저장소와 다릅니다.`,
     prepared: (view, number, one, other) =>
       `뷰 ${view}, 순번 ${number}에서 ${appendKoreanParticle(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     committed: (sequence, one, other) =>

@@ -72,14 +72,13 @@ export const safetyText = defineText('safety', {
   dismiss: 'Dismiss',
   holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),
   violatedInShort: (violated: number) => `${formatCount(violated, 'invariant')} violated`,
-  byzantineDetected: 'Byzantine fault detected. No invariant is violated.',
   /** The headline for a violated invariant that `violations` does not list. */
   isViolated: (invariant: string) => `The invariant “${invariant}” is violated.`,
   violations,
   violation: {
     title: 'Agreement violated.',
     conflict: (sequence: number, first: Side, second: Side) =>
-      `At sequence number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
+      `At number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
     byzantine: (names: readonly string[], all: number) =>
       `Byzantine: ${joinNames(names)} (${names.length} of ${all}).`,
     limit: (tolerated: number) =>
@@ -142,8 +141,8 @@ export const safetyText = defineText('safety', {
       `${joinNames(one)} learned a different chosen value than ${joinNames(other)}.`,
     accepted: (ballot: string, one: readonly string[], other: readonly string[]) =>
       `In ballot ${ballot}, ${joinNames(one)} accepted a different value than ${joinNames(other)}.`,
-    applied: (index: string, one: readonly string[], a: string, other: readonly string[], b: string) =>
-      `After entry ${index}, the store’s digest is ${a} on ${joinNames(one)} but ${b} on ${joinNames(other)}.`,
+    applied: (index: string, one: readonly string[], other: readonly string[]) =>
+      `After entry ${index}, the store on ${joinNames(one)} differs from that on ${joinNames(other)}.`,
     prepared: (view: string, number: string, one: readonly string[], other: readonly string[]) =>
       `At sequence number ${number} in view ${view}, ${joinNames(one)} prepared a different request than ${joinNames(other)}.`,
     committed: (sequence: string, one: readonly string[], other: readonly string[]) =>

@@ -1,0 +1,70 @@
+import { beforeEach, expect, test } from 'vitest';
+import { openPhones } from '../../../testing/live/phones.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { adoptStrategy, followProtocol, listBehaviours } from '../../features/byzantine/actions.js';
+import { performAction } from '../../screens/actions/action.js';
+import { dismissViolation } from '../../screens/cluster/safety/describe-violation.js';
+import { getClusterMembers } from '../../screens/members.js';
+
+beforeEach(() => stubBrowser());
+
+test.each([
+  ['leader', 'equivocating', /sent .*“tea” to .*, both as number \d/],
+  ['student', 'equivocating', /sent a vote for .+ to .+, and for .+ to /],
+  ['student', 'forge-votes', /sent “tea” in other nodes’ names/],
+  ['student', 'silent', /sent nothing about “tea”, but the others committed it/],
+  ['leader', 'silent', /sent nothing about “tea”\./],
+  ['student', 'corrupt-replies', /falsifies the result of “tea”/],
+] as const)(
+  'if the %s chooses %s, every screen shows it at the next command',
+  async (role, strategy, effect) => {
+    const room = await openPhones('pbft', 1 / 4);
+    const { phones, other, [role]: own } = room;
+    other.stores.commands.sendMessage('pizza');
+    await other.shows(/is committed/, 10_000);
+    performAction(adoptStrategy(own.id, strategy), own.stores);
+    await own.shows(/^You are Byzantine/);
+    await other.shows(/ is Byzantine/);
+    expect(getClusterMembers(other.stores).flatMap((each) => each.byzantineStrategies ?? [])).toEqual([
+      strategy,
+    ]);
+    other.stores.commands.sendMessage('tea');
+    for (const phone of phones) await phone.shows(effect, 3_000);
+    expect(own.read()).toMatch(/^You/);
+    await room.pass(1_500);
+    expect(other.read()).toMatch(effect);
+    performAction(followProtocol(own.id), own.stores);
+    await other.shows(/follows the protocol again/);
+  },
+);
+
+test.each(['equivocating', 'silent'] as const)(
+  'no screen names a node that the host has secretly made %s',
+  async (strategy) => {
+    const { phones, host, student, other, pass } = await openPhones('pbft', 1);
+    performAction(adoptStrategy(student.id, strategy, true), host.stores);
+    await pass(500);
+    expect(listBehaviours(host.stores, student.id)).toMatchObject([{ strategy }]);
+    other.stores.commands.sendMessage('tea');
+    for (let turn = 0; turn < 30; turn++) {
+      await pass(100);
+      for (const { read } of phones) expect(read()).not.toContain(host.stores.roster.nameOf(student.id));
+      expect(student.read()).not.toMatch(/^You/);
+    }
+    expect(listBehaviours(student.stores, student.id)).toEqual([]);
+  },
+);
+
+test('says what collusion still needs, and keeps the violation on each screen until it is dismissed there', async () => {
+  const { leader, student, other, pass } = await openPhones('pbft', 1);
+  performAction(adoptStrategy(student.id, 'colluding'), student.stores);
+  await student.shows(/works only if the primary, .+, does too/);
+  performAction(adoptStrategy(leader.id, 'colluding'), leader.stores);
+  await student.shows(/Submit a command/);
+  other.stores.commands.sendMessage('tea');
+  await other.shows(/^Agreement violated.* has “tea” but/, 5_000);
+  await pass(6_000);
+  dismissViolation(other.stores);
+  expect(other.read()).not.toContain('violated');
+  expect(student.read()).toContain('violated');
+});

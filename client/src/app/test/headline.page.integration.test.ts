@@ -1,0 +1,83 @@
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { isFull } from '@quorate/shared/testing/suite';
+import { beforeEach, expect, test } from 'vitest';
+import { openPhones } from '../../../testing/live/phones.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { createPartitionFaults } from '../../model/faults/partition-faults.js';
+import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
+import { getClusterMembers } from '../../screens/members.js';
+
+beforeEach(() => stubBrowser());
+
+const protocols = (['log', 'decision', 'broadcast'] as const).flatMap((kind) => listProtocolNames(kind));
+
+function isolate(node: string, phones: readonly { readonly id: string }[]) {
+  return createPartitionFaults(
+    [node],
+    phones.flatMap(({ id }) => (id === node ? [] : id)),
+    [],
+  );
+}
+
+test.each(isFull ? protocols : ['raft', 'gossip'])(
+  '%s: reports each tap within a second',
+  async (protocol) => {
+    const { sim, quorate, phones, student, other } = await openPhones(protocol);
+    await sim.waitFor(quorate.crash(student.id));
+    await student.shows(/^Your node has crashed/);
+    await other.shows(/ has crashed/);
+    await sim.waitFor(quorate.restart(student.id));
+    await student.shows(/^Your node has restarted/);
+    await other.shows(/ restarted/);
+    await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
+    await student.shows(/your node is isolated/);
+    await sim.waitFor(quorate.faults.clear());
+    await other.shows(/has healed/);
+    other.stores.commands.sendMessage('tea');
+    await other.shows(/“tea”/);
+    await student.shows(/“tea” is (committed|chosen)|All delivered “tea”/, 30_000);
+  },
+);
+
+test('follows a command from its first copy to its commit, and reports the result of a read', async () => {
+  const { leader, student } = await openPhones('raft');
+  student.stores.commands.submit({ op: 'put', path: '/lunch', value: 'tea' });
+  await leader.shows(/^Your node has appended “tea”, and needs 2 more copies to commit it/, 20_000);
+  await student.shows(/^Your “tea” is committed/, 5_000);
+  student.stores.commands.submit({ op: 'get', path: '/lunch' });
+  await student.shows(/^Your “get .lunch” returned “tea”/, 10_000);
+});
+
+test('says why the command of an isolated follower waits, and does not call the leader stale', async () => {
+  const { sim, quorate, phones, leader, student } = await openPhones('raft');
+  await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
+  student.stores.commands.sendMessage('tea');
+  await leader.shows(/keeps timing out/, 20_000);
+  await student.shows(/“tea” is waiting, because your node can’t reach a quorum/);
+  expect(getClusterMembers(leader.stores).find(({ isSelf }) => isSelf)?.look).toBe('leader');
+});
+
+test('reports a PBFT replica that has started a view change alone', async () => {
+  const { sim, quorate, phones, student, other } = await openPhones('pbft', 1);
+  await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
+  student.stores.commands.sendMessage('tea');
+  await other.shows(/started a view change alone/, 10_000);
+});
+
+test('calls a closed tab crashed, but one that vanishes not responding', async () => {
+  const { host, student, other, pass } = await openPhones('best-effort');
+  const { stores } = host;
+  const getLook = (node: string) => getClusterMembers(stores).find(({ id }) => id === node)?.look;
+  student.tab.close();
+  await host.shows(/ has crashed/);
+  other.tab.kill();
+  await host.shows(/ is not responding/, 15_000);
+  await pass(60_000);
+  expect(stores.roster.tab(other.id)?.presence).toBe('crashed');
+  expect([getLook(student.id), getLook(other.id)]).toEqual(['crashed', 'silent']);
+  expect(host.read()).toMatch(/ is not responding/);
+  const labels = stores.viewStore.now.value.narration.events.map((event) =>
+    getTimelineEventLabel(stores, event),
+  );
+  expect(labels.join()).toMatch(/^[^,]+ crashed,[^,]+ not responding$/);
+});

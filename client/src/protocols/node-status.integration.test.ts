@@ -1,0 +1,54 @@
+// @module-tag seeded
+
+import { isLeader, type NodeId, type Observation } from '@quorate/shared/core';
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
+import { expect, test } from 'vitest';
+import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
+import { getNodeAppearance, type NodeAppearance } from '../model/layout/node-appearance.js';
+import { findNodesStillAffectedByEvent } from '../model/narration/current-state.js';
+import { applyEventsToViewState } from '../model/view-state/reduce.js';
+import { emptyViewState, findLatestLedEpoch } from '../model/view-state/state.js';
+import { getProtocolView } from './registry.js';
+
+test.each(
+  (['log', 'decision', 'broadcast'] as const)
+    .flatMap((kind) => listProtocolNames(kind))
+    .filter((name) => isFull || name === 'raft'),
+)('%s: each node’s appearance, and each reported crash and restart, matches the simulated nodes', (name) => {
+  const seen = new Set<string>();
+  for (const seed of listSeeds(name === 'raft' ? [1, 22] : [1], 25)) {
+    let view = emptyViewState(null);
+    let ledEpoch = 0;
+    checkNarrationInSimulations(name, [seed], ({ events, when, recent }) => {
+      const actual = [...(recent.at(-1)?.nodes ?? [])];
+      for (const [id, state] of actual)
+        if (state !== null && isLeader(id, state)) ledEpoch = Math.max(ledEpoch, state.epoch);
+      const down = actual.flatMap(([id, state]) => (state === null ? id : []));
+      const batch = { run: null, events, nowMs: when.atMs, down, hasSharedClock: true };
+      view = applyEventsToViewState(getProtocolView(name).trace, view, batch);
+      const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view) };
+      for (const [id, node] of view.nodes) {
+        const look = getNodeAppearance({ ...known, node });
+        seen.add(look);
+        if (!recent.some(({ nodes }) => isTrue(look, id, nodes.get(id) ?? null, ledEpoch)))
+          expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly shown as ${look}.`);
+      }
+      const fault = findNodesStillAffectedByEvent(view.narration, view.narration.events.at(-1));
+      for (const id of fault?.nodes ?? [])
+        if (!recent.some(({ nodes }) => (nodes.get(id) === null) === (fault?.kind === 'crashed')))
+          expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly reported as ${fault?.kind}.`);
+    });
+  }
+  if (isSweep || name !== 'raft') return;
+  for (const look of ['leader', 'stale-leader', 'candidate', 'crashed']) expect(seen).toContain(look);
+});
+
+/** `ledEpoch` is the highest epoch in which a node has really been the leader. */
+function isTrue(look: NodeAppearance, id: NodeId, state: Observation | null, ledEpoch: number): boolean {
+  if (look === 'unknown') return true;
+  if (state === null) return look === 'crashed' || look === 'stopped';
+  if (isLeader(id, state)) return look === (state.epoch < ledEpoch ? 'stale-leader' : 'leader');
+  return look === (state.votes === undefined ? 'running' : 'candidate');
+}
