@@ -19,7 +19,7 @@ function isolate(node: string, phones: readonly { readonly id: string }[]) {
   );
 }
 
-test.each(isFull ? protocols : ['raft', 'gossip'])(
+test.each(isFull ? protocols : ['pbft', 'gossip'])(
   '%s: reports each tap within a second',
   async (protocol) => {
     const { sim, quorate, phones, student, other } = await openPhones(protocol);

@@ -124,7 +124,9 @@ function applyStart(
   if (member !== undefined && incarnation <= member.incarnation) return narration;
   const fresh = { incarnation, isUp: true, role: '', hasLeaderRole: false, epoch: 0, observation: null };
   const begun = withMember(narration, node, fresh, when);
-  const isRestart = isRecovered && member !== undefined && !hasJustReturned(member);
+  // A node that crashed before its first write has nothing to recover.
+  const hasCrashed = narration.events.some((event) => event.kind === 'crashed' && event.nodes.includes(node));
+  const isRestart = (isRecovered || hasCrashed) && member !== undefined && !hasJustReturned(member);
   return isRestart ? withTimelineEvent(begun, { ...when, kind: 'restarted', node }) : begun;
 }
 
