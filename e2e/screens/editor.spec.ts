@@ -116,7 +116,6 @@ test('a replay shows outputs and state on a laptop, and keeps its place after a 
   await list.waitFor();
   await expect.soft(list).toContainText('reply { lunch: "pizza" }');
   await expect.soft(page.getByRole('button', { name: /^volatile ?\.ticks/ })).toBeInViewport();
-  await expect.soft(page.locator('.lane-legend')).not.toContainText('leader');
 
   const row = list.getByRole('option').nth(30);
   await row.evaluate((element) => element.scrollIntoView({ block: 'center' }));

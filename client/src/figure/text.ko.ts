@@ -13,6 +13,7 @@ export const figure: typeof figureText.value = {
   index: '인덱스',
   knownCommitted: '채운 칸: 커밋 확인됨',
   wasKnownCommitted: '채운 칸: 커밋 확인한 적 있음',
+  overwrittenEntry: (entry) => `덮어쓴 엔트리 ${entry}`,
   skipped: '건너뜀',
   omitted: '⋯ 이전 이벤트 생략 ⋯',
   now: '현재',

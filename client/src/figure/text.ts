@@ -14,6 +14,7 @@ export const figureText = defineText('figure', {
   knownCommitted: 'filled: known committed',
   /** Replaces `knownCommitted` while a crashed node has filled cells, because the commit index is volatile. */
   wasKnownCommitted: 'filled: was known committed',
+  overwrittenEntry: (entry: string) => `${entry} was overwritten`,
   skipped: 'skipped',
   omitted: '⋯ earlier events omitted ⋯',
   now: 'now',

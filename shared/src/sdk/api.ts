@@ -45,7 +45,7 @@ export interface Node<Durable = object, Volatile = object, Message extends Tagge
   log(...values: unknown[]): void;
 }
 
-/** How a node is drawn. The role `leader` gets a crown, and each epoch (term or ballot) has a colour. */
+/** How a node is drawn. The role `leader` gets a crown, and the epoch (term or ballot) follows the role. */
 export type Display = { readonly role?: string | undefined; readonly epoch?: number | undefined };
 
 /** A protocol's initial state and its handlers. Each handler runs to completion before the next starts. */

@@ -38,7 +38,6 @@ export const labs: typeof labsText.value = {
   ownNode: (name) => `내 노드: ${name}`,
   decided: { committed: '커밋:', delivered: '전달:' },
   captions: { committed: '노드별로 커밋한 명령', delivered: '노드별로 전달한 메시지' },
-  overwritten: '커밋 안 됨',
   nothing: '없음',
   crashed: '당시 다운',
   submit: (value) => `“${value}” 제출`,

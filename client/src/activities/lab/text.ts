@@ -40,7 +40,6 @@ export const labsText = defineText('labs', {
   ownNode: (name: string) => `You are ${name}`,
   decided: { committed: 'Committed:', delivered: 'Delivered:' },
   captions: { committed: 'What each node committed', delivered: 'What each node delivered' },
-  overwritten: 'never committed',
   nothing: 'nothing',
   crashed: 'had crashed',
   submit: (value: string) => `Submit “${value}”`,

@@ -2,6 +2,7 @@ import {
   centreBox,
   drawBox,
   drawCircle,
+  drawCross,
   drawLine,
   drawPath,
   drawText,
@@ -31,18 +32,21 @@ export function drawLifeline(from: Point, to: Point, isFaulty = false): Shape {
   return isFaulty ? drawLine(from, to, 'dashed-line', 'fault') : drawLine(from, to, 'guide');
 }
 
-/** Draws a message between two lanes. A held one stops at a pause sign, `heldGap` before its receiver. */
-export function drawMessage(arrow: Arrow, from: Point, to: Point, heldGap = 12): readonly Shape[] {
+/** Draws a message between two lanes. A lost one stops at a cross, and a held one at a pause sign, `gap` before its receiver. */
+export function drawMessage(arrow: Arrow, from: Point, to: Point, gap = 12): readonly Shape[] {
   const { fate, tone = 'muted' } = arrow;
   const origin = drawCircle(from, 1.6, 'solid', tone);
-  if (fate !== 'held') return [origin, ...drawArrow(arrow, from, to)];
+  if (fate !== 'held' && fate !== 'lost') return [origin, ...drawArrow(arrow, from, to)];
   const direction = getDirection(from, to);
-  const stepBack = (gap: number): Point => ({ x: to.x - direction.x * gap, y: to.y - direction.y * gap });
-  const { x, y } = stepBack(heldGap);
+  const stepBack = (distance: number): Point => ({
+    x: to.x - direction.x * distance,
+    y: to.y - direction.y * distance,
+  });
+  const { x, y } = stepBack(gap);
   return [
     origin,
-    drawLine(from, stepBack(heldGap + 6), 'dashed-line', tone),
-    drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
+    drawLine(from, stepBack(gap + 6), 'dashed-line', tone),
+    fate === 'lost' ? drawCross({ x, y }, 4) : drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
   ];
 }
 

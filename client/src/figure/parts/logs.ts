@@ -1,3 +1,4 @@
+import { redact } from '../../ui/redaction/redact.js';
 import type { Panel } from '../figure.js';
 import {
   type Box,
@@ -110,10 +111,23 @@ export function logs(spec: Logs): Panel {
       drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),
       ...headings.map((text, i) => drawText(text, { x: (getX(i) + getX(i + 1)) / 2, y }, { tone: 'muted' })),
       ...rows.flatMap(drawRow),
-      ...(legend !== null && committed !== undefined ? drawLegend(legend, committed.tone ?? 1, box) : []),
+      ...(legend !== null && committed !== undefined ? drawLegend(legend, box) : []),
     ];
   };
   return { minSize: getSize(cellWidths.min, minRowHeight), draw };
+}
+
+/** Returns logs as text for a screen reader. `firstIndex` is the number of the first column. */
+export function describeLogRows(rows: readonly LogRow[], firstIndex = 1): string {
+  const { crashed, overwrittenEntry } = figureText.value;
+  const lines = rows.map(({ name, isCrashed, note, cells }) => {
+    const entries = cells.flatMap(({ text, overwritten }, i) => [
+      text && `${firstIndex + i}: ${text}`,
+      overwritten && overwrittenEntry(overwritten),
+    ]);
+    return [name, isCrashed && crashed, note?.text, ...entries].filter(Boolean).join(', ');
+  });
+  return redact(lines.join('. '));
 }
 
 function getDefaultLegend(rows: readonly LogRow[]): string {
@@ -161,10 +175,10 @@ function drawCell(
   return [drawBox({ ...box, height: box.height + lineHeight - 1 }, 'line', 'muted'), ...shapes];
 }
 
-function drawLegend(text: string, tone: Tone, { x, y, height }: Box): readonly Shape[] {
+function drawLegend(text: string, { x, y, height }: Box): readonly Shape[] {
   const middle = y + height - lineHeight / 2;
   return [
-    drawBox({ x: x + 1, y: middle - 4, width: 12, height: 8 }, 'solid', tone, 2),
+    drawBox({ x: x + 1, y: middle - 4, width: 12, height: 8 }, 'solid', 'muted', 2),
     drawText(text, { x: x + 19, y: middle }, { align: 'start', tone: 'muted' }),
   ];
 }

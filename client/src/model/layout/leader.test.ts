@@ -25,7 +25,6 @@ function viewOf(
       },
       digest: null,
       timers: {},
-      epochs: [],
       leases: { held: [], granted: [] },
     },
   ]);

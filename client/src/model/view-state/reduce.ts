@@ -25,14 +25,7 @@ import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js
 import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
 import { trackOverwrites } from './log-entries.js';
 import { recordBroadcastCopy } from './spread-stats.js';
-import {
-  type EpochSpan,
-  emptyViewState,
-  maxEpochSpans,
-  type NodeView,
-  type TrafficRate,
-  type ViewState,
-} from './state.js';
+import { emptyViewState, type NodeView, type TrafficRate, type ViewState } from './state.js';
 import { alignPausedTimers, convertTimers } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
@@ -243,7 +236,7 @@ class ViewStateDraft {
           this.#change(event, (node) => ({ ...node, pausedAtMs: event.paused ? event.atMs : undefined }));
         return;
       case 'role':
-        if (event.instance === serverInstanceName) this.#takeRole(event, atMs);
+        if (event.instance === serverInstanceName) this.#takeRole(event);
         return;
       case 'snapshot':
         if (event.phase === 'installed' && event.instance === serverInstanceName)
@@ -271,12 +264,12 @@ class ViewStateDraft {
    * Applies a node's role change without waiting for its next full state report, so that jumping to an
    * election already shows the new leader.
    */
-  #takeRole(event: TraceEvent & { readonly type: 'role' }, atMs: number): void {
+  #takeRole(event: TraceEvent & { readonly type: 'role' }): void {
     const node = this.#node(event.node);
     if (node?.incarnation !== event.incarnation || node.observation === null) return;
     const { role, epoch, leader } = event;
     const observation = { ...node.observation, role, epoch, leader };
-    this.#change(event, () => ({ ...node, observation, epochs: withSpan(node.epochs, atMs, epoch) }));
+    this.#change(event, () => ({ ...node, observation }));
   }
 
   #logStateChange(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
@@ -337,7 +330,6 @@ class ViewStateDraft {
       nodeState,
       sinceMs: atMs,
       timers: {},
-      epochs: withSpan(node.epochs, atMs, null),
       leases: endLeases(node.leases, atMs),
     }));
   }
@@ -348,7 +340,6 @@ class ViewStateDraft {
     change: Partial<NodeView>,
   ): void {
     this.#change(event, (node) => {
-      const epoch = change.observation?.epoch ?? 0;
       return {
         ...node,
         ...change,
@@ -356,7 +347,6 @@ class ViewStateDraft {
         nodeState: 'running',
         incarnation: event.incarnation,
         sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
-        epochs: withSpan(node.epochs, atMs, epoch),
         overwritten: trackOverwrites(node, change.observation),
         leases: updateLeaseSpans(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
       };
@@ -383,13 +373,8 @@ class ViewStateDraft {
 
 /** Returns the initial view of a node that has reported nothing yet. */
 export function newNodeView(id: NodeId, incarnation: number): NodeView {
-  const unknown = { observation: null, digest: null, timers: {}, epochs: [], leases: noLeases };
+  const unknown = { observation: null, digest: null, timers: {}, leases: noLeases };
   return { id, incarnation, nodeState: 'running', sinceMs: 0, ...unknown };
-}
-
-function withSpan(spans: readonly EpochSpan[], atMs: number, epoch: number | null): readonly EpochSpan[] {
-  if (spans.at(-1)?.epoch === epoch && spans.length > 0) return spans;
-  return [...spans, { atMs, epoch }].slice(-maxEpochSpans);
 }
 
 function countTraffic(traffic: TrafficRate, sent: number, nowMs: number): TrafficRate {

@@ -13,12 +13,6 @@ import type { TraceCounts } from './trace-counts.js';
 /** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
 
-/**
- * A node's epoch from `atMs` onwards, or null while it is down. It colours the node's column in the
- * space-time diagram.
- */
-export type EpochSpan = { readonly atMs: number; readonly epoch: number | null };
-
 /** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
 export type NodeView = {
   readonly id: NodeId;
@@ -33,7 +27,6 @@ export type NodeView = {
   readonly timerShiftMs?: number;
   /** The node's own cluster time while it is paused. */
   readonly pausedAtMs?: number | undefined;
-  readonly epochs: readonly EpochSpan[];
   readonly leases: LeaseSpans;
   /** The epochs of the entries that the node has most recently overwritten or truncated, by log index. */
   readonly overwritten?: ReadonlyMap<number, number> | undefined;
@@ -116,7 +109,6 @@ export type ViewState = {
 export const maxInFlightMessages = 2000;
 export const maxCompletedMessages = 1500;
 export const maxEventLogItems = 120;
-export const maxEpochSpans = 40;
 /**
  * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
  * per ten minutes. A large event counts as several (see `getTraceEventWeight`).

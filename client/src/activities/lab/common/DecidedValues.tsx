@@ -1,59 +1,60 @@
+import { PanelView } from '../../../figure/PanelView.js';
+import { type Detail, measureDetail } from '../../../figure/parts/details.js';
+import { describeLogRows, type LogCell, type LogRow, logs } from '../../../figure/parts/logs.js';
+import { drawCross, fitName, type Point } from '../../../figure/shapes.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { useRoster } from '../../../stores/index.js';
-import { redact } from '../../../ui/redaction/redact.js';
 import type { RoundViewProps } from '../lab.js';
 import { labsText } from '../text.js';
 import { getValuesKey, type Snapshot } from './cluster.js';
-import './decided-values.css';
 
 type Props = RoundViewProps<Snapshot> & {
   readonly kind: 'committed' | 'delivered';
   /** Labels for the nodes that had a special role. */
   readonly roles: { readonly [node: string]: string };
-  /** A value to strike out in one node's row, after that row's first value. */
+  /** A value to strike out at the second position of one node's row. */
   readonly overwritten?: { readonly node: string; readonly value: string };
 };
 
-/** The colour of pizza in the tables of PBFT's messages. Tea has the next one. */
-const firstColour = 2;
+const maxNameWidth = 52;
+const crashIcon = { width: 9, draw: ({ x, y }: Point) => [drawCross({ x: x + 4, y }, 3.5)] };
 
 /** Draws what each node had committed or delivered when the round's snapshot was taken. */
-export function DecidedValues({ players, facts, kind, roles, overwritten }: Props) {
+export function DecidedValues({ players, facts, self, kind, roles, overwritten }: Props) {
   const roster = useRoster();
   const text = labsText.value;
-  const listValues = (node: string) => [facts[getValuesKey(node)] ?? []].flat().map(String);
-  const distinct = [
-    ...new Set([facts['pizza'] ?? 'pizza', facts['tea'] ?? 'tea', ...players.flatMap(listValues)]),
-  ];
-  const drawValues = (node: string) => {
-    const cells = listValues(node).map((value, i) => (
-      <span key={i} style={{ background: `var(--epoch-${(firstColour + distinct.indexOf(value)) % 12})` }}>
-        {redact(value)}
-      </span>
-    ));
-    if (overwritten?.node === node)
-      cells.splice(
-        1,
-        0,
-        <span key="overwritten" class="overwritten">
-          <del>{redact(overwritten.value)}</del> <small>{text.overwritten}</small>
-        </span>,
-      );
-    return cells.length === 0 ? <i>{text.nothing}</i> : cells;
-  };
+  const rows = players.map((node): LogRow => {
+    const values = [facts[getValuesKey(node)] ?? []].flat().map(String);
+    const cells = values.map(
+      (value): LogCell => ({ text: value, tone: getValueTone(value), isCommitted: true }),
+    );
+    if (overwritten?.node === node) cells.splice(1, 1, { ...cells[1], overwritten: overwritten.value });
+    const isCrashed = facts.down.includes(node);
+    const note: Detail = isCrashed
+      ? { text: roles[node] ?? text.crashed, tone: 'fault', icon: crashIcon }
+      : { text: roles[node] ?? '' };
+    const others = players.flatMap((other) => (other === node ? [] : roster.nameOf(other)));
+    return {
+      name: fitName(roster.nameOf(node), others, maxNameWidth),
+      isSelf: node === self,
+      isCrashed,
+      cells,
+      note,
+    };
+  });
+  const panel = logs({
+    rows,
+    columns: Math.max(1, ...rows.map(({ cells }) => cells.length)),
+    heading: '',
+    legend: null,
+    hasHistory: overwritten !== undefined,
+    nameWidth: maxNameWidth + 14,
+    noteWidth: 8 + Math.max(0, ...rows.map(({ note }) => (note ? measureDetail(note) : 0))),
+  });
   return (
-    <table class="decided-values">
-      <caption>{text.captions[kind]}</caption>
-      <tbody>
-        {players.map((node) => (
-          <tr key={node}>
-            <th scope="row">
-              {roster.nameOf(node)} <small>{roles[node]}</small>{' '}
-              {facts.down.includes(node) && <em>{text.crashed}</em>}
-            </th>
-            <td>{getValuesKey(node) in facts && drawValues(node)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <>
+      <p class="muted">{text.captions[kind]}</p>
+      <PanelView panel={panel} description={describeLogRows(rows)} />
+    </>
   );
 }

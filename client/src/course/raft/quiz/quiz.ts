@@ -12,7 +12,7 @@ import {
 import type { Stage } from '../../../activities/stage/stage.js';
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
 import { textbookRaft } from '../../../protocols/raft/options.js';
-import { LogComparisonTable } from './LogComparisonTable.js';
+import { LogComparison } from './LogComparison.js';
 import { captureRequest, type RaftSituation } from './situation.js';
 import { text } from './text.js';
 
@@ -189,5 +189,5 @@ export const raftQuiz = defineQuiz({
       ['shorterLog', 'olderLog'],
     ],
   },
-  renderFigure: (situation) => h(LogComparisonTable, situation),
+  renderFigure: (situation) => h(LogComparison, situation),
 });

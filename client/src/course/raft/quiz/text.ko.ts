@@ -34,13 +34,7 @@ export const raftQuiz: typeof text.value = {
     '리더(leader)는 새 엔트리를 자기 로그에 추가하고 팔로워(follower)에게 보냅니다.',
     '하트비트를 받지 못한 팔로워는 타임아웃되어 후보(candidate)가 됩니다. 선거마다 임기(term)가 1씩 늘어납니다.',
   ],
-  table: {
-    caption: '로그',
-    index: '인덱스',
-    you: '나',
-    term: (term) => `임기 ${term}`,
-    noOp: 'no-op',
-  },
+  figure: { you: '나', note: 't1은 임기 1의 엔트리라는 뜻입니다.' },
   rules: {
     terms: {
       statement: '더 높은 임기는 따르고, 더 낮은 임기의 요청은 거절합니다.',

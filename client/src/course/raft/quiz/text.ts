@@ -33,13 +33,7 @@ export const text = defineText('raftQuiz', {
     'The leader appends new entries to its log and sends them to the followers.',
     'A follower that gets no heartbeat times out and becomes a candidate. Each election starts a new term: 1, 2, 3 and so on.',
   ],
-  table: {
-    caption: 'Logs',
-    index: 'Index',
-    you: 'You',
-    term: (term: number) => `term ${term}`,
-    noOp: 'no-op',
-  },
+  figure: { you: 'You', note: 't1 marks an entry from term 1.' },
   rules: {
     terms: {
       statement: 'Adopt a higher term, and reject requests from a lower one.',

@@ -6,8 +6,10 @@ import {
 } from '@quorate/shared/core';
 import type { ContestedSlot } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { getEpochColourCssVar } from '../../../ui/theme.js';
 import {
   findRequest,
   findSlotProgress,
@@ -165,7 +167,10 @@ function MessageRows(props: {
 function RequestCell({ request }: { readonly request: RequestIndex | null }) {
   return (
     <td>
-      <span class={`slot-request ${request === 0 ? 'pizza' : ''} ${request === 1 ? 'tea' : ''}`}>
+      <span
+        class={`slot-request ${request === null ? '' : 'valued'}`}
+        style={{ '--request-colour': getEpochColourCssVar(getValueTone(request === 0 ? 'pizza' : 'tea')) }}
+      >
         {formatRequest(request)}
       </span>
     </td>

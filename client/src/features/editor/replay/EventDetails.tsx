@@ -14,11 +14,9 @@ import { useState } from 'preact/hooks';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
-import { describeNode } from './ClusterPicture.js';
 import type { ClusterState } from './cluster-state.js';
-import { EntryTable } from './EntryTable.js';
 import { formatMs } from './EventList.js';
-import { compareEntries } from './entry-rows.js';
+import { describeNode } from './figures.js';
 import type { RunReplay } from './run-replay.js';
 import { SourceLine } from './SourceLine.js';
 import './replay.css';
@@ -136,7 +134,7 @@ function StateTable({ replay, event }: Omit<Props<StepEvent>, 'workspace'>) {
   const text = editorText.value;
   const rows = compareStates(before, after)
     .flatMap((field) =>
-      listChangedElements(field, (part) => compareEntries(part.before, part.after) !== null).map((row) => ({
+      listChangedElements(field, (part) => part.name.endsWith(']')).map((row) => ({
         ...row,
         field: field.name,
       })),
@@ -205,9 +203,7 @@ function StateRow({
   );
 }
 
-function WideValue({ name, before, after, hasChanged }: StateField) {
-  const entries = compareEntries(before, after);
-  if (entries !== null) return <EntryTable name={name} {...entries} />;
+function WideValue({ before, after, hasChanged }: StateField) {
   if (!hasChanged) return <Value value={after} />;
   return (
     <>
@@ -217,7 +213,7 @@ function WideValue({ name, before, after, hasChanged }: StateField) {
         </p>
       )}
       {after !== undefined && (
-        <p class="run-entry added">
+        <p class="run-entry">
           + <Value value={after} />
         </p>
       )}

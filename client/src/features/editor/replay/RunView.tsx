@@ -1,19 +1,23 @@
 import { describeExample, describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { PanelView } from '../../../figure/PanelView.js';
+import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
+import { describeLogRows, type LogRow } from '../../../figure/parts/logs.js';
+import { figureText } from '../../../figure/text.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { editorText, harnessText } from '../text/index.js';
 import { CopyLink } from '../views/CopyLink.js';
 import { TextWithCode } from '../views/TextWithCode.js';
 import type { Workspace } from '../workspace.js';
-import { ClusterPicture } from './ClusterPicture.js';
 import { ConsoleOutput } from './ConsoleOutput.js';
 import { getClusterState } from './cluster-state.js';
 import { EventDetails, LogLines, NodeStates, TableHead } from './EventDetails.js';
+import { EventLanes } from './EventLanes.js';
 import { EventFilter, EventList, formatMs, StepControls } from './EventList.js';
+import { describeNode, drawCluster, listLogs, readLog } from './figures.js';
 import { type RunReplay, replayViews } from './run-replay.js';
 import { SourceLine } from './SourceLine.js';
-import { SpaceTimeDiagram } from './SpaceTimeDiagram.js';
 import './replay.css';
 
 const maxExplanationLength = 2_000;
@@ -60,6 +64,10 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
   const event = replay.event.value;
   const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
   const cluster = getClusterState(replay.recording, replay.index.value);
+  const hasLogs = useMemo(
+    () => replay.recording.events.some((each) => each.kind === 'step' && readLog(each.after).length > 0),
+    [replay],
+  );
   return (
     <>
       <div class="run-summary">
@@ -88,21 +96,42 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
             />
             <EventFilter replay={replay} />
           </div>
-          {view === 'spaceTime' && <SpaceTimeDiagram replay={replay} />}
+          {view === 'spaceTime' && <EventLanes replay={replay} />}
           {view === 'cluster' && (
             <div class="run-overview">
-              <ClusterPicture cluster={cluster} event={event} />
+              <div class="run-picture">
+                <PanelView
+                  panel={drawCluster(replay, cluster, event)}
+                  description={cluster.nodes.map((node) => `${node.id} ${describeNode(node)}`).join(', ')}
+                />
+                <p class="error">
+                  {cluster.side.length > 0 && editorText.value.partitioned(cluster.side.join(', '))}
+                </p>
+              </div>
               <EventList replay={replay} />
             </div>
           )}
           {view === 'console' && <ConsoleOutput replay={replay} />}
           <StepControls replay={replay} />
+          {hasLogs && <Logs rows={listLogs(cluster, event)} />}
           <EventDetails {...{ workspace, replay, event }} />
           <NodeStates cluster={cluster} />
         </>
       )}
     </>
   );
+}
+
+function Logs({ rows }: { readonly rows: readonly LogRow[] }) {
+  const panel = clusterLogs({
+    heading: figureText.value.index,
+    rows: rows.map(({ cells, ...row }) => ({
+      ...row,
+      length: cells.length,
+      getCell: (index) => cells[index - 1] ?? {},
+    })),
+  });
+  return <PanelView panel={panel} description={clipText(describeLogRows(rows), maxExplanationLength)} />;
 }
 
 /** Shows what the cluster was waiting for when a liveness property was violated. */

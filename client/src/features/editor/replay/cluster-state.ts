@@ -1,10 +1,15 @@
 import type { Recording, StepEvent } from '@quorate/shared/assignments';
+import { clipText } from '@quorate/shared/core';
 import { listNodeIds, type NodeState } from '@quorate/shared/sdk';
 
 export type ReplayedNode = {
   readonly id: string;
   status: 'running' | 'crashed' | 'scripted' | 'unknown';
   state: NodeState | null;
+  /** The latest value that the node has output. */
+  value?: string | undefined;
+  /** The highest log index that the node has output as committed since its latest start. */
+  commitIndex: number;
   readonly timers: Map<string, { readonly delayMs: number; readonly dueMs: number }>;
 };
 
@@ -21,6 +26,7 @@ export function getClusterState({ spec, events, scriptedNodes }: Recording, inde
       id,
       status: scriptedNodes.includes(id) ? 'scripted' : 'unknown',
       state: null,
+      commitIndex: 0,
       timers: new Map(),
     }),
   );
@@ -42,6 +48,11 @@ function applyStep(node: ReplayedNode, { input, actions, after, timeMs }: StepEv
   node.state = after;
   if (input.kind === 'timer') node.timers.delete(input.name);
   for (const action of actions) {
+    if (action.kind === 'output') {
+      node.value = findField(action.output, 'value') ?? node.value;
+      if (action.output.type === 'committed')
+        node.commitIndex = Math.max(node.commitIndex, Number(findField(action.output, 'index')) || 0);
+    }
     if (action.kind === 'clearTimer') node.timers.delete(action.name);
     if (action.kind === 'setTimer')
       node.timers.set(action.name, { delayMs: action.delayMs, dueMs: timeMs + action.delayMs });
@@ -51,5 +62,20 @@ function applyStep(node: ReplayedNode, { input, actions, after, timeMs }: StepEv
 function crash(node: ReplayedNode): void {
   node.status = 'crashed';
   node.state &&= { durable: node.state.durable, volatile: {}, display: {} };
+  node.commitIndex = 0;
   node.timers.clear();
+}
+
+const maxFieldLength = 40;
+
+/** Returns a string or number with this name in a program's data, which may be nested `depth` levels deep. */
+export function findField(data: unknown, name: string, depth = 3): string | undefined {
+  if (typeof data !== 'object' || data === null || depth < 0) return undefined;
+  const own: unknown = Reflect.get(data, name);
+  if (typeof own === 'string' || typeof own === 'number') return clipText(`${own}`, maxFieldLength);
+  for (const part of Object.values(data).reverse()) {
+    const found = findField(part, name, depth - 1);
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }

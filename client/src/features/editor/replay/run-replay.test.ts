@@ -1,7 +1,7 @@
 import type { Recording, StepEvent } from '@quorate/shared/assignments';
 import { expect, it } from 'vitest';
 import { getClusterState } from './cluster-state.js';
-import { compareEntries } from './entry-rows.js';
+import { listLogs } from './figures.js';
 import { RunReplay } from './run-replay.js';
 import { createRowScale, listNodeSpans, traceMessages } from './space-time.js';
 
@@ -72,6 +72,7 @@ it('discards the timers and the volatile state of a crashed node', () => {
     id: 'n1',
     status: 'crashed',
     state: { ...state(1), volatile: {} },
+    commitIndex: 0,
     timers: new Map(),
   });
 });
@@ -115,14 +116,23 @@ it('places filtered events between the rows of their neighbours', () => {
   expect([-1, 0, 1, 2, 3].map(createRowScale([0, 2]))).toEqual([-1, 0, 0.5, 1, 2]);
 });
 
-it('tabulates a log, with an overwritten entry above its replacement', () => {
-  const log = (...terms: number[]) => terms.map((term) => ({ term, command: { key: 'x' } }));
-  const table = compareEntries(log(1, 1, 1), log(1, 2));
-  expect(table?.columns).toEqual(['term', 'command.key']);
-  expect(table?.rows.map(({ index, change }) => `${index} ${change}`)).toEqual([
-    '0 kept',
-    '1 removed',
-    '1 added',
-    '2 removed',
-  ]);
-});
+it.each([[[]], [[null]], [[{ term: 0, command: null }]]])(
+  'draws a log that starts with %j from index 1, with its overwritten entries',
+  (start) => {
+    const withLog = (...terms: number[]) => ({
+      ...state(2),
+      durable: { log: [...start, ...terms.map((term) => ({ term, command: { key: 'x', value: 'tea' } }))] },
+    });
+    const output = { type: 'committed', index: 1 };
+    const event = step({
+      before: withLog(1, 1, 1),
+      after: withLog(1, 2),
+      actions: [{ kind: 'output', output }],
+    });
+    expect(listLogs(getClusterState({ ...recording, events: [event] }, 0), event)[0]?.cells).toMatchObject([
+      { text: 't1 tea', isCommitted: true, overwritten: undefined },
+      { text: 't2 tea', isCommitted: false, overwritten: 't1 tea' },
+      { overwritten: 't1 tea' },
+    ]);
+  },
+);

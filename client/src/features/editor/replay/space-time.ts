@@ -1,9 +1,7 @@
 import type { Envelope, Recording, RunEvent } from '@quorate/shared/assignments';
 
 /** The path of one copy of a message. Positions are indexes of events. */
-export type MessagePath = {
-  readonly from: string;
-  readonly to: string;
+export type MessagePath = Envelope & {
   /** -1 if the message was sent before the first recorded event. */
   readonly sentAt: number;
   /** Null if no handler received the message. */
@@ -63,11 +61,12 @@ class MessageTracer {
   }
 
   #send(envelope: Envelope, timeMs: number, sentAt: number): MessagePath {
-    const { from, to } = envelope;
+    const { from, to, message } = envelope;
     const isLost = this.#side.includes(from) !== this.#side.includes(to) || this.#crashed.has(to);
     const path: MessagePath = {
       from,
       to,
+      message,
       sentAt,
       receivedAt: null,
       faultAt: null,
@@ -116,14 +115,13 @@ function listSpans<Value>(
   return spans;
 }
 
-/** Returns a node's epochs and leaderships. The value is null while the node is down. */
+/** Returns when a node is the leader. The value is null while the node is down. */
 export function listNodeSpans({ events }: Recording, node: string) {
   return listSpans(events, (event) => {
     if (event.kind === 'crash' && event.node === node) return null;
     if (event.kind !== 'step' || event.node !== node) return undefined;
     return (
       event.after && {
-        epoch: event.after.display.epoch ?? 1,
         isLeader: event.after.display.role === 'leader',
       }
     );

@@ -1,7 +1,7 @@
 import { formatEventField } from '../../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../../ui/text/josa.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
-import type { eventLogText, spaceTimeText, traceGapsText } from './text.js';
+import type { eventLogText, messagesText, traceGapsText } from './text.js';
 
 export const eventLog: typeof eventLogText.value = {
   title: '이벤트',
@@ -23,13 +23,12 @@ export const eventLog: typeof eventLogText.value = {
   unknown: (me, code, data) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
 };
 
-export const spaceTime: typeof spaceTimeText.value = {
-  clock: (speed) => `클러스터 시간, ${speed}`,
-  now: '현재',
-  sampled: (shown, all) => `${formatNumber(all)}개 중 ${formatNumber(shown)}개 표시`,
-  label: '최근 노드 사이의 메시지. 시간은 아래로 흐릅니다',
-  legend: '① = 이 시점의 이벤트 수',
-  hint: '선을 가리키면 메시지 내용이 보입니다. 동그라미 속 숫자는 그 시점에 그 노드에서 일어난 이벤트 수입니다.',
+export const messagesPanel: typeof messagesText.value = {
+  title: '메시지',
+  diagram: '하트비트를 제외한 노드 사이의 최근 메시지. 시간은 아래로 흐릅니다',
+  restarted: '재시작',
+  selected: '이 이벤트',
+  someNodes: (shown, all) => `노드 ${all}개 중 ${shown}개 사이의 메시지`,
 };
 
 export const traceGaps: typeof traceGapsText.value = {

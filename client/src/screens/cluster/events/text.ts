@@ -1,6 +1,6 @@
 import { type EventSentenceFormatters, formatEventField } from '../../../ui/text/event-sentences.js';
 import { defineText } from '../../../ui/text/language.js';
-import { formatCount, formatNumber } from '../../../ui/text/sentence.js';
+import { formatCount } from '../../../ui/text/sentence.js';
 
 export const eventLogText = defineText('eventLog', {
   title: 'Events',
@@ -24,13 +24,12 @@ export const eventLogText = defineText('eventLog', {
   unknown: (me: string, code: string, data: string) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
 });
 
-export const spaceTimeText = defineText('spaceTime', {
-  clock: (speed: string) => `cluster time, ${speed}`,
-  now: 'now',
-  sampled: (shown: number, all: number) => `${formatNumber(shown)} of ${formatNumber(all)} shown`,
-  label: 'Recent messages between the nodes; time runs downwards',
-  legend: '① = events at this time',
-  hint: 'Point at a line to read its message. A circled number counts the node’s events at that time.',
+export const messagesText = defineText('messagesPanel', {
+  title: 'Messages',
+  diagram: 'Recent messages between the nodes, without heartbeats; time runs downwards',
+  restarted: 'restarted',
+  selected: 'this event',
+  someNodes: (shown: number, all: number) => `Messages between ${shown} of the ${all} nodes`,
 });
 
 /** Text that warns that some of the nodes' trace events never reached this page. */

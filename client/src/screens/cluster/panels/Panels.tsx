@@ -1,6 +1,6 @@
 import { useStores } from '../../../stores/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
-import { SpaceTimePanel } from '../events/SpaceTimePanel.js';
+import { MessagesPanel } from '../events/MessagesPanel.js';
 import { LogsPicture } from '../picture/ClusterPicture.js';
 import { InvariantsPanel } from '../safety/InvariantsPanel.js';
 import { InvariantsStatus } from '../safety/InvariantsStatus.js';
@@ -9,7 +9,7 @@ import { panelsText } from './text.js';
 import './panels.css';
 
 const panelNames = ['logs', 'messages', 'store', 'safety'] as const;
-const contents = { logs: LogsPicture, messages: SpaceTimePanel, store: StorePanel, safety: InvariantsPanel };
+const contents = { logs: LogsPicture, messages: MessagesPanel, store: StorePanel, safety: InvariantsPanel };
 
 /** Returns the panel with this name, or the logs. The name may come from storage or from another tab. */
 function findPanel(name: string | null | undefined) {

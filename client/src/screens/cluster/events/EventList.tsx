@@ -7,15 +7,13 @@ import type { EventSentenceFormatters } from '../../../ui/text/event-sentences.j
 import { formatNumber, markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunProtocolText } from '../../run-protocol.js';
-import { JumpBanner } from './JumpBanner.js';
-import { MissingEventsNote } from './MissingEventsNote.js';
 import { eventLogText } from './text.js';
 import './events.css';
 
-const shown = 14;
+const shown = 30;
 
-/** Lists the latest events of the run as sentences, newest first. */
-export function EventLogPanel() {
+/** Lists the latest events of the run as sentences, newest first. After a jump, the list starts at that event. */
+export function EventList() {
   const { cluster, viewStore, roster, timeline } = useStores();
   const text = eventLogText.value;
   const { events } = getRunProtocolText(cluster);
@@ -23,14 +21,13 @@ export function EventLogPanel() {
   const jump = timeline.jumpedTo.value;
   // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.
   const digits = viewStore.isFinished ? 3 : 2;
-  const items = view.eventLog.slice(-shown).reverse();
+  const items = view.eventLog
+    .filter(({ atMs }) => jump === null || atMs < jump.atMs + 1)
+    .slice(-shown)
+    .reverse();
   return (
-    <section class="panel event-log" aria-label={text.title}>
-      <header>
-        <h2>{text.title}</h2>
-        <MissingEventsNote />
-      </header>
-      <JumpBanner />
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
+    <section class="event-log" aria-label={text.title} tabIndex={0}>
       {items.length === 0 && <p class="empty">{text.empty}</p>}
       <ol>
         {items.map((item) => (
