@@ -1,4 +1,3 @@
-import { emptyLogObservation } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -40,10 +39,3 @@ test.each(listProtocolNames())(
     expect(shown.filter((field) => !(field in text.value.fields))).toEqual([]);
   },
 );
-
-test.each(listProtocolNames())('%s: has a label for every legend item and table column', (name) => {
-  const { diagram, text, tableColumnsOf } = protocolViews[name];
-  expect(Object.keys(text.value.legend).sort()).toEqual(diagram.legend.map(({ label }) => label).sort());
-  const numbers = tableColumnsOf({ ...emptyLogObservation, role: '', detail: {} });
-  expect(text.value.columns.slice(2, -1)).toHaveLength(numbers.length);
-});

@@ -1,3 +1,6 @@
+import { mountCluster } from '../../src/app/mount.js';
+import { createStores } from '../../src/stores/index.js';
+import { RandomRun } from '../live/random-run.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
@@ -15,6 +18,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  *   commands per second.
  * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
  *   afterwards.
+ * - `random=1` shows a random run of any `protocol` with that seed. `randomRun.step()` advances it.
  * - `groups=6` shows the teacher's overview with that many example groups.
  * - `lesson=split-vote` teaches a lesson to at least `tabs` tabs instead. Control it with `simulatedClass`;
  *   see simulated-class.ts. `solo=split-vote` shows the lesson as a learner takes it alone.
@@ -41,6 +45,12 @@ async function enter(): Promise<void> {
   if (lesson !== null) {
     const { SimulatedClass } = await import('./simulated-class.js');
     Object.assign(window, { simulatedClass: await SimulatedClass.start(lesson, place, tabs) });
+    return;
+  }
+  if (query.has('random')) {
+    const randomRun = await RandomRun.start(query.get('protocol') ?? 'raft', tabs, number('random', 1));
+    mountCluster(createStores({ cluster: randomRun.cluster, room: null, connection: null }), place);
+    Object.assign(window, { randomRun });
     return;
   }
   mountRoomPage({ cluster: dev.cluster, room: dev.room, connection: dev }, place);

@@ -1,10 +1,10 @@
-import { arrangePanels, type Figure, minCanvases } from '../../src/figure/figure.js';
+import { arrangePanels, type Figure, minCanvases, type Panel } from '../../src/figure/figure.js';
 import {
   type Box,
   estimateWidth,
   fontSize,
   measureOverlap,
-  type TextShape,
+  type Size, type TextShape,
 } from '../../src/figure/shapes.js';
 
 /** The area of text that may be covered, because widths are estimates. */
@@ -33,6 +33,21 @@ export function findFigureProblems(figure: Figure): readonly string[] {
       ].map((problem) => `${name}: ${problem}`);
     }),
   );
+}
+
+/** Describes the text and the buttons of a panel that are cut off or covered at this size. */
+export function findCoveredShapes(panel: Panel, size: Size): readonly string[] {
+  const bounds = { x: 0, y: 0, ...size };
+  const shapes = panel.draw(bounds);
+  const texts = shapes.flatMap((shape) => shape.type === 'text' ? { text: shape.text, box: measureText(shape) } : []);
+  const targets = shapes.flatMap((shape) => shape.type === 'target' ? { text: shape.label, box: shape.box } : []);
+  // A node's value and a message's label are inside their buttons.
+  const captions = texts.filter(({ box }) => targets.every((target) => measureOverlap(box, target.box) < 0.95 * box.width * box.height));
+  return [
+    ...(/NaN|undefined/.test(JSON.stringify(shapes)) ? ['a value is missing'] : []),
+    ...findCollisions(texts, bounds),
+    ...findCollisions([...targets, ...captions], bounds),
+  ];
 }
 
 function findCollisions(

@@ -34,3 +34,9 @@ export async function advanceTimeUntilFound<Found>(
   }
   throw new Error(`timed out waiting until ${what}`);
 }
+
+/** Advances fake time until the screens have applied the trace events so far. */
+export async function drawFrames(): Promise<void> {
+  let turns = 0;
+  await advanceTimeUntilFound('a few frames are drawn', () => turns++ > 3);
+}

@@ -42,7 +42,10 @@ export function layOutCluster(count: number, size: Size): ClusterLayout {
       .sort((a, b) => b.clearance - a.clearance);
     if (best !== undefined) return best;
   }
-  return arrange(count, size, unlabelled, 'rows');
+  const layout = arrange(count, size, unlabelled, 'rows');
+  // Only the viewer has a caption. At the steep ends of an arc, it would cover the next node.
+  const places = layout.places.map((place) => Math.abs(place.x - 0.5) > 0.45 ? ({ ...place, side: place.x < 0.5 ? 'right' : 'left' } as const) : place);
+  return { ...layout, places };
 }
 
 function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | 'columns') {

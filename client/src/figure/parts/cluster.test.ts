@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
+import type { Panel } from '../figure.js';
+import { type ClusterActor, cluster } from './cluster.js';
+import { clusterLogs, measureClusterLogs } from './cluster-logs.js';
+import { voteCount } from './details.js';
+
+const phone = { x: 0, y: 0, width: 366, height: 320 };
+
+function createActors(count: number): readonly ClusterActor[] {
+  return Array.from({ length: count }, (_, i) => ({
+    id: `${i}`,
+    name: `Wolfeschlegelsteinhausen ${i}`,
+    value: 'pizza',
+    isSelf: i === 0,
+    isLeader: count <= 9,
+    role: { text: 'candidate, term 12' },
+    status: voteCount(2, 3, 3, '2/3 votes'),
+  }));
+}
+
+function listTexts(panel: Panel, box = phone): readonly string[] {
+  return panel.draw(box).flatMap((shape) => (shape.type === 'text' ? shape.text : []));
+}
+
+test.each([[366, 320], [366, 270], [336, 290], [356, 200], [460, 230], [540, 380], [388, 310]])('covers nothing with up to 40 nodes in %i × %i', (width, height) => {
+  for (let count = 1; count <= 40; count += 1)
+    expect.soft(findCoveredShapes(cluster({ actors: createActors(count) }), { width, height }).slice(0, 1), `${count} nodes`).toEqual([]);
+});
+
+test.each([3, 4, 5])('shows the value, role and count of each of %i nodes on a phone', (count) => {
+  const texts = listTexts(cluster({ actors: createActors(count) }));
+  for (const expected of ['pizza', 'candidate', '2/3 votes'])
+    expect(texts.filter((text) => text.startsWith(expected))).toHaveLength(count);
+});
+
+test.each([4, 9, 30, 40])('marks the viewer among %i nodes', (count) => {
+  expect(listTexts(cluster({ actors: createActors(count) })).filter((text) => text.endsWith('you'))).toHaveLength(1);
+});
+
+function createRow(name: string, length: number) {
+  return { name, length, getCell: (index: number) => (index > length ? {} : { text: `v${index}` }) };
+}
+
+test('numbers a log from 1 without a gap, and keeps the text of its newest entries', () => {
+  const texts = listTexts(clusterLogs({ heading: 'index', rows: [createRow('Ada', 8)] }));
+  expect(texts.join(' ')).toBe('index 1 2 3 4 5 6 7 8 Ada v6 v7 v8');
+});
+
+test('reads only the end of a log of any reported length', () => {
+  expect(listTexts(clusterLogs({ heading: '', rows: [createRow('Ada', 2 ** 40)] }))).toContain(`${2 ** 40}`);
+});
+
+test('merges equal logs if there are too many nodes, except for the viewer’s', () => {
+  const rows = Array.from({ length: 30 }, (_, i) => ({ ...createRow(`n${i}`, i < 20 ? 1 : 0), isSelf: i === 7 }));
+  const texts = listTexts(clusterLogs({ heading: '', rows }), { ...phone, height: measureClusterLogs(30) });
+  expect(texts.filter((text) => text.startsWith('n'))).toEqual(['n7', 'n0 +18', 'n20 +9']);
+});
