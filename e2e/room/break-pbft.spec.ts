@@ -38,8 +38,15 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   test.slow();
   const { teacher, group } = await openLab(context, server.url, 'break-pbft', 4);
   await teacher.page.evaluate(() => window.quorate.groups.moveTo(3));
-  for (const page of group.openPages) await expect(page.getByText('Round 3 of 5')).toBeVisible();
-  await playRounds(group, 3);
+  for (const page of group.openPages) await expect(page.getByText('3/5')).toBeVisible();
+  const verdict = await group.playRound(async () => {
+    await getSolution('break-pbft', 3)(group);
+    for (const page of group.openPages) {
+      await expect(page.locator('.cluster-scene, .panels, .timeline, .open-panels')).toHaveCount(0);
+      await expect(page).not.toHaveTitle(/Byzantine/);
+    }
+  });
+  expect(verdict).toBe('Agreement held');
 });
 
 test('three groups finish Break PBFT at their own pace while the teacher presses nothing @full', async ({
@@ -67,7 +74,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   const groups = [new LabTabs(), new LabTabs(), new LabTabs()] as const;
   const [fast, restarting, slow] = groups;
   const seat = async (tab: Tab): Promise<void> => {
-    const place = await tab.page.getByText(/Group \d · Round/).innerText();
+    const place = await tab.page.getByText(/Group \d · Break/).innerText();
     await getItemOrThrow(groups, Number(/\d/.exec(place)) - 1).add(tab);
   };
   for (const student of students) await seat(student);
@@ -83,7 +90,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
     await Promise.all([playRounds(fast, 1, 2), restartAndSolve]);
     await expect(teacher.locator('.group-row')).toHaveCount(3);
     for (const [i, group] of groups.entries())
-      await expect(group.pageOf().getByText(`Round ${3 - i} of 5`)).toBeVisible();
+      await expect(group.pageOf().getByText(`${3 - i}/5`)).toBeVisible();
   });
 
   const latecomer = await join('Uma');
@@ -135,7 +142,7 @@ test('two replicas that are played by hand violate agreement in the playground @
 test('a group of three plays both colluders in a simulation @full', async ({ context, server }) => {
   const { teacher, group } = await openLab(context, server.url, 'break-pbft', 3);
   await teacher.page.evaluate(() => window.quorate.groups.moveTo(4));
-  for (const each of group.openPages) await expect(each.getByText('Round 4 of 5')).toBeVisible();
+  for (const each of group.openPages) await expect(each.getByText('4/5')).toBeVisible();
   await group.startRound();
   const page = group.pageOf();
   await page.getByRole('button', { name: 'I am ready' }).click();

@@ -51,7 +51,7 @@ test('a lab names the member that it waits for, and restarts the round without t
   await group.press(leader ?? '', 'submit');
   const page = group.pageOf();
   await expect(page.getByText(/^Still waiting for/)).toBeVisible(stepTimeout);
-  await page.getByRole('button', { name: /^Restart round without/ }).click();
+  await group.chooseFromMenu(/^Restart round without/);
   await expect(page.locator('.lab-heading')).toContainText('Simulated');
   await expect(teacher.page.getByRole('alert')).toHaveCount(0);
 });

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
 import { findRoles, getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
-import { openLab } from '../support/screens/labs.js';
+import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
@@ -12,6 +12,9 @@ test('a group closes its leader’s tab, and that member comes back to the resul
 }) => {
   const { group } = await openLab(context, server.url, 'crash-raft', 3);
   await group.chooseFromMenu('Skip round');
+  for (const page of group.openPages.slice(1)) {
+    await expect(page.getByText('Ada ended the round for the group.')).toBeVisible();
+  }
   for (const page of group.openPages)
     await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
   for (const [i, page] of group.openPages.entries()) {
@@ -24,16 +27,29 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf().getByText('Your predictions differ')).toBeVisible();
   await group.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
   const [leader, follower] = await findRoles(group, 'close', 'leader');
-  await expect(group.pageOf(leader).locator('.diagram')).toBeInViewport({ ratio: 1 });
+  await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).getByText('To come back')).toBeInViewport();
   await getSolution('crash-raft', 2)(group);
   expect(await group.untilResult()).toBe('A new leader took over');
-  await expect(group.pageOf(leader).getByRole('row', { name: /old leader/ })).toContainText('pizza');
+  await expect(locateOwnRow(group.pageOf(leader))).toContainText('pizza');
+  await group.pageOf(follower).getByRole('button', { name: 'Replay slowly' }).click();
+  await expect(group.pageOf(follower).getByText('This is a replay')).toBeVisible();
+  expect(await group.pageOf(leader).evaluate(() => window.quorate.status().paused)).toBe(false);
+  await group.pageOf(follower).getByRole('button', { name: /now/i }).click();
+
+  await group.pageOf(leader).getByText('Play again', { exact: true }).click();
+  await group
+    .pageOf(leader)
+    .getByRole('button', { name: /^Confirm/ })
+    .click();
+  await expect(group.pageOf(follower).getByText('asked to play this round again')).toBeVisible();
+  await group.pageOf(leader).getByRole('button', { name: 'Cancel my request' }).click();
+  await expect(group.pageOf(follower).getByText('asked to play this round again')).toBeHidden();
 
   const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
-  await expect(group.pageOf(follower).getByText(/^Waiting for \w+, \w+\.$/)).toBeVisible();
+  await expect(group.pageOf(follower).getByText(/^Waiting for \w+\.$/)).toBeVisible();
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
@@ -44,7 +60,8 @@ test('a group closes its leader’s tab, and that member comes back to the resul
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
     await group.chooseFromMenu('Skip round');
   }
-  await page.getByRole('button', { name: 'Play again' }).nth(1).click();
+  await page.getByText('Play again').nth(1).click();
+  await page.getByRole('button', { name: /^Confirm/ }).click();
   await expect(page.getByRole('button', { name: 'Start round', exact: true })).toBeVisible();
   await expect(page.getByText('Your predictions differ')).toBeHidden();
 });
@@ -77,8 +94,8 @@ test('two remaining members each play in a simulation, and move on together @ful
   await expect(page.getByText('each of you plays in a simulated cluster')).toBeVisible();
   for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
     await page.getByRole('button', { name }).click();
-  await expect(page.getByText('Delivered: tea')).toBeVisible();
-  for (const name of [/^Kim$/, 'Close my tab', 'Next round', 'Continue without waiting'])
+  await expect(locateOwnRow(page)).toContainText('tea');
+  for (const name of [/^Kim$/, /^Crash$/, 'Next round', 'Continue without waiting'])
     await page.getByRole('button', { name }).click();
   for (const each of group.openPages)
     await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();

@@ -14,6 +14,7 @@ import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
 import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
+import { locateOwnRow } from '../support/screens/labs.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
@@ -339,16 +340,15 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
     /Nothing$/,
     'Start round',
     /^Broadcast/,
-    'Close my tab',
+    /^Crash$/,
     'Try again',
     /^Broadcast/,
     /^Jun$/,
     'Let my copy through',
   ])
     await page.getByRole('button', { name }).click();
-  await expect(page.getByText('Delivered: tea')).toBeVisible();
-  for (const name of [/^Ada$/, 'Close my tab', 'Next round'])
-    await page.getByRole('button', { name }).click();
+  await expect(locateOwnRow(page)).toContainText('tea');
+  for (const name of [/^Ada$/, /^Crash$/, 'Next round']) await page.getByRole('button', { name }).click();
   await expect(page).toHaveURL(/round=2/);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();

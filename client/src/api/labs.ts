@@ -6,6 +6,13 @@ export type LabSetback = {
   readonly nodes: readonly string[];
 };
 
+/** A restart, a skip or a return from the summary that one user chose for the group, at this `revision`. */
+export type LabIntervention = {
+  readonly kind: 'restart' | 'skip' | 'reopen';
+  readonly by: string;
+  readonly revision: number;
+};
+
 /** A group's progress in a lab. It contains no text, because each tab uses its own language. */
 export type LabProgress = {
   /** Increases by one with every change, from 1. */
@@ -26,6 +33,8 @@ export type LabProgress = {
   readonly excluded?: readonly string[];
   /** Why the latest attempt was abandoned, while the group is back at the prediction. */
   readonly setback?: LabSetback;
+  /** The latest intervention, as its author reported it. */
+  readonly intervention?: LabIntervention;
   /** True if there are too few players, so that each page plays the round in its own simulation. */
   readonly isSimulated: boolean;
   /** The id of the attempt's run, or null if it has none. */

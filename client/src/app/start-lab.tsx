@@ -5,8 +5,6 @@ import { LabPage } from '../activities/lab/views/LabPage.js';
 import { markCompleted } from '../activities/progress.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
-import { ContentsLink } from '../screens/frame/ContentsLink.js';
-import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
 import { createStores } from '../stores/index.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
@@ -18,19 +16,8 @@ export async function startLab(id: string, lab: Lab, first: number, element: Ele
   const { driver, cluster } = startSoloLab(lab, browserScheduler, {
     round: first - 1 in lab.rounds ? first : 1,
   });
-  const content = (
-    <>
-      <header class="bar">
-        <span class="brand">Quorate</span>
-        <ContentsLink />
-        <span class="space" />
-        <PreferenceButtons />
-      </header>
-      <LabPage driver={driver} />
-    </>
-  );
   mountCluster(createStores({ cluster, room: null, connection: null }), element, {
-    page: { name: 'lesson', content },
+    page: { name: 'lesson', content: <LabPage driver={driver} /> },
     actions: [],
   });
   Object.assign(window, { quorate: createSimulationApi(cluster) });

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useStores } from '../stores/index.js';
-import { canManageRoom, isSpectator, isTeacher } from '../stores/room.js';
+import { canManageRoom, getGroupLabId, isSpectator, isTeacher } from '../stores/room.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { Panels } from './cluster/panels/Panels.js';
@@ -38,7 +38,8 @@ const dialogs: { readonly [name: string]: () => JSX.Element } = {
  */
 export const runScreensFeature: Feature = {
   slots: {
-    topBar: () => <TopBar />,
+    // A lab's page renders the bar itself, with the round's title and controls.
+    topBar: ({ room }) => <>{getGroupLabId(room) === null && <TopBar />}</>,
     screen: () => (
       <Slot name="page">
         <SelectedScreen />

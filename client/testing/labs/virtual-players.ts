@@ -104,13 +104,14 @@ export abstract class VirtualPlayers implements LabPlayers {
     for (const player of players) await this.driverOf(player).markReady(player, intent, progress);
   }
 
-  /** Waits for the verdict, and returns it with its explanation and the facts. */
+  /** Waits for the verdict, and returns it with its explanation, the facts and each player's latest values. */
   async untilResult() {
     await this.until(() => this.progress.phase === 'result');
-    const { lab, progress } = this.driverOf();
+    const { lab, progress, context } = this.driverOf();
     const outcome = findOutcome(lab, progress);
     assert(outcome !== undefined, 'the verdict has no text');
-    return { ...progress, ...outcome, explanation: outcome.explain(progress.facts as never) };
+    const logs = progress.players.map((node) => listDecided(context.stage, node));
+    return { ...progress, ...outcome, logs, explanation: outcome.explain(progress.facts as never) };
   }
 
   /** Makes every present member predict correctly, starts the round, plays a script, and returns the result. */

@@ -85,7 +85,7 @@ async function* measureLabWaits(teacher: Page, phones: readonly Page[]): Waits {
   const buttons = phones
     .slice(0, lab.groups)
     .map((page) => page.getByRole('button', { name: 'Start round', exact: true }));
-  const goal = { selector: '.lab[data-phase=play] .diagram' };
+  const goal = { selector: '.lab[data-phase=play] .nodes-picture' };
   yield [
     'Start a lab round in three groups',
     await measureWait(buttons, phones, goal, getItemOrThrow(phones, 0)),

@@ -15,6 +15,11 @@ const moveLabels: { readonly [move: string]: RegExp } = {
   reconnect: /^Restore my links/,
 };
 
+/** Returns the state and the log of a page's own node, as a screen reader gets them. */
+export function locateOwnRow(page: Page) {
+  return page.getByRole('row', { name: /· you/ });
+}
+
 /** The members of one group on real tabs. They play by pressing buttons, and by closing and reopening their tabs. */
 export class LabTabs implements LabPlayers {
   readonly #pages = new Map<string, Page>();
@@ -38,7 +43,9 @@ export class LabTabs implements LabPlayers {
     const read = (page: Page) => page.evaluate(() => window.quorate.room().group?.lab);
     for (const page of this.openPages) {
       await expect.poll(() => read(page), patiently).toMatchObject({ step: { name, isReady: true } });
-      await expect(page.getByRole('main')).toHaveAttribute('data-step', name);
+      await expect(page.locator('.lab')).toHaveAttribute('data-step', name);
+      const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+      expect(overflow, `the step ${name} must fit the screen`).toBe(0);
     }
     const progress = await read(this.pageOf());
     if (!progress) throw new Error('the group has no lab');
@@ -48,14 +55,11 @@ export class LabTabs implements LabPlayers {
   async press(player: string, move: string): Promise<void> {
     const page = this.pageOf(player);
     await page.getByRole('button', { name: moveLabels[move] ?? move }).click();
-    if (move === 'cut') await expect(page.locator('.partition').first()).toBeVisible();
+    if (move === 'cut') await expect(locateOwnRow(page)).toContainText('cut');
   }
 
   async untilDelivered(player: string): Promise<void> {
-    await expect(this.pageOf(player).locator('.lab-own-node')).toContainText(
-      /Delivered: (?!nothing)/,
-      patiently,
-    );
+    await expect(locateOwnRow(this.pageOf(player))).toContainText(/(pizza|tea)(;|$)/, patiently);
   }
 
   async equivocate(): Promise<void> {
@@ -121,9 +125,10 @@ export class LabTabs implements LabPlayers {
     return verdict;
   }
 
-  async chooseFromMenu(name: string): Promise<void> {
-    await this.pageOf().getByLabel('Round options').click();
+  async chooseFromMenu(name: string | RegExp): Promise<void> {
+    await this.pageOf().locator('.top-bar > .menu > summary').click();
     await this.pageOf().getByRole('button', { name, exact: true }).click();
+    await this.pageOf().getByRole('button', { name: 'Confirm for the whole group' }).click();
   }
 
   /** Omits latecomers, because the group moves on without waiting for them. */

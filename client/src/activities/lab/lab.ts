@@ -6,7 +6,12 @@ import type { Stage } from '../stage/stage.js';
 
 /** The instruction of one step. If it has a question, the players' choices become the round's `answers`. */
 export type LabStepText = Pick<StepText, 'body' | 'question' | 'choices'> & {
-  /** Appears when the group has been at the step for a while. */
+  /**
+   * Replaces `body` for a player who has a move to make, after "Your turn". A key is the name of a move, `crash`
+   * or `restart`. To address only one player, add a space and the fact that names the player.
+   */
+  readonly turns?: { readonly [move: string]: string };
+  /** The text behind the Hint button. */
   readonly hint?: string;
   /** Replaces the label of the Continue button. */
   readonly continueLabel?: string;
@@ -94,7 +99,7 @@ export type LabStep<RoundFacts = Facts> = {
   mayClose?(context: RoundContext<RoundFacts>, player: NodeId): boolean;
   /** True if losing the quorum is part of the exercise, so that the teacher is not alerted. */
   readonly mayLoseQuorum?: boolean;
-  /** Replaces the cluster diagram, the panel and the description of the player's node. */
+  /** Replaces the nodes, the logs, the panels and the timeline. */
   readonly View?: FunctionComponent<RoundViewProps<RoundFacts>>;
 };
 
@@ -109,8 +114,6 @@ export type Round<RoundFacts = Facts> = {
   readonly steps: { readonly [step: string]: LabStep<RoundFacts> };
   /** Whether each verdict completes the round or calls for another attempt. */
   readonly verdicts: { readonly [verdict: string]: 'solved' | 'lost' };
-  /** The panel beside the cluster diagram. */
-  readonly panel?: 'nodes' | 'deliveries';
   /**
    * The picture of a solved round. The default is the live cluster. Draw it from the facts, because a
    * reopened tab may lack the trace.

@@ -20,6 +20,7 @@ describe.each(Object.entries(labs))('the lab %s', (_, { rounds, text }) => {
         const bodies = [
           text.value.conclusion,
           ...Object.keys(round.steps).map((name) => steps[name]?.(facts).body),
+          ...Object.values(steps).flatMap((step) => Object.values(step(facts).turns ?? {})),
           ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
         ];
         expect(bodies).not.toContain(undefined);

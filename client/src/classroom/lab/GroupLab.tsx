@@ -5,7 +5,8 @@ import { labsText } from '../../activities/lab/text.js';
 import { LabPage } from '../../activities/lab/views/LabPage.js';
 import type { CurrentGroup } from '../../api/groups.js';
 import { browserScheduler } from '../../net/browser/ports.js';
-import { createStores, type Stores, StoresProvider, useStores } from '../../stores/index.js';
+import { TopBar } from '../../screens/frame/TopBar.js';
+import { createStores, type Stores, useStores } from '../../stores/index.js';
 import { getGroupLabId, getRoomInfo, isStudyGroup, requireRoom } from '../../stores/room.js';
 import { getCurriculum } from '../curriculum.js';
 import { createGroupStore, identifyGroupWork } from './group-store.js';
@@ -14,14 +15,17 @@ type Simulation = { readonly attemptId: number; readonly driver: LabDriver; read
 
 /** Runs and displays the lab of the group that this tab belongs to or has opened. */
 export function GroupLab() {
-  const { room } = useStores();
+  const { room, navigation } = useStores();
   const info = getRoomInfo(room);
   const lab = getCurriculum().findLab(getGroupLabId(room));
   if (lab === undefined || !info?.group)
     return (
-      <p class="error notice" role="alert">
-        {labsText.value.unknownLab}
-      </p>
+      <>
+        {!navigation.isProjector && <TopBar />}
+        <p class="error notice" role="alert">
+          {labsText.value.unknownLab}
+        </p>
+      </>
     );
   return <AssignedLab key={identifyGroupWork(info)} lab={lab} group={info.group} />;
 }
@@ -38,15 +42,11 @@ function AssignedLab({ lab, group }: { readonly lab: Lab; readonly group: Curren
     group.own && group.lab?.isSimulated === true ? group.lab.attemptId : null,
   );
   return (
-    <StoresProvider stores={simulation?.stores ?? stores}>
-      <LabPage
-        key={simulation}
-        driver={driver}
-        simulation={simulation?.driver}
-        group={isStudyGroup(stores.room) ? undefined : group.number}
-        groupRoster={stores.roster}
-      />
-    </StoresProvider>
+    <LabPage
+      driver={driver}
+      simulation={simulation}
+      group={isStudyGroup(stores.room) ? undefined : group.number}
+    />
   );
 }
 

@@ -1,4 +1,5 @@
 import { CounterSchema } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './lesson.js';
 
@@ -19,6 +20,9 @@ export const LabProgressSchema = v.object({
   excluded: OptionalNodesSchema,
   setback: v.exactOptional(
     v.object({ cause: v.picklist(['absent', 'timeout', 'otherRun', 'moved']), nodes: NodesSchema }),
+  ),
+  intervention: v.exactOptional(
+    v.object({ kind: v.picklist(['restart', 'skip', 'reopen']), by: NodeIdSchema, revision: CounterSchema }),
   ),
   isSimulated: v.boolean(),
   run: v.nullable(NameSchema),

@@ -19,20 +19,26 @@ type Props = {
   readonly sentence?: ComponentChildren;
   /** Replaces the action bar. */
   readonly actions?: ComponentChildren;
+  /** Replaces the menus of nodes and messages. */
+  readonly onSelect?: SelectHandler;
 };
 
 /** The cluster screen: one sentence, the nodes, their logs and the actions. A laptop adds a timeline and panels. */
-export function ClusterView({ sentence = <Headline />, actions = <ActionBar /> }: Props) {
+export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Props) {
   const { selection, viewStore } = useStores();
   const isLarge = useIsLarge();
   const isInspecting = selection.inspected.value !== null;
   return (
     <main class="cluster-view">
       <header>
-        {sentence}
-        <Slot name="headlineControls" />
+        {sentence ?? (
+          <>
+            <Headline />
+            <Slot name="headlineControls" />
+          </>
+        )}
       </header>
-      <ClusterScene onSelect={(subject, anchor) => selection.openMenu(subject, anchor)}>
+      <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
         {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}
       </ClusterScene>
       {(isLarge || viewStore.isFinished) && <Timeline />}

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import { useStores } from '../../stores/index.js';
 import {
@@ -33,20 +34,25 @@ import { formatSpeed, SpeedSlider } from './SpeedSlider.js';
 import { topBarText } from './text.js';
 import './bar.css';
 
+/** What an activity that controls the run itself shows in place of the run's controls. */
+type ActivityParts = { readonly [Part in 'title' | 'buttons' | 'menuItems']: ComponentChildren };
+
 /** The bar at the top of every screen in a room and in the playground. What does not fit is in its one menu. */
-export function TopBar() {
+export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   const stores = useStores();
   const { cluster, room, connection, navigation } = stores;
   const isNarrow = useIsNarrow();
-  const view = useIsPageReplaced() || showsLessonOrLab(room) ? null : navigation.view.value;
+  const isGuided = activity !== undefined || showsLessonOrLab(room);
+  const view = useIsPageReplaced() || isGuided ? null : navigation.view.value;
   const showsRun = view === 'cluster' && isRunActive(cluster);
   // Lessons and labs pause and resume the run themselves.
-  const hasRunControls = isRunActive(cluster) && canControl(cluster) && !showsLessonOrLab(room);
+  const hasRunControls = isRunActive(cluster) && canControl(cluster) && !isGuided;
   const isCrowded = hasRunControls || isNarrow;
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
     <header class="bar top-bar">
-      {!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>}
+      {activity?.title ??
+        (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
       {showsRun && <ProtocolMenu />}
       {showsRun && <ActionButton action={invite} />}
       {view === 'lobby' && <ActionButton action={showCluster} />}
@@ -56,15 +62,17 @@ export function TopBar() {
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
       {hasRunControls && !isNarrow && <RunSpeed />}
       {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
+      {activity?.buttons}
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
+        {activity?.menuItems}
         {view === 'cluster' && <ActionButton action={replaySlowly} />}
         {view === 'cluster' && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}
         {hasRunControls && <ActionButton action={clearFaults} />}
         {hasRunControls && <PauseConditionMenu />}
         <hr />
-        <Slot name="menuItems" />
+        {(room !== null || !isGuided) && <Slot name="menuItems" />}
         {view === 'lobby' && <Slot name="lobbyMenuItems" />}
         <hr />
         <ActionButton action={showsRun ? showLobby : invite} />

@@ -1,6 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { NodeSummary } from '../../../api/types.js';
-import type { Facts } from '../../lesson/lesson.js';
 import type { Stage } from '../../stage/stage.js';
 
 /* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
@@ -58,23 +57,4 @@ export function haveAllDecided(stage: Stage, ...values: readonly string[]): bool
   return (
     up.length > 0 && up.every((node) => values.every((value) => listDecided(stage, node).includes(value)))
   );
-}
-
-/** The facts from which `DecidedValues` draws a round's result. */
-export type Snapshot = Facts & { readonly down: readonly NodeId[] };
-
-/** Returns the name of the fact that lists a node's values in a `Snapshot`. */
-export function getValuesKey(node: NodeId): string {
-  return `at ${node}`;
-}
-
-/** Records which voters are down, and what each voter has committed or delivered. */
-export function takeSnapshot(
-  stage: Stage,
-  listValues = (node: NodeId) => listDecided(stage, node),
-): Pick<Snapshot, 'down'> {
-  // A page that has just opened has no summary from a closed tab. That node keeps its row from an earlier snapshot.
-  const { voters, nodes } = stage.status;
-  const rows = voters.filter((node) => node in nodes).map((node) => [getValuesKey(node), listValues(node)]);
-  return { ...Object.fromEntries(rows), down: listDown(stage) };
 }

@@ -1,17 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
 import { formatErrorMessage } from '../../../stores/commands.js';
-import { useStores } from '../../../stores/index.js';
-import { Button } from '../../../ui/Button.js';
+import { StoresProvider, useStores } from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
-import { Menu } from '../../../ui/Menu.js';
+import { Notice } from '../../../ui/Notice.js';
 import { tickMs } from '../driver.js';
-import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
-import { LabPicture } from './LabPicture.js';
+import { LabBar } from './LabBar.js';
 import { LabSummary } from './LabSummary.js';
-import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
-import { Overdue } from './Overdue.js';
+import { createLabView, findOverdue, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Proceed } from './Proceed.js';
@@ -22,55 +19,53 @@ import './lab.css';
 export function LabPage(source: LabSource) {
   // Moves and hints depend on the time and on breakpoints, which are not signals.
   usePeriodicRerender(tickMs);
-  const view = createLabView(useStores(), source);
-  const { active, progress } = view;
-  const { phase, round, step, revision, isSimulated } = progress;
-  const hasPicture = (phase === 'play' || phase === 'result') && !isSimulated;
-  const isTextFirst = findStep(active.lab, progress)?.View !== undefined;
-  const error = active.error.value;
+  const stores = useStores();
+  const view = createLabView(stores, source);
+  const { phase, round, step, revision } = view.progress;
+  const error = view.active.error.value;
   useLayoutEffect(() => {
     scrollTo({ top: 0 });
-  }, [round, phase, isTextFirst && step?.name]);
+  }, [round, phase]);
   return (
-    <main
-      class={`lab ${hasPicture ? 'with-picture' : ''} ${isTextFirst ? 'text-first' : ''}`}
-      data-round={round}
-      data-phase={phase}
-      data-step={step?.name}
-    >
-      <Heading view={view} group={source.group} />
-      <MalformedRoundBoundary revision={revision}>
-        <div class="lab-task">
-          <Task view={view} />
-          {phase !== 'predict' && <Overdue view={view} />}
-          {error !== null && (
-            <p class="error" role="alert">
-              {labsText.value.retrying(formatErrorMessage(error))}
-            </p>
-          )}
+    <div class="lab" data-round={round} data-phase={phase} data-step={step?.name}>
+      <LabBar view={view} group={source.group} />
+      {error !== null && (
+        <div class="notices">
+          <Notice role="alert">
+            <p class="error">{labsText.value.retrying(formatErrorMessage(error))}</p>
+          </Notice>
         </div>
-        {hasPicture && <LabPicture view={view} />}
-        <Proceed view={view} />
-      </MalformedRoundBoundary>
-    </main>
+      )}
+      <StoresProvider key={source.simulation} stores={source.simulation?.stores ?? stores}>
+        <MalformedRoundBoundary revision={revision}>
+          <Phase view={view} />
+        </MalformedRoundBoundary>
+      </StoresProvider>
+    </div>
   );
 }
 
-function Task({ view }: LabViewProps) {
+function Phase({ view }: LabViewProps) {
   const text = labsText.value;
   const { progress, driver, round } = view;
-  if (progress.isSimulated) return <p class="lab-goal">{text.tooFew(driver.lab.minPlayers)}</p>;
+  if (progress.isSimulated)
+    return (
+      <main class="lab-text">
+        <p class="lab-goal">{text.tooFew(driver.lab.minPlayers)}</p>
+        <Proceed view={view} />
+      </main>
+    );
   switch (progress.phase) {
     case 'predict':
       return <Prediction view={view} />;
     case 'setUp':
       return (
-        <>
+        <main class="lab-text">
           <p class="lab-goal">{round.text().goal}</p>
           <p class="muted" role="status">
-            {round.setUp !== undefined && text.settingUp}
+            {findOverdue(view)?.status ?? (round.setUp !== undefined && text.settingUp)}
           </p>
-        </>
+        </main>
       );
     case 'play':
       return <Play view={view} />;
@@ -79,50 +74,6 @@ function Task({ view }: LabViewProps) {
     case 'finished':
       return <LabSummary view={view} />;
   }
-}
-
-function Heading({ view, group }: LabViewProps & { readonly group: number | undefined }) {
-  const text = labsText.value;
-  const { driver, progress, round, shared } = view;
-  const { rounds } = driver.lab;
-  const isFinished = progress.phase === 'finished';
-  const place = [
-    group === undefined ? [] : text.group(group),
-    group === undefined || isFinished ? driver.lab.text.value.title : [],
-    isFinished ? [] : text.round(progress.round, rounds.length),
-    shared.progress.isSimulated ? text.simulated : [],
-  ];
-  return (
-    <header class="lab-heading">
-      <div>
-        <p class="muted">{place.flat().join(' · ')}</p>
-        <h1>{isFinished ? text.finished : round.text().title}</h1>
-      </div>
-      {view.hasControls && !isFinished && <LabMenu view={view} />}
-    </header>
-  );
-}
-
-function LabMenu({ view: { driver, active, shared, progress, isPaused, act } }: LabViewProps) {
-  const text = labsText.value;
-  const seen = shared.progress;
-  // A simulation restarts on this page alone, unless the group now has enough members for real tabs.
-  const restart = () =>
-    active === driver || driver.listPresent().length >= driver.lab.minPlayers
-      ? driver.restart(seen)
-      : active.restart();
-  return (
-    <Menu title={`${text.menuTitle} ▾`} label={text.menu}>
-      {progress.phase === 'play' && !isPaused && (
-        <Button onClick={() => act(() => driver.pause())}>{text.pause}</Button>
-      )}
-      {seen.pause !== null && progress.phase !== 'play' && (
-        <Button onClick={() => act(() => driver.resume(seen))}>{text.resume}</Button>
-      )}
-      {progress.phase !== 'predict' && <Button onClick={() => act(restart)}>{text.restart}</Button>}
-      <Button onClick={() => act(() => driver.open(seen.round + 1, seen))}>{text.skip}</Button>
-    </Menu>
-  );
 }
 
 /** Shows a notice if rendering a round throws, because another member's tab has recorded malformed facts. */
@@ -139,7 +90,7 @@ function MalformedRoundBoundary({
     setFailed(revision);
   });
   return failed === revision ? (
-    <p class="lab-task" role="alert">
+    <p class="lab-text" role="alert">
       {labsText.value.unknown}
     </p>
   ) : (

@@ -7,6 +7,7 @@ import { parseTerms } from '../../glossary/terms.js';
 import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
+import { Confirmation } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import './lab.css';
 
@@ -14,9 +15,9 @@ import './lab.css';
 export function LabSummary({ view }: LabViewProps) {
   const text = labsText.value;
   const room = useRoom();
-  const { driver, progress, hasControls, act } = view;
+  const { driver, hasControls, intervene } = view;
   return (
-    <>
+    <main class="lab-text">
       <StepBody text={{ body: driver.lab.text.value.conclusion }} />
       <ol class="lab-summary">
         {summarizeRounds(view).map(({ title, outcome, question, answer, prediction, isPredicted }, i) => (
@@ -26,9 +27,12 @@ export function LabSummary({ view }: LabViewProps) {
               {outcome}
             </p>
             {hasControls && (
-              <Button kind="quiet" onClick={() => act(() => driver.open(i + 1, progress))}>
-                {text.playAgain}
-              </Button>
+              <Confirmation
+                title={text.playAgain}
+                warning={text.warnings.reopen}
+                isShared={!view.isAlone}
+                onConfirm={() => intervene('reopen', (seen) => driver.open(i + 1, seen))}
+              />
             )}
             {answer !== undefined && (
               <p class="lab-takeaway">
@@ -49,7 +53,7 @@ export function LabSummary({ view }: LabViewProps) {
       {!view.isAlone && view.member !== null && !canManageRoom(room) && (
         <p class="hint">{text.whatFollows}</p>
       )}
-    </>
+    </main>
   );
 }
 

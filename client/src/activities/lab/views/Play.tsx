@@ -1,176 +1,164 @@
-import { getOwn, type NodeId } from '@quorate/shared/core';
-import { requireControl } from '../../../cluster/cluster.js';
-import { describeMemberState, useClusterMembers } from '../../../screens/members.js';
+import { getOwn } from '@quorate/shared/core';
 import { useRoster } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CheckIcon } from '../../../ui/icons.js';
-import { redact } from '../../../ui/redaction/redact.js';
+import { Menu } from '../../../ui/Menu.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { ChoiceReply, StepBody, StepQuestion } from '../../lesson/views/StepView.js';
-import { findSummary } from '../common/cluster.js';
-import type { LabMove } from '../lab.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
+import { playerText } from '../../lesson/text.js';
+import { StepQuestion } from '../../lesson/views/StepView.js';
+import type { LabStepText } from '../lab.js';
 import { findStep } from '../progress.js';
 import { labsText } from '../text.js';
-import type { LabViewProps } from './lab-view.js';
+import { findOverdue, type LabView, type LabViewProps } from './lab-view.js';
+import { Proceed } from './Proceed.js';
+import { findTurn, listPlayerMoves, type PlayerMove } from './player-moves.js';
+import { RoundScreen } from './RoundScreen.js';
 import './lab.css';
 
-type PlayerProps = LabViewProps & { readonly self: NodeId };
+/** These moves have their own place in the action bar, so that none replaces Submit under a finger. */
+const faultMoves = ['crash', 'restart', 'cut', 'reconnect'];
 
-/** How long a group tries a step before its hint appears. */
-const hintAfterMs = 30_000;
-
-/** Shows the current step's instruction, the player's node and the player's buttons. */
+/** Shows the current step: its instruction, its picture and the player's moves. */
 export function Play({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, active, shared, progress, round, self, act } = view;
+  const roster = useRoster();
+  const { active, progress, round, self } = view;
   const step = findStep(active.lab, progress);
   const stepText = getOwn(round.text().steps, progress.step?.name ?? '')?.(view.textFacts);
-  if (step === undefined || stepText === undefined) return <p role="alert">{text.unknown}</p>;
-  const { answers, elapsedMs } = active.context;
-  const isTimed = step.durationMs !== undefined;
-  const hint = stepText.hint ?? (step.check === undefined || isTimed || step.View ? null : text.defaultHint);
-  const chosen = answers[self ?? ''];
+  if (step === undefined || stepText === undefined)
+    return (
+      <p class="lab-text" role="alert">
+        {text.unknown}
+      </p>
+    );
+  const moves = self === null || view.isPaused ? [] : listPlayerMoves(active, self);
+  const turn = self === null ? undefined : findTurn(stepText, moves, roster.nameOf(self));
+  const instruction = turn ?? stepText.body;
+  const isLive = step.View === undefined;
+  const status = findStatus(view, moves) ?? (isLive ? round.text().goal : undefined);
   return (
-    <>
-      <div aria-live="polite">
-        <StepBody text={stepText} />
-      </div>
-      {self === null && view.member !== null && (
-        <p class="lab-note">{progress.excluded?.includes(view.member) ? text.excluded : text.latecomer}</p>
-      )}
-      {view.isSolo && step.View === undefined && <PlayerSwitch view={view} />}
-      {self !== null && step.View === undefined && <OwnNode view={view} self={self} />}
-      <StepQuestion
-        text={stepText}
-        chosen={chosen}
-        onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
-      />
-      {step.answer !== undefined && stepText.choices !== undefined && chosen !== undefined && (
-        <div key={chosen} ref={scrollToReply} class="lab-reply">
-          <ChoiceReply
-            choices={stepText.choices}
-            chosen={chosen}
-            isCorrect={chosen === step.answer}
-            formatCaption={text.yourAnswer}
-          />
-        </div>
-      )}
-      {shared.progress.pause !== null && (
-        <p class="lab-note" role="status">
-          {text.paused}
-        </p>
-      )}
-      {view.hasControls && (
-        <div class="lab-buttons">
-          {shared.progress.pause !== null && (
-            <Button kind="main" onClick={() => act(() => driver.resume(shared.progress))}>
-              {text.resume}
-            </Button>
+    <RoundScreen
+      view={view}
+      View={step.View}
+      sentence={
+        <>
+          {turn !== undefined && (
+            <>
+              <mark>{text.yourTurn}</mark>{' '}
+            </>
           )}
-          {self !== null && !view.isPaused && <Moves view={view} self={self} />}
-        </div>
-      )}
-      {hint !== null && elapsedMs >= hintAfterMs && (
-        <p class="lab-note" role="status">
-          <strong>{text.hint}</strong> <Sentence text={hint} />
-        </p>
-      )}
-      {self !== null && !view.isSolo && mayClose({ view, self }) && <HowToReturn view={view} self={self} />}
-    </>
+          <TextWithTerms key={instruction} text={instruction} />
+        </>
+      }
+      actions={
+        <>
+          {view.isSolo && isLive && !view.isPaused ? (
+            <PlayerSwitch view={view} />
+          ) : (
+            status !== undefined && (
+              <p class="lab-status" role="status">
+                {status}
+              </p>
+            )
+          )}
+          {!view.isProjector && (isLive || moves.length > 0) && (
+            <Moves view={view} moves={moves} hint={stepText.hint ?? text.defaultHint} />
+          )}
+          <Question view={view} stepText={stepText} answer={step.answer} />
+          <Proceed view={view} />
+        </>
+      }
+    />
   );
 }
 
-/** Waits for the next frame, because the buttons below the reply have yet to be laid out. */
-function scrollToReply(element: HTMLElement | null): void {
-  requestAnimationFrame(() => element?.scrollIntoView({ block: 'nearest' }));
-}
-
-function mayClose({ view: { active }, self }: PlayerProps): boolean {
-  const { context } = active;
-  return context.stage.isUp(self) && active.playableStep?.mayClose?.(context, self) === true;
+/** Returns the most urgent remark for the line above the buttons. */
+function findStatus(view: LabView, moves: readonly PlayerMove[]): string | undefined {
+  const text = labsText.value;
+  const { self, member, progress, driver } = view;
+  if (view.isPaused) return text.paused;
+  if (self === null && member !== null)
+    return progress.excluded?.includes(member) ? text.excluded : text.latecomer;
+  const isAwaited = driver.awaited.value?.includes(self ?? '') === true;
+  const overdue = isAwaited && moves.length > 0 ? undefined : findOverdue(view)?.status;
+  // The node is stored under this page's origin, which can differ from the address in the invitation.
+  const address = location.host + location.pathname.replace(/\/$/, '');
+  return overdue ?? (moves.some(({ name }) => name === 'crash') ? text.howToReturn(address) : undefined);
 }
 
 /** Lets a learner who plays alone choose the member to act as. */
-function PlayerSwitch({ view: { active, progress, self } }: LabViewProps) {
+function PlayerSwitch({ view: { active, self } }: LabViewProps) {
   const roster = useRoster();
+  const { playAs } = labsText.value;
   return (
-    <fieldset class="lab-players">
-      <legend>{labsText.value.playAs}</legend>
-      {progress.players.map((node) => (
-        <Button key={node} pressed={node === self} onClick={() => active.cluster.control?.setOwnNode?.(node)}>
-          {roster.nameOf(node)}
+    <fieldset class="lab-players" aria-label={playAs}>
+      <span aria-hidden="true">{playAs}</span>
+      {roster.tabs.map(({ id }) => (
+        <Button key={id} pressed={id === self} onClick={() => active.cluster.control?.setOwnNode?.(id)}>
+          {roster.nameOf(id)}
         </Button>
       ))}
     </fieldset>
   );
 }
 
-function OwnNode({ view: { active, round }, self }: PlayerProps) {
+function Moves({
+  view,
+  moves,
+  hint,
+}: LabViewProps & { readonly moves: readonly PlayerMove[]; readonly hint: string }) {
   const text = labsText.value;
-  const roster = useRoster();
-  const member = useClusterMembers().find(({ id }) => id === self);
-  const state = member === undefined ? '' : describeMemberState({ ...member, isSelf: false });
-  const decided = findSummary(active.context.stage, self)?.decided;
-  return (
-    <p class="lab-own-node">
-      <span>
-        <strong>{text.ownNode(roster.nameOf(self))}</strong> {state !== '' && `· ${state}`}
-      </span>
-      {decided !== undefined && (
-        <span>
-          {text.decided[round.panel === 'deliveries' ? 'delivered' : 'committed']}{' '}
-          <strong>{decided.map(redact).join(', ') || text.nothing}</strong>
-        </span>
-      )}
-    </p>
-  );
-}
-
-function Moves({ view, self }: PlayerProps) {
-  const text = labsText.value;
-  const { active, progress, isSolo, act } = view;
-  const control = requireControl(active.cluster);
-  const { stage, answers } = active.context;
-  // A reload loses a pending request, so an overdue move can be repeated.
-  const isDone = ({ answer }: LabMove): boolean =>
-    active.awaited.value === null && answer !== undefined && answer === answers[self];
-  if (!stage.isUp(self))
-    return (
-      <Button onClick={() => act(() => control.restart(self))}>
-        {isSolo ? text.reopenSimulated : text.restartNode}
-      </Button>
-    );
-  return (
-    <>
-      {active.listMoves(self).map((move, i) => (
+  const { active, progress, self, act } = view;
+  const renderMoves = (isFault: boolean) =>
+    moves
+      .filter(({ name }) => faultMoves.includes(name) === isFault)
+      .map((move) => (
         <Button
           key={move.name}
-          kind={i === 0 ? 'main' : 'plain'}
-          disabledReason={isDone(move) ? text.done : null}
-          onClick={() => act(() => active.play(self, move, progress))}
+          kind={isFault ? 'plain' : 'main'}
+          disabledReason={move.isDone ? text.done : null}
+          onClick={() => self !== null && act(() => active.play(self, move, progress))}
         >
-          {isDone(move) && <CheckIcon />} {move.label}
+          {move.isDone && <CheckIcon />} {move.label}
         </Button>
-      ))}
-      {isSolo && mayClose({ view, self }) && (
-        <Button kind="fault" onClick={() => act(() => control.crash(self))}>
-          {text.closeSimulated}
-        </Button>
-      )}
-    </>
+      ));
+  return (
+    <div class="lab-slots">
+      <div>{renderMoves(false)}</div>
+      <div>{renderMoves(true)}</div>
+      <Menu key={progress.step?.name} title={text.hint}>
+        <p>
+          <Sentence text={hint} />
+        </p>
+      </Menu>
+    </div>
   );
 }
 
-function HowToReturn({ view: { active, act }, self }: PlayerProps) {
-  const text = labsText.value;
-  // The node is stored under this page's origin, which can differ from the address in the invitation.
-  const address = location.host + location.pathname.replace(/\/$/, '');
+function Question({
+  view,
+  stepText,
+  answer,
+}: LabViewProps & { readonly stepText: LabStepText; readonly answer: string | undefined }) {
+  const { active, progress, self, act } = view;
+  if (stepText.question === undefined) return null;
+  const chosen = active.context.answers[self ?? ''];
+  const reply = answer && getOwn(stepText.choices, chosen ?? '')?.reply;
   return (
-    <div class="lab-aside">
-      <p>{text.howToReturn(address)}</p>
-      <Button kind="quiet" onClick={() => act(() => requireControl(active.cluster).crash(self))}>
-        {text.crash}
-      </Button>
+    <div class="lab-question">
+      <StepQuestion
+        text={stepText}
+        chosen={chosen}
+        onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
+      />
+      <p class="lab-status" role="status">
+        {reply && (
+          <>
+            <strong>{playerText.value[chosen === answer ? 'correct' : 'incorrect']}</strong> {reply}
+          </>
+        )}
+      </p>
     </div>
   );
 }

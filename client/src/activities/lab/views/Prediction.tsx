@@ -4,8 +4,7 @@ import { Button } from '../../../ui/Button.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
-import type { LabViewProps } from './lab-view.js';
-import { Overdue } from './Overdue.js';
+import { findOverdue, type LabViewProps } from './lab-view.js';
 import './lab.css';
 
 /** Shows a round's goal and its question, and lets any member start the round. */
@@ -28,11 +27,16 @@ export function Prediction({ view }: LabViewProps) {
     member !== null &&
     awaited.length === 0 &&
     new Set(present.map((node) => predictions[node])).size > 1;
+  const overdue = findOverdue(view);
   return (
-    <>
+    <main class="lab-text">
       <p class="lab-goal">{round.text().goal}</p>
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
-      <Overdue view={view} />
+      {overdue !== undefined && (
+        <p class="lab-note" role="status">
+          {overdue.status}
+        </p>
+      )}
       <StepQuestion
         text={round.text()}
         chosen={chosen}
@@ -55,12 +59,12 @@ export function Prediction({ view }: LabViewProps) {
       )}
       {view.isAlone && progress.attemptId === 0 && <p class="hint">{text.alone}</p>}
       {previous !== undefined && <p class="hint">{text.previous(previous.summary)}</p>}
-    </>
+    </main>
   );
 }
 
 /** Names the members whose tabs are closed, and offers the QR code with which they can come back. */
-export function AbsentMembers({ view, nodes }: LabViewProps & { readonly nodes: readonly string[] }) {
+function AbsentMembers({ view, nodes }: LabViewProps & { readonly nodes: readonly string[] }) {
   const text = labsText.value;
   if (nodes.length === 0 || view.isSolo) return null;
   return (

@@ -1,11 +1,15 @@
 import { getOwn } from '@quorate/shared/core';
-import { useEffect, useState } from 'preact/hooks';
+import { ActionButton } from '../../../screens/actions/action.js';
+import { replaySlowly } from '../../../screens/actions/run-actions.js';
 import { Button } from '../../../ui/Button.js';
+import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
+import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { waitText } from '../../stage/text.js';
 import type { LabDriver } from '../driver.js';
 import { findOutcome, findStep, getReadiness, type Intent, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
-import type { LabViewProps } from './lab-view.js';
+import { Confirmation } from './Confirmation.js';
+import type { LabView, LabViewProps } from './lab-view.js';
 import './lab.css';
 
 /** Time before a member can skip the wait, so that a double tap does not skip it. */
@@ -25,9 +29,16 @@ export function Proceed({ view }: LabViewProps) {
   const step = active.playableStep;
   const isAnswered =
     self === null || step?.answer === undefined || active.context.answers[self] === step.answer;
-  if (step === undefined || !isAnswered) return null;
+  if (step === undefined) return null;
   const stepText = getOwn(round.text().steps, progress.step?.name ?? '')?.(view.textFacts);
-  return <ReadyButtons view={view} target={active} label={stepText?.continueLabel ?? text.continue} />;
+  return (
+    <ReadyButtons
+      view={view}
+      target={active}
+      label={stepText?.continueLabel ?? text.continue}
+      disabledReason={isAnswered ? null : text.answerFirst}
+    />
+  );
 }
 
 type ReadyProps = LabViewProps & {
@@ -35,61 +46,97 @@ type ReadyProps = LabViewProps & {
   readonly target: LabDriver;
   readonly label: string;
   readonly canReplay?: boolean;
+  readonly disabledReason?: string | null;
 };
 
-function ReadyButtons({ view, target, label, canReplay = false }: ReadyProps) {
+function ReadyButtons({ view, target, label, canReplay = false, disabledReason }: ReadyProps) {
   const text = labsText.value;
   const { progress, answers } = target.store.read();
-  const { ready, replaying, awaited } = getReadiness(progress, answers);
+  const { ready, replaying } = getReadiness(progress, answers);
   // A teacher, and a learner who plays every member, wait for nobody.
   const member = target.cluster.hasSharedClock ? null : view.member;
-  const choose = (intent: Intent) =>
-    view.act(() => {
-      if (member !== null) return target.markReady(member, intent, progress);
-      return intent === 'replay' ? target.restart(progress) : target.proceed(progress);
-    });
-  const isAnonymous = findStep(target.lab, progress)?.isAnonymous === true || awaited.length === 0;
-  const isReplayed = replaying.length > 0;
+  const choose = (intent: Intent): void => {
+    if (member !== null) view.act(() => target.markReady(member, intent, progress));
+    else if (intent === 'replay') view.intervene('restart', (seen) => target.restart(seen));
+    else view.act(() => target.proceed(progress));
+  };
   const isWaiting = member !== null && ready.includes(member);
-  const replayLabel = view.isSolo ? text.playAgain : text.playWithNewRoles;
+  const isResult = progress.phase === 'result';
+  // On a laptop, the cluster screen has its own replay button.
+  const hasReplay =
+    !useIsLarge() && isResult && view.round.Result === undefined && !view.progress.isSimulated;
+  const status = member === null ? '' : describeReadiness(view, target, member);
+  const renderPlayAgain = () => {
+    if (replaying.length === 0)
+      return (
+        <Confirmation
+          title={text.playAgain}
+          warning={text.warnings.restart}
+          isShared={!view.isAlone}
+          onConfirm={() => choose('replay')}
+        />
+      );
+    return replaying.includes(member ?? '') ? (
+      <Button onClick={() => choose('continue')}>{text.withdraw}</Button>
+    ) : (
+      <Button kind="main" onClick={() => choose('replay')}>
+        {text.playAgain}
+      </Button>
+    );
+  };
+  const renderContinue = () => {
+    if (replaying.length > 0 && !replaying.includes(member ?? ''))
+      return (
+        <Confirmation
+          title={label}
+          warning={text.warnings.decline}
+          isShared
+          onConfirm={() => view.intervene('skip', (seen) => target.open(seen.round + 1, seen))}
+        />
+      );
+    return isWaiting ? (
+      <SkipWaitButton onSkip={() => view.act(() => target.proceed(progress))} />
+    ) : (
+      <Button kind="main" disabledReason={disabledReason} onClick={() => choose('continue')}>
+        {label}
+      </Button>
+    );
+  };
   return (
     <div class="lab-proceed">
-      {isReplayed && <p role="status">{text.replayRequested(view.formatNames(replaying))}</p>}
-      {isWaiting ? (
-        <Waiting
-          status={
-            isAnonymous || view.isProjector
-              ? text.waitingForAll
-              : waitText.value.waitingFor(view.formatNames(awaited))
-          }
-          onSkip={() => view.act(() => target.proceed(progress))}
-        />
-      ) : (
-        <div class="lab-buttons">
-          {canReplay && !isReplayed && <Button onClick={() => choose('replay')}>{replayLabel}</Button>}
-          <Button kind="main" onClick={() => choose('continue')}>
-            {isReplayed ? replayLabel : label}
-          </Button>
-        </div>
-      )}
+      {member !== null && <p role="status">{status}</p>}
+      <div class="lab-slots">
+        {hasReplay && <ActionButton action={replaySlowly} />}
+        {isResult && <div>{canReplay && renderPlayAgain()}</div>}
+        {renderContinue()}
+      </div>
     </div>
   );
 }
 
-function Waiting({ status, onSkip }: { readonly status: string; readonly onSkip: () => void }) {
-  const [canSkip, setCanSkip] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setCanSkip(true), skipAfterMs);
-    return () => clearTimeout(timer);
-  }, []);
+/** Says who has asked to play again, whom a member is waiting for, or who has to come back. */
+function describeReadiness({ formatNames }: LabView, target: LabDriver, member: string): string {
+  const text = labsText.value;
+  const { progress, answers } = target.store.read();
+  const { ready, replaying, awaited } = getReadiness(progress, answers);
+  if (replaying.length > 0 && !replaying.includes(member))
+    return text.replayRequested(formatNames(replaying));
+  if (ready.includes(member))
+    return findStep(target.lab, progress)?.isAnonymous === true || awaited.length === 0
+      ? text.waitingForAll
+      : waitText.value.waitingFor(formatNames(awaited));
+  const closed = progress.players.filter((node) =>
+    target.cluster.nodes.value.some(({ id, presence }) => id === node && presence === 'crashed'),
+  );
+  return closed.length === 0 ? '' : text.mayReturn(formatNames(closed));
+}
+
+function SkipWaitButton({ onSkip }: { readonly onSkip: () => void }) {
+  const text = labsText.value;
+  const canSkip = useSustainedCondition(true, skipAfterMs);
   return (
-    <div class="lab-aside lab-waiting">
-      <p role="status">{status}</p>
-      {canSkip && (
-        <Button kind="quiet" onClick={onSkip}>
-          {labsText.value.continueAnyway}
-        </Button>
-      )}
-    </div>
+    <Button disabledReason={canSkip ? null : text.done} onClick={onSkip}>
+      {text.continueAnyway}
+    </Button>
   );
 }

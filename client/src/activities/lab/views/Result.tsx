@@ -1,40 +1,60 @@
-import { ChoiceReply, StepBody } from '../../lesson/views/StepView.js';
+import { getOwn } from '@quorate/shared/core';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
-import { AbsentMembers } from './Prediction.js';
+import { Proceed } from './Proceed.js';
+import { RoundScreen } from './RoundScreen.js';
 import './lab.css';
 
-/** Shows a round's verdict. The reply to the prediction waits until the round is solved. */
+/** Shows a round's verdict above its picture. The reply to the prediction waits until the round is solved. */
 export function Result({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, round } = view;
   const outcome = findOutcome(driver.lab, progress);
-  if (outcome === undefined) return <p role="alert">{text.unknown}</p>;
-  const { isSolved } = outcome;
-  const chosen = view.getPrediction();
-  const absent = view.absent.filter((node) => progress.players.includes(node));
-  const { question, choices } = round.text();
+  if (outcome === undefined)
+    return (
+      <p class="lab-text" role="alert">
+        {text.unknown}
+      </p>
+    );
+  const { isSolved, verdict } = outcome;
+  const isDrawn = round.drawnVerdicts?.includes(verdict) ?? isSolved;
   return (
-    <>
-      <h2 data-verdict={outcome.verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
-        {outcome.summary}
-      </h2>
-      <StepBody text={{ body: outcome.explain(view.textFacts) }} />
-      {isSolved && chosen !== undefined && chosen !== round.answer && (
-        <p class="lab-missed muted">{text.predictionMissed}</p>
-      )}
-      {isSolved && chosen !== undefined && (
-        <div class="lab-feedback">
-          <p>
-            {question}{' '}
-            {chosen !== round.answer && <strong>{text.answer(choices[round.answer]?.label ?? '')}</strong>}
-          </p>
-          <ChoiceReply choices={choices} chosen={chosen} isCorrect={chosen === round.answer} />
-        </div>
-      )}
-      {!isSolved && <p class="muted">{text.newClusterOnRetry}</p>}
-      <AbsentMembers view={view} nodes={absent} />
-    </>
+    <RoundScreen
+      view={view}
+      View={round.Result && (isDrawn ? round.Result : NoPicture)}
+      sentence={
+        <>
+          <h2 data-verdict={verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
+            {outcome.summary}
+          </h2>
+          <TextWithTerms text={outcome.explain(view.textFacts)} />
+        </>
+      }
+      actions={
+        <>
+          {isSolved ? <Feedback view={view} /> : <p class="lab-status">{text.newClusterOnRetry}</p>}
+          <Proceed view={view} />
+        </>
+      }
+    />
+  );
+}
+
+function NoPicture() {
+  return null;
+}
+
+function Feedback({ view: { round, getPrediction } }: LabViewProps) {
+  const text = labsText.value;
+  const { question, choices } = round.text();
+  const [chosen, correct] = [getOwn(choices, getPrediction() ?? ''), choices[round.answer]];
+  if (chosen === undefined || correct === undefined) return null;
+  return (
+    <p class="lab-feedback">
+      {question} <strong>{correct.label}.</strong>{' '}
+      {chosen === correct ? text.predictedCorrectly : text.predictedOther(chosen.label)}. {chosen.reply}
+    </p>
   );
 }

@@ -2,7 +2,6 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { describe, expect, it } from 'vitest';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { broadcastHeldCopies, findRoles, getSolution } from '../../../../testing/labs/solutions.js';
-import { getValuesKey } from '../../../activities/lab/common/cluster.js';
 import { getTheMessageThrough } from './lab.js';
 
 const solve = (round: number) => getSolution('get-the-message-through', round);
@@ -11,7 +10,7 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Get the message through with %i play
   async function play(round: number, script = solve(round), seed = 1) {
     const result = await playSoloRound(getTheMessageThrough, { round, playerCount, seed }, script);
     expect(result.explanation).not.toMatch(/undefined|NaN/);
-    const orders = result.players.map((node) => String(result.facts[getValuesKey(node)]));
+    const orders = result.logs.map(String);
     return { ...result, orders, receiverCount: orders.slice(1).filter((order) => order === 'tea').length };
   }
 

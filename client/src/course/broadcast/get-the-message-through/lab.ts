@@ -1,11 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import {
-  haveAllDecided,
-  labSpeed,
-  listDecided,
-  listUp,
-  takeSnapshot,
-} from '../../../activities/lab/common/cluster.js';
+import { haveAllDecided, labSpeed, listDecided, listUp } from '../../../activities/lab/common/cluster.js';
 import {
   createLinksMove,
   createSubmitMove,
@@ -21,7 +15,6 @@ import { requireControl } from '../../../cluster/cluster.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../../raft/lab-set-up.js';
 import { dataMessages, textbookReliableBroadcast, untilStarted } from '../set-up.js';
-import { Deliveries } from './Deliveries.js';
 import { type BroadcastFacts, text } from './text.js';
 
 type Context = RoundContext<BroadcastFacts>;
@@ -110,17 +103,9 @@ const crash: Step = {
 /** Lets the receivers forward. The sender's copies stay held, so reopening its tab does not change the outcome. */
 const watch: Step = { mayLoseQuorum: true, enter: ({ stage }) => release(stage) };
 
-function conclude(context: Context, verdict: string) {
-  const snapshot = takeSnapshot(context.stage);
-  const down = [...new Set([...snapshot.down, context.facts.sender])];
-  return { verdict, facts: { ...snapshot, down } };
-}
-
-const pictures = { panel: 'deliveries', Result: Deliveries } as const;
 const mistimed = { tooEarly: 'lost', tooLate: 'lost' } as const;
 
 const bestEffort = defineRound<BroadcastFacts>({
-  ...pictures,
   text: () => text.value.bestEffort,
   answer: 'never',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'best-effort'),
@@ -130,8 +115,7 @@ const bestEffort = defineRound<BroadcastFacts>({
     watch: {
       ...watch,
       durationMs: watchMs,
-      check: (context) =>
-        conclude(context, splitReceivers(context).missed.length > 0 ? 'partial' : 'tooLate'),
+      check: (context) => ({ verdict: splitReceivers(context).missed.length > 0 ? 'partial' : 'tooLate' }),
     },
   },
   verdicts: { partial: 'solved', ...mistimed },
@@ -139,11 +123,10 @@ const bestEffort = defineRound<BroadcastFacts>({
 
 function checkRelayed(context: Context) {
   const { reached, missed } = splitReceivers(context);
-  return reached.length > 0 && missed.length === 0 && conclude(context, 'relayed');
+  return reached.length > 0 && missed.length === 0 && { verdict: 'relayed' };
 }
 
 const reliable = defineRound<BroadcastFacts>({
-  ...pictures,
   text: () => text.value.reliable,
   answer: 'relayed',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'reliable', textbookReliableBroadcast),
@@ -167,7 +150,6 @@ const reliable = defineRound<BroadcastFacts>({
 });
 
 const gossip = defineRound<BroadcastFacts>({
-  ...pictures,
   text: () => text.value.gossip,
   answer: 'probably',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'gossip', fanOutGossip),
@@ -179,8 +161,7 @@ const gossip = defineRound<BroadcastFacts>({
       durationMs: watchMs,
       check: (context) => {
         const { missed } = splitReceivers(context);
-        const { verdict, facts } = conclude(context, missed.length === 0 ? 'spread' : 'missed');
-        return { verdict, facts: { ...facts, missed } };
+        return { verdict: missed.length === 0 ? 'spread' : 'missed', facts: { missed } };
       },
     },
   },
@@ -213,12 +194,11 @@ const deliver: Step = {
     const firsts = listUp(stage).map((node) =>
       listDecided(stage, node).find((each) => each === pizza || each === tea),
     );
-    return { verdict: new Set(firsts).size > 1 ? 'different' : 'same', facts: takeSnapshot(stage) };
+    return { verdict: new Set(firsts).size > 1 ? 'different' : 'same' };
   },
 };
 
 const order = defineRound<BroadcastFacts>({
-  ...pictures,
   text: () => text.value.order,
   answer: 'arrival',
   setUp: async (stage, players) => {
@@ -241,7 +221,6 @@ const order = defineRound<BroadcastFacts>({
 });
 
 const atomic = defineRound<BroadcastFacts>({
-  ...pictures,
   text: () => text.value.atomic,
   answer: 'waits',
   setUp: async (stage, players) => {

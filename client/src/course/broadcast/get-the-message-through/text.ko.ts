@@ -3,10 +3,15 @@ import type { BroadcastFacts, text } from './text.js';
 
 const crashSteps = {
   broadcast: ({ sender, tea }: BroadcastFacts) => ({
-    body: `송신자인 ${appendKoreanParticle(sender, '이/가')} 먼저 ${appendKoreanParticle(tea, '을/를')} 브로드캐스트하세요. 각 사본은 수신자가 통과시킬 때까지 대기합니다.`,
+    body: `${appendKoreanParticle(sender, '이/가')} ${appendKoreanParticle(tea, '을/를')} 브로드캐스트합니다. 각 사본은 수신자가 통과시킬 때까지 대기합니다.`,
+    turns: { broadcast: `내가 송신자입니다. ${appendKoreanParticle(tea, '을/를')} 브로드캐스트하세요.` },
   }),
-  crash: ({ targets, tea, sender }: BroadcastFacts) => ({
-    body: `${targets.join(', ')}에게 갈 사본이 대기 중입니다. 수신자 중 일부만 ${appendKoreanParticle(tea, '을/를')} [전달](deliver)한 순간에 ${sender}의 탭을 닫으세요.`,
+  crash: ({ tea, sender }: BroadcastFacts) => ({
+    body: `수신자 중 일부만 ${appendKoreanParticle(tea, '을/를')} [전달](deliver)했을 때 ${appendKoreanParticle(sender, '이/가')} 다운되어야 합니다.`,
+    turns: {
+      receive: `${appendKoreanParticle(sender, '이/가')} 다운되기 전에 일부만 사본을 통과시켜야 합니다. 누가 할지 정하세요.`,
+      crash: `수신자 중 일부만 ${appendKoreanParticle(tea, '을/를')} [전달](deliver)했을 때 탭을 닫으세요.`,
+    },
     hint: `사본을 하나만 통과시킨 다음 ${sender}의 탭을 닫고 그대로 두세요.`,
   }),
   watch: ({ sender, tea, missed }: BroadcastFacts) => ({
@@ -28,7 +33,8 @@ const mistimed = {
 };
 
 const deliver = () => ({
-  body: '두 메시지를 모두 브로드캐스트했습니다. 노드마다 지금까지 무엇을 전달했는지 비교한 뒤 끊은 링크를 복구하세요.',
+  body: '두 메시지를 모두 브로드캐스트했습니다. 노드마다 무엇을 전달하는지 비교하세요.',
+  turns: { reconnect: '노드마다 무엇을 전달했는지 비교한 뒤 링크를 복구하세요.' },
   hint: '모든 노드가 두 메시지를 전달하면 끝납니다. 송신자가 다운되었다면 라운드를 다시 시작하세요.',
 });
 
@@ -38,11 +44,9 @@ export const broadcastLab: typeof text.value = {
   conclusion:
     '[최선 노력 브로드캐스트](bestEffortBroadcast)는 송신자가 살아 있어야 모두에게 전달됩니다. 송신자가 다운되어도 [신뢰성 브로드캐스트](reliableBroadcast)는 반드시, [가십](gossip)은 높은 확률로 한 노드가 전달한 메시지를 나머지도 전달합니다. 순서까지 같게 하는 것은 [원자적 브로드캐스트](atomicBroadcast)뿐이며 과반수가 필요합니다.',
   receive: '내 사본 통과시키기',
-  sender: '송신자',
-  reached: '다운 전에 수신',
   bestEffort: {
     title: '최선 노력 브로드캐스트',
-    goal: '일부만 메시지를 전달하도록 송신자의 탭을 닫으세요.',
+    goal: '사본이 일부만 통과했을 때 송신자의 탭을 닫으세요.',
     question: '송신자가 사본을 일부만 보내고 다운되었습니다. 나머지 노드는 어떻게 될까요?',
     choices: {
       relayed: {
@@ -141,7 +145,11 @@ export const broadcastLab: typeof text.value = {
     },
     steps: {
       broadcast: ({ sender, pizza, otherSender, tea }) => ({
-        body: `${appendKoreanParticle(sender, '은/는')} ${appendKoreanParticle(pizza, '을/를')}, ${appendKoreanParticle(otherSender, '은/는')} ${appendKoreanParticle(tea, '을/를')} 한 번씩 브로드캐스트합니다. 링크는 누구나 끊을 수 있습니다. 순서가 어긋나도록 작전을 세우세요.`,
+        body: `${appendKoreanParticle(sender, '은/는')} ${appendKoreanParticle(pizza, '을/를')}, ${appendKoreanParticle(otherSender, '은/는')} ${appendKoreanParticle(tea, '을/를')} 브로드캐스트합니다. 링크를 끊으면 순서가 어긋날까요?`,
+        turns: {
+          [`broadcast ${sender}`]: `나는 ${appendKoreanParticle(pizza, '을/를')}, ${appendKoreanParticle(otherSender, '은/는')} ${appendKoreanParticle(tea, '을/를')} 보냅니다. 누구의 링크를 끊을지 먼저 정하세요.`,
+          broadcast: `나는 ${appendKoreanParticle(tea, '을/를')}, ${appendKoreanParticle(sender, '은/는')} ${appendKoreanParticle(pizza, '을/를')} 보냅니다. 누구의 링크를 끊을지 먼저 정하세요.`,
+        },
         hint: `송신자는 자기 메시지를 바로 전달합니다. 메시지를 보내기 전에 ${sender}의 링크를 끊으세요.`,
       }),
       deliver,
@@ -174,10 +182,17 @@ export const broadcastLab: typeof text.value = {
     steps: {
       cut: ({ sender, otherSender }) => ({
         body: `이번에는 Raft로 메시지를 보냅니다. 송신자는 ${appendKoreanParticle(sender, '과/와')} ${otherSender}입니다. 먼저 둘을 갈라놓으세요.`,
+        turns: {
+          [`cut ${sender}`]: `이번에는 Raft로 보냅니다. 먼저 다른 송신자인 ${appendKoreanParticle(otherSender, '과/와')} 연결을 끊으세요.`,
+        },
         hint: `${sender}의 링크를 끊으세요.`,
       }),
       broadcast: ({ sender, pizza, otherSender, tea }) => ({
-        body: `이제 ${appendKoreanParticle(sender, '은/는')} ${appendKoreanParticle(pizza, '을/를')}, ${appendKoreanParticle(otherSender, '은/는')} ${appendKoreanParticle(tea, '을/를')} 브로드캐스트하세요.`,
+        body: `이제 ${appendKoreanParticle(sender, '은/는')} ${appendKoreanParticle(pizza, '을/를')}, ${appendKoreanParticle(otherSender, '은/는')} ${appendKoreanParticle(tea, '을/를')} 브로드캐스트합니다.`,
+        turns: {
+          [`broadcast ${sender}`]: `${appendKoreanParticle(pizza, '을/를')} 브로드캐스트하세요.`,
+          broadcast: `${appendKoreanParticle(tea, '을/를')} 브로드캐스트하세요.`,
+        },
       }),
       deliver,
     },

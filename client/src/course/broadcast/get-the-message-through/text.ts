@@ -7,15 +7,19 @@ export type BroadcastFacts = NamedFacts<'pizza' | 'tea' | 'sender' | 'otherSende
   /** The receivers that delivered the message before the sender crashed. */
   readonly reached: readonly string[];
   readonly missed: readonly string[];
-  readonly down: readonly string[];
 };
 
 const crashSteps = {
   broadcast: ({ sender, tea }: BroadcastFacts) => ({
-    body: `${sender} is the sender, and starts by broadcasting ${tea}. Each copy then waits until its receiver lets it through.`,
+    body: `${sender} broadcasts ${tea}. Each copy waits until its receiver lets it through.`,
+    turns: { broadcast: `You are the sender. Broadcast ${tea}.` },
   }),
-  crash: ({ targets, sender, tea }: BroadcastFacts) => ({
-    body: `Copies for ${targets.join(', ')} are waiting at ${sender}. Close ${sender}’s tab when some receivers, but not all, have [delivered](deliver) ${tea}.`,
+  crash: ({ sender, tea }: BroadcastFacts) => ({
+    body: `${sender} has to crash when some receivers, but not all, have [delivered](deliver) ${tea}.`,
+    turns: {
+      receive: `Agree on who lets their copy through before ${sender} crashes: some, but not all.`,
+      crash: `Close your tab when some receivers, but not all, have [delivered](deliver) ${tea}.`,
+    },
     hint: `Let exactly one copy through. Then close ${sender}’s tab, and leave it closed.`,
   }),
   watch: ({ sender, tea, missed }: BroadcastFacts) => ({
@@ -37,7 +41,8 @@ const mistimed = {
 };
 
 const deliver = () => ({
-  body: 'Both messages have been broadcast. Compare what each node has delivered so far, then restore any cut links.',
+  body: 'Both messages have been broadcast. Compare what each node delivers.',
+  turns: { reconnect: 'Compare what each node has delivered, then restore your links.' },
   hint: 'The round ends when every node has delivered both. If a sender has crashed, restart the round.',
 });
 
@@ -47,11 +52,9 @@ export const text = defineText('broadcastLab', {
   conclusion:
     '[Best-effort broadcast](bestEffortBroadcast) depends on the sender. [Reliable broadcast](reliableBroadcast) survives the sender’s crash, and [gossip](gossip) probably does. Only [atomic broadcast](atomicBroadcast) also gives every node the same order, and it needs a majority.',
   receive: 'Let my copy through',
-  sender: 'sender',
-  reached: 'before the crash',
   bestEffort: {
     title: 'Best-effort broadcast',
-    goal: 'Close the sender’s tab so that only some of you deliver its message.',
+    goal: 'Close the sender’s tab after only some of its copies have got through.',
     question: 'The sender crashes after sending only some copies. What do the other nodes deliver?',
     choices: {
       relayed: {
@@ -163,7 +166,11 @@ export const text = defineText('broadcastLab', {
     },
     steps: {
       broadcast: ({ sender, pizza, otherSender, tea }: BroadcastFacts) => ({
-        body: `${sender} broadcasts ${pizza}, and ${otherSender} broadcasts ${tea}, once each. Anyone may cut their links. Plan how to get different orders.`,
+        body: `${sender} broadcasts ${pizza}, and ${otherSender} ${tea}. Can a cut link make the orders differ?`,
+        turns: {
+          [`broadcast ${sender}`]: `You broadcast ${pizza}, and ${otherSender} ${tea}. First plan whose links to cut.`,
+          broadcast: `You broadcast ${tea}, and ${sender} ${pizza}. First plan whose links to cut.`,
+        },
         hint: `A sender delivers its own message at once. Cut ${sender}’s links before either message is sent.`,
       }),
       deliver,
@@ -198,11 +205,15 @@ export const text = defineText('broadcastLab', {
     },
     steps: {
       cut: ({ sender, otherSender }: BroadcastFacts) => ({
-        body: `Raft now carries the messages. The senders are ${sender} and ${otherSender}. First, separate them.`,
+        body: `Raft now carries the messages. First, separate the senders, ${sender} and ${otherSender}.`,
+        turns: {
+          [`cut ${sender}`]: `Raft now carries the messages. Separate yourself from ${otherSender}, the other sender.`,
+        },
         hint: `Cut ${sender}’s links.`,
       }),
       broadcast: ({ sender, pizza, otherSender, tea }: BroadcastFacts) => ({
         body: `Now ${sender} broadcasts ${pizza}, and ${otherSender} broadcasts ${tea}.`,
+        turns: { [`broadcast ${sender}`]: `Broadcast ${pizza}.`, broadcast: `Broadcast ${tea}.` },
       }),
       deliver,
     },

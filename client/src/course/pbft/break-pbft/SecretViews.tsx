@@ -9,7 +9,7 @@ import { findRequest, listSenders } from '../../../features/byzantine/manual/slo
 import { manualText, phaseNames } from '../../../features/byzantine/manual/text.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
-import { decodeHistory, getSlot, type HistoryFacts, type SecretFacts } from './facts.js';
+import { decodeHistory, getSlot, type SecretFacts } from './facts.js';
 import { listCandidates, listSuspects } from './suspects.js';
 import { text } from './text.js';
 import { VotePrediction } from './VotePrediction.js';
@@ -218,15 +218,6 @@ function CorrectMember({
       )}
       {!isSolo && <VotePrediction {...{ facts, node, sentCount, elapsedMs }} />}
     </>
-  );
-}
-
-/** Draws every message about a sequence number. */
-export function Messages({ facts }: RoundViewProps<HistoryFacts>) {
-  return (
-    <div class="secret-round">
-      <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />
-    </div>
   );
 }
 

@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 it.each([
-  { round: 1, verdict: 'committed', facts: { executed: '0000' } },
+  { round: 1, verdict: 'committed', logs: Array(4).fill(['pizza']) },
   { round: 2, verdict: 'replaced', facts: { view: 1 } },
   { round: 3, verdict: 'held', facts: { executed: expect.stringMatching(/^.-11$/), loneTeaVotes: 2 } },
   { round: 4, verdict: 'violated', facts: { executed: expect.stringMatching(/01$/) } },

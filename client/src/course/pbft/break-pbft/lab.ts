@@ -1,22 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
-import {
-  findSummary,
-  haveAllDecided,
-  labSpeed,
-  listUp,
-  takeSnapshot,
-} from '../../../activities/lab/common/cluster.js';
+import { findSummary, haveAllDecided, labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
 import { createSubmitMove } from '../../../activities/lab/common/moves.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { readSlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { encodeHistory, type SecretFacts } from './facts.js';
-import { Logs } from './Logs.js';
+import type { SecretFacts } from './facts.js';
 import { QuorumComparison, QuorumPicker } from './Quorums.js';
 import { roleFacts } from './roles.js';
-import { Messages } from './SecretViews.js';
 import { createSecretRound } from './secret-round.js';
 import { type CommitFacts, text, type ViewChangeFacts } from './text.js';
 
@@ -41,24 +32,10 @@ const commit = defineRound<CommitFacts>({
       moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.pizza)],
       // The last COMMITs arrive after a quorum has executed the command.
       settleMs: 1_500,
-      check: ({ stage, facts }) => {
-        const events = haveAllDecided(stage, facts.pizza) ? stage.events() : [];
-        const proposal = events.find((event) => event.type === 'proposed' && event.entries.length > 0);
-        if (proposal?.type !== 'proposed') return false;
-        const { epoch, sequence, digest } = proposal;
-        const { voters } = stage.status;
-        const replicas = [...voters.slice(epoch % 4), ...voters.slice(0, epoch % 4)];
-        return {
-          facts: encodeHistory(
-            readSlotHistory(events, replicas, { epoch, sequence, digests: [digest, ''] }),
-            [],
-          ),
-        };
-      },
+      check: ({ stage, facts }) => haveAllDecided(stage, facts.pizza) && {},
     },
   },
   verdicts: { committed: 'solved' },
-  Result: Messages,
 });
 
 const viewChange = defineRound<ViewChangeFacts>({
@@ -79,13 +56,12 @@ const viewChange = defineRound<ViewChangeFacts>({
         if (primary === null || !haveAllDecided(stage, facts.pizza)) return false;
         return {
           verdict: view > 0 ? 'replaced' : 'returned',
-          facts: { ...takeSnapshot(stage), primary, view },
+          facts: { primary, view },
         };
       },
     },
   },
   verdicts: { replaced: 'solved', returned: 'lost' },
-  Result: Logs,
 });
 
 const oneByzantine = defineRound<SecretFacts>({

@@ -45,7 +45,6 @@ const abandoned = {
 export const breakPbftLab: typeof text.value = {
   title: 'PBFT 깨뜨리기',
   summary: '몰래 비잔틴 레플리카가 되어, 몇 명이면 일치성을 깰 수 있는지 알아봅니다.',
-  primaryOf: (view) => `뷰 ${view}의 프라이머리`,
   conclusion,
   briefing: {
     role: '역할 확인',
@@ -116,8 +115,11 @@ export const breakPbftLab: typeof text.value = {
       four: { label: '4개 모두', reply: '그러면 하나만 침묵해도 클러스터가 멈춥니다.' },
     },
     steps: {
-      submit: ({ primary, pizza }) => ({
-        body: `${appendKoreanParticle(primary, '이/가')} [프라이머리](primary)이고 다른 셋은 [백업](backup)입니다. 한 명이 ${appendKoreanParticle(pizza, '을/를')} 제출하고, 누가 누구에게 메시지를 보내는지 보세요.`,
+      submit: ({ pizza }) => ({
+        body: `${appendKoreanParticle(pizza, '을/를')} 커밋하려고 [프라이머리](primary)와 [백업](backup) 셋이 무엇을 보내는지 보세요.`,
+        turns: {
+          submit: `한 명이 ${appendKoreanParticle(pizza, '을/를')} 제출하고, [프라이머리](primary)와 [백업](backup)이 무엇을 보내는지 보세요.`,
+        },
         hint: '제출은 누구나 할 수 있습니다. 닫힌 탭이 있으면 다시 여세요.',
       }),
     },
@@ -125,7 +127,7 @@ export const breakPbftLab: typeof text.value = {
       committed: {
         summary: '세 단계를 거쳐 커밋됨',
         explain: () =>
-          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자신이 보낸 것도 세며, 네 번째 COMMIT은 기다리지 않습니다.',
+          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자신이 보낸 것도 셉니다.',
       },
     },
   },
@@ -150,10 +152,16 @@ export const breakPbftLab: typeof text.value = {
     },
     steps: {
       close: ({ oldPrimary }) => ({
-        body: `[뷰](view) 0의 [프라이머리](primary)는 ${oldPrimary}입니다. ${oldPrimary} 님은 탭을 닫고, 다른 화면에 결과가 나올 때까지 열지 마세요.`,
+        body: `[뷰](view) 0의 [프라이머리](primary)인 ${appendKoreanParticle(oldPrimary, '이/가')} 먼저 다운되어야 합니다.`,
+        turns: {
+          crash: '내가 [프라이머리](primary)입니다. 다른 화면에 결과가 나올 때까지 탭을 닫아 두세요.',
+        },
       }),
-      submit: ({ oldPrimary, pizza }) => ({
-        body: `${appendKoreanParticle(oldPrimary, '이/가')} 다운되었지만 요청이 없으면 백업은 아무것도 하지 않습니다. ${appendKoreanParticle(pizza, '을/를')} 제출하고 타이머를 보세요.`,
+      submit: ({ pizza }) => ({
+        body: '프라이머리가 다운되었습니다. 백업의 타이머는 대기 중인 요청이 있어야 돌아갑니다.',
+        turns: {
+          submit: `프라이머리가 다운되었습니다. ${appendKoreanParticle(pizza, '을/를')} 제출하고 백업의 타이머를 보세요.`,
+        },
         hint: '뷰 변경에는 백업 3개가 모두 필요합니다.',
       }),
     },
@@ -238,7 +246,7 @@ export const breakPbftLab: typeof text.value = {
     },
     steps: {
       choose: () => ({
-        body: '일치성을 깨려면 피자와 녹차가 각각 [정족수](quorum) 3표를 얻어야 합니다. 양쪽에 속한 레플리카는 두 요청 모두에 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
+        body: '피자와 녹차에 각각 [정족수](quorum) 3표가 필요합니다. 양쪽에 속하면 두 번 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
         continueLabel: '더는 줄일 수 없다',
       }),
       explain: () => ({

@@ -1,11 +1,9 @@
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { defineText } from '../../../ui/text/language.js';
-import type { HistoryFacts, SecretFacts } from './facts.js';
+import type { SecretFacts } from './facts.js';
 
-export type CommitFacts = NamedFacts<'primary' | 'pizza'> & HistoryFacts;
-export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary' | 'pizza', 'view'> & {
-  readonly down: readonly string[];
-};
+export type CommitFacts = NamedFacts<'primary' | 'pizza'>;
+export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary' | 'pizza', 'view'>;
 
 const secretSteps = {
   briefing: () => ({
@@ -45,7 +43,6 @@ const abandoned = {
 export const text = defineText('breakPbftLab', {
   title: 'Break PBFT',
   summary: 'Secretly play a Byzantine replica, and find out how many it takes to violate agreement.',
-  primaryOf: (view: number) => `primary of view ${view}`,
   conclusion,
   briefing: {
     role: 'Your role',
@@ -122,8 +119,11 @@ export const text = defineText('breakPbftLab', {
       four: { label: 'All four', reply: 'Then one silent replica could stop the cluster.' },
     },
     steps: {
-      submit: ({ primary, pizza }: CommitFacts) => ({
-        body: `${primary} is the [primary](primary), and three others are [backups](backup). Have one member submit ${pizza}, and watch who sends messages to whom.`,
+      submit: ({ pizza }: CommitFacts) => ({
+        body: `Watch what the [primary](primary) and the three [backups](backup) send to commit ${pizza}.`,
+        turns: {
+          submit: `One of you submits ${pizza}. Watch what the [primary](primary) and the [backups](backup) send.`,
+        },
         hint: 'Anyone can press Submit. If a tab is closed, reopen it.',
       }),
     },
@@ -131,7 +131,7 @@ export const text = defineText('breakPbftLab', {
       committed: {
         summary: 'Committed in three phases',
         explain: (): string =>
-          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too, and it did not wait for a fourth COMMIT.',
+          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too.',
       },
     },
   },
@@ -156,10 +156,12 @@ export const text = defineText('breakPbftLab', {
     },
     steps: {
       close: ({ oldPrimary }: ViewChangeFacts) => ({
-        body: `${oldPrimary} is the [primary](primary) of [view](view) 0. ${oldPrimary}, close your tab and leave it closed until the result appears on the other screens.`,
+        body: `${oldPrimary} is the [primary](primary) of [view](view) 0, and has to crash first.`,
+        turns: { crash: 'You are the [primary](primary). Close your tab until the others see the result.' },
       }),
-      submit: ({ oldPrimary, pizza }: ViewChangeFacts) => ({
-        body: `${oldPrimary} is down, but the backups do nothing until a request is pending. Submit ${pizza}, and watch their timers.`,
+      submit: ({ pizza }: ViewChangeFacts) => ({
+        body: 'The primary is down. The backups’ timers run only while a request is pending.',
+        turns: { submit: `The primary is down. Submit ${pizza}, and watch the backups’ timers.` },
         hint: 'A view change needs all three backups.',
       }),
     },
@@ -247,7 +249,7 @@ export const text = defineText('breakPbftLab', {
     },
     steps: {
       choose: () => ({
-        body: 'To violate agreement, pizza and tea each need a [quorum](quorum) of three. Anyone in both must vote for both requests. How small can you make the overlap?',
+        body: 'Pizza and tea each need a [quorum](quorum) of three. Anyone in both votes twice. How small can you make the overlap?',
         continueLabel: 'It cannot get smaller',
       }),
       explain: () => ({

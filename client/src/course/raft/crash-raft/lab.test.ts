@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { findRoles, getSolution, type RoundScript } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
-import { getValuesKey, listDecided } from '../../../activities/lab/common/cluster.js';
+import { clearBreakpoints, listDecided } from '../../../activities/lab/common/cluster.js';
+import { findTurn, listPlayerMoves } from '../../../activities/lab/views/player-moves.js';
+import { electionTimeout } from '../set-up.js';
 import { crashRaft } from './lab.js';
 import { type RaftFacts, text } from './text.js';
 
@@ -11,7 +13,7 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
   async function play(round: number, script: RoundScript<VirtualPlayers> = getSolution('crash-raft', round)) {
     const result = await playSoloRound(crashRaft, { round, playerCount }, script);
     expect(result.explanation).not.toMatch(/undefined|NaN/);
-    return { ...result, logs: result.players.map((node) => result.facts[getValuesKey(node)]) };
+    return result;
   }
   const everywhere = (...log: string[]) => Array(playerCount).fill(log);
 
@@ -30,22 +32,12 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     expect(explanation).toContain('the leader at that time');
   });
 
-  it('shows the first command although every follower submits the second', async () => {
-    const { logs } = await play(1, async (group) => {
-      const [leader, , followers] = await findRoles(group, 'atLeader', 'leader');
-      await group.press(leader, 'submit');
-      await group.untilStep('atFollower');
-      for (const follower of followers) await group.press(follower, 'submit');
-    });
-    expect(logs).toEqual(everywhere('pizza', 'tea'));
-  });
-
   it('elects another leader, which keeps the committed command', async () => {
-    const { verdict, facts } = await play(2);
+    const { verdict, facts, logs, players } = await play(2);
     expect(verdict).toBe('elected');
     expect(facts['down']).toEqual([facts['oldLeader']]);
-    expect(facts[getValuesKey(String(facts['oldLeader']))]).toEqual(['pizza']);
-    expect(facts[getValuesKey(String(facts['leader']))]).toEqual(['pizza', 'tea']);
+    expect(logs[players.indexOf(String(facts['oldLeader']))]).toEqual(['pizza']);
+    expect(logs[players.indexOf(String(facts['leader']))]).toEqual(['pizza', 'tea']);
   });
 
   it('explains the further terms if the first election does not decide', async () => {
@@ -94,7 +86,9 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
         expect.objectContaining({ code: 'log-truncated', node: facts['oldLeader'] }),
       );
     });
-    expect(result).toMatchObject({ verdict: 'overwritten', logs: everywhere('pizza', 'bulgogi') });
+    expect(result.verdict).toBe('overwritten');
+    // The client's retry may follow as a new entry.
+    expect(result.logs.map((log) => log.slice(0, 2))).toEqual(everywhere('pizza', 'bulgogi'));
   });
 
   it.each(['followerCut', 'leaderCrashed'])('gets no second leader after %s', async (mistake) => {
@@ -104,6 +98,33 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Crash Raft with %i players', (player
     });
     expect(verdict).toBe(mistake);
   });
+
+  it('reports no crash if an election has deposed the first leader', async () => {
+    const { verdict } = await play(4, async (group) => {
+      const [, follower] = await findRoles(group, 'cut', 'leader');
+      const { stage } = group.driverOf().context;
+      await clearBreakpoints(stage);
+      await stage.pause();
+      await stage.fireTimer(follower, electionTimeout.timer);
+      await stage.resume();
+    });
+    expect(verdict).toBe('steppedDown');
+  });
+
+  it('asks only the members who have not crashed yet to close their tabs', () =>
+    play(5, async (group) => {
+      const [leader, follower, followers] = await findRoles(group, 'closeAll', 'leader');
+      await group.close(leader);
+      await group.reopen(leader);
+      await group.sleep(1_000);
+      const step = text.value.outage.steps.closeAll(group.progress.facts as RaftFacts);
+      const turns = [leader, follower].map((node) =>
+        findTurn(step, listPlayerMoves(group.driverOf(), node), node),
+      );
+      expect(turns).toEqual([undefined, step.turns.crash]);
+      await group.close(...followers);
+      await group.reopen(...followers);
+    }));
 
   it('recovers the log, but only once every node has crashed', async () => {
     const result = await play(5, async (group) => {

@@ -8,7 +8,6 @@ import {
   listDecided,
   listDown,
   listUp,
-  takeSnapshot,
 } from '../../../activities/lab/common/cluster.js';
 import {
   createLinksMove,
@@ -23,7 +22,6 @@ import { textbookRaft } from '../../../protocols/raft/options.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
-import { Logs, LogsWithLostEntry } from './Logs.js';
 import { type RaftFacts, text } from './text.js';
 
 type Context = RoundContext<RaftFacts>;
@@ -72,28 +70,16 @@ function nameTry(command: string, number: number): string {
   return number === 1 ? command : `${command} ${number}`;
 }
 
-/**
- * Records each node's distinct committed commands, apart from `omitted`. A summary lists only the latest ones. By
- * the Log Matching Property, those are preceded by the commands of the round's earlier steps.
- */
-function snapshotLogs(stage: Stage, { pizza, tries }: RaftFacts, omitted?: string) {
-  // In the round with several tries, `tries` counts one that has not been committed.
-  const earlier = Array.from({ length: Math.max(1, tries - 1) }, (_, i) => nameTry(pizza, i + 1));
-  return takeSnapshot(stage, (node) => {
-    const latest = listDecided(stage, node);
-    const [oldest] = latest;
-    if (oldest === undefined) return [];
-    const before = earlier.includes(oldest) ? earlier.slice(0, earlier.indexOf(oldest)) : earlier;
-    return [...new Set([...before, ...latest])].filter((command) => command !== omitted);
-  });
+/** Ends a round whose first leader no longer leads. A slow tab can cause that without any crash. */
+function concludeWithoutOldLeader({ stage, facts }: Context) {
+  return { verdict: stage.isUp(facts.oldLeader) ? 'steppedDown' : 'leaderCrashed' };
 }
 
-/** Ends a step with a snapshot once every running node has committed the command. */
-function checkCommitted(stage: Stage, facts: RaftFacts, command: string) {
+/** Ends a step once every running node has committed the command. */
+function checkCommitted(stage: Stage, command: string) {
   const leader = findLeader(stage);
   return (
-    leader !== undefined &&
-    haveAllDecided(stage, command) && { facts: { ...snapshotLogs(stage, facts), ...leader } }
+    leader !== undefined && haveAllDecided(stage, command) && { facts: { down: listDown(stage), ...leader } }
   );
 }
 
@@ -105,17 +91,15 @@ const commit = defineRound<RaftFacts>({
     atLeader: {
       moves: ({ stage, facts }, player) =>
         findLeader(stage)?.leader === player ? [createSubmitMove(stage, player, facts.pizza)] : [],
-      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.pizza),
+      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
     },
     atFollower: {
       moves: ({ stage, facts }, player) =>
         findLeader(stage)?.leader === player ? [] : [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.tea),
+      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
     },
   },
   verdicts: { committed: 'solved' },
-  panel: 'nodes',
-  Result: Logs,
 });
 
 const failover = defineRound<RaftFacts>({
@@ -140,12 +124,10 @@ const failover = defineRound<RaftFacts>({
     },
     submit: {
       moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.tea),
+      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
     },
   },
   verdicts: { elected: 'solved', followerClosed: 'lost' },
-  panel: 'nodes',
-  Result: Logs,
 });
 
 /** The group closes tabs and tries a command. Each try has its own command. */
@@ -162,7 +144,7 @@ const tryCommand: LabStep<RaftFacts> = {
     if (!haveAllDecided(stage, command)) return false;
     return {
       next: down.length === tolerated ? 'oneMore' : 'tryMore',
-      facts: { ...snapshotLogs(stage, facts), command: nameTry(pizza, tries + 1), tries: tries + 1 },
+      facts: { down, command: nameTry(pizza, tries + 1), tries: tries + 1 },
     };
   },
 };
@@ -185,12 +167,10 @@ const majority = defineRound<RaftFacts>({
       mayLoseQuorum: true,
       // The request is lost if its client's tab closes, so the others can submit it too.
       moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.bulgogi)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.bulgogi),
+      check: ({ stage, facts }) => checkCommitted(stage, facts.bulgogi),
     },
   },
   verdicts: { found: 'solved', tooMany: 'lost' },
-  panel: 'nodes',
-  Result: Logs,
 });
 
 const twoLeaders = defineRound<RaftFacts>({
@@ -202,7 +182,7 @@ const twoLeaders = defineRound<RaftFacts>({
       moves: ({ stage }, player) => [createLinksMove(stage, player)],
       check: (context) => {
         const { stage, players, facts } = context;
-        if (!isOldLeaderInPlace(context)) return { verdict: 'leaderCrashed' };
+        if (!isOldLeaderInPlace(context)) return concludeWithoutOldLeader(context);
         if (without(players, facts.oldLeader).some((node) => isIsolated(stage, node)))
           return { verdict: 'followerCut' };
         return isIsolated(stage, facts.oldLeader) && {};
@@ -226,7 +206,7 @@ const twoLeaders = defineRound<RaftFacts>({
       check: (context) => {
         const { stage, facts, answers } = context;
         const old = findSummary(stage, facts.oldLeader)?.observation;
-        if (old === undefined || !isOldLeaderInPlace(context)) return { verdict: 'leaderCrashed' };
+        if (old === undefined || !isOldLeaderInPlace(context)) return concludeWithoutOldLeader(context);
         const isAppended = answers[facts.oldLeader] === facts.tea && old.lastIndex > old.commitIndex;
         return (
           isAppended && listUp(stage).some((node) => listDecided(stage, node).includes(facts.bulgogi)) && {}
@@ -235,17 +215,10 @@ const twoLeaders = defineRound<RaftFacts>({
     },
     heal: {
       moves: ({ stage }, player) => listReconnectMoves(stage, player),
-      // The client's retry is a new entry, which only some nodes may have committed so far.
-      check: ({ stage, facts }) =>
-        stage.isUp(facts.oldLeader) &&
-        haveAllDecided(stage, facts.bulgogi) && {
-          facts: { ...snapshotLogs(stage, facts, facts.tea), ...findLeader(stage) },
-        },
+      check: ({ stage, facts }) => stage.isUp(facts.oldLeader) && haveAllDecided(stage, facts.bulgogi) && {},
     },
   },
-  verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost' },
-  panel: 'nodes',
-  Result: LogsWithLostEntry,
+  verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost', steppedDown: 'lost' },
 });
 
 /** Returns whether a node is down or has restarted. While messages are held, a restarted node applies nothing. */
@@ -271,17 +244,14 @@ const outage = defineRound<RaftFacts>({
     reopen: {
       enter: ({ stage }) => clearBreakpoints(stage),
       mayLoseQuorum: true,
-      check: ({ stage, facts }) => checkCommitted(stage, facts, facts.pizza),
+      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
     },
     stragglers: {
       check: ({ stage, facts, elapsedMs }) =>
-        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) &&
-        checkCommitted(stage, facts, facts.pizza),
+        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) && checkCommitted(stage, facts.pizza),
     },
   },
   verdicts: { survived: 'solved' },
-  panel: 'nodes',
-  Result: Logs,
 });
 
 /** A group finds out which crashes and partitions its Raft cluster survives. */

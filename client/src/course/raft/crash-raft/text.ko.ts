@@ -6,8 +6,6 @@ export const crashRaftLab: typeof text.value = {
   summary: '탭을 닫고 링크를 끊으면서 Raft 클러스터가 어디까지 버티는지 알아봅니다.',
   conclusion:
     'Raft에서는 [과반수](majority)가 저장해야 명령이 커밋되고, 과반수의 표를 얻어야 리더가 됩니다. 두 과반수는 반드시 겹치므로 커밋된 명령은 다운, 파티션, 선거를 거쳐도 남습니다. 과반수가 없으면 Raft는 기다립니다.',
-  leader: '리더',
-  oldLeader: '이전 리더',
   commit: {
     title: '명령 커밋하기',
     goal: '리더와 팔로워에서 명령을 하나씩 제출하세요.',
@@ -19,11 +17,15 @@ export const crashRaftLab: typeof text.value = {
     },
     steps: {
       atLeader: ({ pizza }) => ({
-        body: `노드들이 [리더](leader)를 선출했습니다. 왕관이 표시된 사람의 화면에서 ${appendKoreanParticle(pizza, '을/를')} 제출하세요.`,
+        body: `왕관이 있는 노드가 [리더](leader)입니다. 리더가 ${appendKoreanParticle(pizza, '을/를')} 제출하는 것을 지켜보세요.`,
+        turns: { submit: `내가 [리더](leader)입니다. ${appendKoreanParticle(pizza, '을/를')} 제출하세요.` },
         hint: '리더는 다른 모든 노드에 하트비트를 보냅니다. 제출 버튼은 리더의 화면에만 있습니다.',
       }),
       atFollower: ({ pizza, tea, leader }) => ({
-        body: `${appendKoreanParticle(pizza, '이/가')} [커밋](commit)되었습니다. 이번에는 [팔로워](follower)에서 ${appendKoreanParticle(tea, '을/를')} 제출하고 어디로 가는지 보세요.`,
+        body: `${appendKoreanParticle(pizza, '이/가')} [커밋](commit)되었습니다. 이제 [팔로워](follower)가 제출하는 ${appendKoreanParticle(tea, '이/가')} 어디로 가는지 보세요.`,
+        turns: {
+          submit: `나는 [팔로워](follower)입니다. ${appendKoreanParticle(tea, '을/를')} 제출하고 어디로 가는지 보세요.`,
+        },
         hint: `지금은 ${leader} 말고는 모두 제출 버튼이 있습니다.`,
       }),
     },
@@ -54,23 +56,26 @@ export const crashRaftLab: typeof text.value = {
       },
     },
     steps: {
-      close: ({ oldLeader, pizza }) => ({
-        body: `새 클러스터에 ${appendKoreanParticle(pizza, '을/를')} 커밋해 두었습니다. 어느 탭을 닫아야 선거가 열릴지 정해서 닫으세요.`,
+      close: ({ oldLeader }) => ({
+        body: '누가 다운되어야 선거가 열릴까요? 탭 하나를 정해서 닫으세요.',
         hint: `${oldLeader}의 하트비트가 끊기면 팔로워가 선거를 시작합니다.`,
       }),
-      elect: ({ oldLeader, majority }) => ({
-        body: `${oldLeader}의 [하트비트](heartbeat)가 끊겼습니다. 노드 둘레의 고리가 [선거 타임아웃](electionTimeout)이니 잘 보세요.`,
+      elect: ({ majority }) => ({
+        body: '[하트비트](heartbeat)가 끊겼습니다. 노드 둘레의 고리가 [선거 타임아웃](electionTimeout)이니 잘 보세요.',
         hint: `선거에는 동작 중인 노드 ${majority}개가 필요합니다. 탭을 다시 여세요.`,
       }),
       submit: ({ leader, term, tea }) => ({
-        body: `${appendKoreanParticle(leader, '이/가')} [임기](term) ${term}의 리더가 되었습니다. ${appendKoreanParticle(tea, '을/를')} 제출해 클러스터가 여전히 동작하는지 확인하세요.`,
+        body: `${appendKoreanParticle(leader, '이/가')} [임기](term) ${term}의 리더가 되었습니다. ${tea}도 커밋될까요?`,
+        turns: {
+          submit: `[임기](term) ${term}의 리더가 뽑혔습니다. ${appendKoreanParticle(tea, '을/를')} 제출해 여전히 동작하는지 확인하세요.`,
+        },
       }),
     },
     verdicts: {
       elected: {
         summary: '새 리더가 이어받음',
         explain: ({ oldLeader, leader, pizza, term, oldTerm }) =>
-          `${appendKoreanParticle(oldLeader, '이/가')} 다운되자 팔로워가 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다.${term > oldTerm + 1 ? ` [표가 갈리는](splitVote) 등의 이유로 타임아웃이 다시 날 때마다 선거를 새로 하므로 임기가 ${term}까지 올랐습니다.` : ''} 라운드가 끝날 때의 리더는 ${leader}입니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
+          `${oldLeader}의 하트비트가 끊기자 팔로워가 타임아웃으로 [후보](candidate)가 되어 과반수의 표를 얻었습니다.${term > oldTerm + 1 ? ` [표가 갈리는](splitVote) 등의 이유로 타임아웃이 다시 날 때마다 선거를 새로 하므로 임기가 ${term}까지 올랐습니다.` : ''} 라운드가 끝날 때의 리더는 ${leader}입니다. 커밋된 ${appendKoreanParticle(pizza, '은/는')} 그대로 남았습니다. 이것이 리더 선출(leader election)입니다.`,
       },
       followerClosed: {
         summary: '팔로워가 다운되어 선거가 없었음',
@@ -104,7 +109,10 @@ export const crashRaftLab: typeof text.value = {
         hint: `탭을 정확히 ${majority}개만 열어 두세요.`,
       }),
       oneMore: ({ count, tolerated, bulgogi }) => ({
-        body: `노드 ${count}개 중 ${tolerated}개가 다운된 채로 커밋되었습니다. 여기가 한계일까요? 탭을 하나 더 닫고 ${appendKoreanParticle(bulgogi, '을/를')} 제출하세요.`,
+        body: `노드 ${count}개 중 ${tolerated}개가 다운되어도 커밋됩니다. 탭을 하나 더 닫고 ${appendKoreanParticle(bulgogi, '을/를')} 제출하세요.`,
+        turns: {
+          submit: `노드가 하나 더 다운되었습니다. ${appendKoreanParticle(bulgogi, '을/를')} 제출하세요.`,
+        },
         hint: `탭 ${tolerated + 1}개가 동시에 닫혀 있어야 제출 버튼이 나타납니다.`,
       }),
       stalled: ({ bulgogi, majority }) => ({
@@ -142,7 +150,7 @@ export const crashRaftLab: typeof text.value = {
     },
     steps: {
       cut: ({ oldLeader }) => ({
-        body: '탭은 모두 열어 두세요. 한 명만 자기 노드의 링크를 끊을 수 있습니다. 누가 끊어야 리더가 둘이 될까요?',
+        body: '누가 링크를 끊어야 리더가 둘이 될까요? 한 명을 정해서 끊으세요.',
         hint: `${appendKoreanParticle(oldLeader, '은/는')} 더 높은 임기를 받기 전까지 리더로 남습니다.`,
       }),
       elect: ({ oldLeader, majority }) => ({
@@ -150,11 +158,18 @@ export const crashRaftLab: typeof text.value = {
         hint: `선거에는 서로 연결되어 동작 중인 노드 ${majority}개가 필요합니다.`,
       }),
       submit: ({ oldLeader, oldTerm, leader, term, tea, bulgogi }) => ({
-        body: `${appendKoreanParticle(oldLeader, '은/는')} [임기](term) ${oldTerm}의 리더, ${appendKoreanParticle(leader, '은/는')} 임기 ${term}의 리더입니다. 양쪽에서 명령을 하나씩 제출하세요.`,
+        body: `${appendKoreanParticle(oldLeader, '은/는')} [임기](term) ${oldTerm}, ${appendKoreanParticle(leader, '은/는')} 임기 ${term}의 리더입니다. 양쪽에서 명령을 하나씩 제출합니다.`,
+        turns: {
+          [`submit ${oldLeader}`]: `나는 아직 [임기](term) ${oldTerm}의 리더이고 ${appendKoreanParticle(leader, '은/는')} 임기 ${term}의 리더입니다. ${appendKoreanParticle(tea, '을/를')} 제출하세요.`,
+          submit: `우리 쪽에 [임기](term) ${term}의 새 리더가 생겼습니다. ${appendKoreanParticle(bulgogi, '을/를')} 제출하세요.`,
+        },
         hint: `${appendKoreanParticle(oldLeader, '은/는')} ${appendKoreanParticle(tea, '을/를')}, 다른 한 명은 ${appendKoreanParticle(bulgogi, '을/를')} 제출하세요.`,
       }),
-      heal: ({ bulgogi, tea, oldLeader }) => ({
-        body: `${appendKoreanParticle(bulgogi, '은/는')} 커밋되었지만 ${appendKoreanParticle(tea, '은/는')} ${oldLeader}의 로그에만 있습니다. ${oldLeader}의 링크를 복구하고 그 엔트리를 지켜보세요.`,
+      heal: ({ tea, oldLeader }) => ({
+        body: `${appendKoreanParticle(tea, '은/는')} ${oldLeader}의 로그에만 있습니다. 링크가 복구될 때 그 엔트리를 지켜보세요.`,
+        turns: {
+          [`reconnect ${oldLeader}`]: `${appendKoreanParticle(tea, '은/는')} 내 로그에만 있습니다. 링크를 복구하고 그 엔트리를 지켜보세요.`,
+        },
       }),
     },
     verdicts: {
@@ -167,6 +182,11 @@ export const crashRaftLab: typeof text.value = {
         summary: '고립된 팔로워는 당선될 수 없음',
         explain: ({ majority }) =>
           `팔로워의 링크를 끊었습니다. 이 노드는 자기 표밖에 얻지 못하는데 리더가 되려면 ${majority}표가 필요합니다. 두 번째 리더는 [과반수](majority)가 있는 쪽에서 나와야 합니다.`,
+      },
+      steppedDown: {
+        summary: '첫 리더가 물러남',
+        explain: ({ oldLeader, oldTerm }) =>
+          `${appendKoreanParticle(oldLeader, '은/는')} 더 이상 [임기](term) ${oldTerm}의 리더가 아닙니다. 리더는 재시작하거나 더 높은 임기를 받으면 팔로워가 됩니다. 느린 탭 하나 때문에 임기가 오르기도 합니다.`,
       },
       leaderCrashed: {
         summary: '첫 리더가 다운됨',
@@ -192,15 +212,21 @@ export const crashRaftLab: typeof text.value = {
     },
     steps: {
       closeAll: ({ pizza }) => ({
-        body: `${appendKoreanParticle(pizza, '이/가')} 커밋되었습니다. 이제 모두 탭을 닫았다가 다시 여세요. 모든 노드가 다운될 때까지 메시지는 보류됩니다.`,
+        body: '모든 노드가 한 번씩 다운될 때까지 메시지는 보류됩니다. 로그는 디스크에 남은 내용입니다.',
+        turns: {
+          crash: `${appendKoreanParticle(pizza, '이/가')} 커밋되었습니다. 탭을 닫았다가 다시 여세요.`,
+          restart: '내 노드가 다운되었습니다. 재시작하세요.',
+        },
         hint: '다운 버튼이 아직 보이는 사람은 다운되지 않은 것입니다.',
       }),
       reopen: ({ pizza, majority }) => ({
         body: `모든 노드가 메모리를 잃었습니다. 노드를 모두 되살리고 ${appendKoreanParticle(pizza, '이/가')} 남아 있는지 보세요.`,
+        turns: { restart: `노드를 재시작하고 ${appendKoreanParticle(pizza, '이/가')} 남아 있는지 보세요.` },
         hint: `선거에는 동작 중인 노드 ${majority}개가 필요합니다.`,
       }),
       stragglers: ({ leader }) => ({
         body: `과반수가 돌아와 ${appendKoreanParticle(leader, '을/를')} 선출했습니다. 나머지 노드도 되살리세요.`,
+        turns: { restart: '과반수가 돌아왔습니다. 내 노드도 재시작하세요.' },
       }),
     },
     verdicts: {

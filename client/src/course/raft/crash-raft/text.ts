@@ -12,8 +12,6 @@ export const text = defineText('crashRaftLab', {
   summary: 'Close tabs and cut links to find out what your Raft cluster survives.',
   conclusion:
     'Raft commits a command once a [majority](majority) has stored it, and a leader needs a majority of the votes. Any two majorities share a node, so a committed command survives crashes, partitions and elections. Without a majority, Raft waits.',
-  leader: 'leader',
-  oldLeader: 'old leader',
   commit: {
     title: 'Commit a command',
     goal: 'Submit one command at the leader, and one at a follower.',
@@ -31,11 +29,13 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       atLeader: ({ pizza }: RaftFacts) => ({
-        body: `Your nodes have elected a [leader](leader). It has the crown. Submit ${pizza} on that member’s screen.`,
+        body: `The [leader](leader) has the crown. Watch it submit ${pizza}.`,
+        turns: { submit: `You are the [leader](leader). Submit ${pizza}.` },
         hint: 'The leader sends heartbeats to all the others. Only its screen has a Submit button.',
       }),
       atFollower: ({ pizza, tea, leader }: RaftFacts) => ({
-        body: `${pizza} is [committed](commit). Now submit ${tea} at a [follower](follower), and watch where it goes.`,
+        body: `${pizza} is [committed](commit). Now a [follower](follower) submits ${tea}. Watch where it goes.`,
+        turns: { submit: `You are a [follower](follower). Submit ${tea}, and watch where it goes.` },
         hint: `Everyone except ${leader} has a Submit button now.`,
       }),
     },
@@ -66,23 +66,26 @@ export const text = defineText('crashRaftLab', {
       },
     },
     steps: {
-      close: ({ oldLeader, pizza }: RaftFacts) => ({
-        body: `This new cluster has committed ${pizza}. Agree on one tab whose crash forces an election, and close it.`,
+      close: ({ oldLeader }: RaftFacts) => ({
+        body: 'Whose crash forces an election? Agree on one tab, and close it.',
         hint: `Followers start an election when the heartbeats from ${oldLeader} stop.`,
       }),
-      elect: ({ oldLeader, majority }: RaftFacts) => ({
-        body: `The [heartbeats](heartbeat) from ${oldLeader} have stopped. Watch the rings: each is an [election timeout](electionTimeout).`,
+      elect: ({ majority }: RaftFacts) => ({
+        body: 'The [heartbeats](heartbeat) have stopped. Watch the rings: each is an [election timeout](electionTimeout).',
         hint: `An election needs ${majority} running nodes. Reopen a tab.`,
       }),
       submit: ({ leader, term, tea }: RaftFacts) => ({
-        body: `${leader} has won [term](term) ${term}. Submit ${tea} to check that the cluster still works.`,
+        body: `${leader} has won [term](term) ${term}. Can the cluster still commit ${tea}?`,
+        turns: {
+          submit: `[Term](term) ${term} has a leader. Submit ${tea} to check that the cluster still works.`,
+        },
       }),
     },
     verdicts: {
       elected: {
         summary: 'A new leader took over',
         explain: ({ oldLeader, leader, pizza, term, oldTerm }: RaftFacts) =>
-          `After ${oldLeader} crashed, a follower timed out, became a [candidate](candidate) and won a majority of the votes.${term > oldTerm + 1 ? ` The term rose to ${term}, because every further timeout starts another election, as after a [split vote](splitVote).` : ''} The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
+          `Without heartbeats from ${oldLeader}, a follower timed out, became a [candidate](candidate) and won a majority of the votes.${term > oldTerm + 1 ? ` The term rose to ${term}, because every further timeout starts another election, as after a [split vote](splitVote).` : ''} The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
       },
       followerClosed: {
         summary: 'A follower crashed, so no election',
@@ -116,11 +119,12 @@ export const text = defineText('crashRaftLab', {
         hint: `Keep exactly ${majority} tabs open.`,
       }),
       oneMore: ({ tolerated, count, bulgogi }: RaftFacts) => ({
-        body: `That committed with ${tolerated} of ${count} nodes down. Is this the limit? Close one more tab, then submit ${bulgogi}.`,
+        body: `That committed with ${tolerated} of ${count} nodes down. Close one more tab, then submit ${bulgogi}.`,
+        turns: { submit: `One more node is down. Submit ${bulgogi}.` },
         hint: `The Submit button appears when ${tolerated + 1} tabs are closed at once.`,
       }),
       stalled: ({ bulgogi, majority }: RaftFacts) => ({
-        body: `${bulgogi} cannot commit without a [quorum](quorum). What is the least that you can do to get it committed?`,
+        body: `${bulgogi} has no [quorum](quorum). What is the least that you can do to get it committed?`,
         hint: `Reopen tabs until ${majority} nodes are running.`,
       }),
     },
@@ -157,7 +161,7 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       cut: ({ oldLeader }: RaftFacts) => ({
-        body: 'Keep every tab open. One of you may cut their node’s links. Who must do it to get two leaders at once?',
+        body: 'Who must cut their links to get two leaders at once? Agree on one of you.',
         hint: `${oldLeader} stays a leader until it receives a higher term.`,
       }),
       elect: ({ oldLeader, majority }: RaftFacts) => ({
@@ -165,11 +169,18 @@ export const text = defineText('crashRaftLab', {
         hint: `An election needs ${majority} nodes that are running and connected.`,
       }),
       submit: ({ oldLeader, oldTerm, leader, term, tea, bulgogi }: RaftFacts) => ({
-        body: `${oldLeader} leads [term](term) ${oldTerm}, and ${leader} leads term ${term}. Submit a command on each side.`,
+        body: `${oldLeader} leads [term](term) ${oldTerm}, and ${leader} leads term ${term}. Each side submits a command.`,
+        turns: {
+          [`submit ${oldLeader}`]: `You still lead [term](term) ${oldTerm}, but ${leader} leads term ${term}. Submit ${tea}.`,
+          submit: `Your side has a new leader in [term](term) ${term}. Submit ${bulgogi}.`,
+        },
         hint: `${oldLeader} submits ${tea}, and anyone else submits ${bulgogi}.`,
       }),
-      heal: ({ bulgogi, tea, oldLeader }: RaftFacts) => ({
-        body: `${bulgogi} is committed, but ${tea} is only in ${oldLeader}’s log. Reconnect ${oldLeader} to see what becomes of that entry.`,
+      heal: ({ tea, oldLeader }: RaftFacts) => ({
+        body: `${tea} is only in ${oldLeader}’s log. Watch that entry when ${oldLeader} reconnects.`,
+        turns: {
+          [`reconnect ${oldLeader}`]: `${tea} is only in your log. Restore your links, and watch that entry.`,
+        },
       }),
     },
     verdicts: {
@@ -182,6 +193,11 @@ export const text = defineText('crashRaftLab', {
         summary: 'A lone follower cannot be elected',
         explain: ({ majority }: RaftFacts) =>
           `You cut a follower’s links. It can get only its own vote, and a leader needs ${majority}. The second leader has to come from the side with the [majority](majority).`,
+      },
+      steppedDown: {
+        summary: 'The first leader stepped down',
+        explain: ({ oldLeader, oldTerm }: RaftFacts) =>
+          `${oldLeader} no longer leads [term](term) ${oldTerm}. A leader becomes a follower when it restarts or receives a higher term, which one slow tab can cause.`,
       },
       leaderCrashed: {
         summary: 'The first leader crashed',
@@ -210,15 +226,21 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       closeAll: ({ pizza }: RaftFacts) => ({
-        body: `This new cluster has committed ${pizza}. Now everyone closes their tab, and reopens it. Messages are held until every node has crashed.`,
+        body: 'Messages are held until every node has crashed once. The logs show what is on disk.',
+        turns: {
+          crash: `${pizza} is committed. Close your tab, and then reopen it.`,
+          restart: 'Your node has crashed. Restart it.',
+        },
         hint: 'Whoever still sees the crash button has not crashed yet.',
       }),
       reopen: ({ pizza, majority }: RaftFacts) => ({
         body: `Every node has lost its memory. Bring them all back, and look for ${pizza}.`,
+        turns: { restart: `Restart your node, and look for ${pizza}.` },
         hint: `An election needs ${majority} running nodes.`,
       }),
       stragglers: ({ leader }: RaftFacts) => ({
         body: `A majority is back, and has elected ${leader}. Bring back the other nodes too.`,
+        turns: { restart: 'A majority is back. Restart your node too.' },
       }),
     },
     verdicts: {

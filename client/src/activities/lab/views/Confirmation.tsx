@@ -1,0 +1,26 @@
+import { Button } from '../../../ui/Button.js';
+import { Menu, type Submenu } from '../../../ui/Menu.js';
+import { labsText } from '../text.js';
+
+type Props = {
+  /** Pass `Submenu` inside a menu. */
+  readonly as?: typeof Submenu;
+  readonly title: string;
+  readonly warning: string;
+  /** True if the action affects the other members too. */
+  readonly isShared: boolean;
+  readonly onConfirm: () => void;
+};
+
+/** A button that says what its action discards before it performs the action. */
+export function Confirmation({ as: Container = Menu, title, warning, isShared, onConfirm }: Props) {
+  const text = labsText.value;
+  return (
+    <Container title={title}>
+      <p>{warning}</p>
+      <Button kind="main" onClick={onConfirm}>
+        {isShared ? text.confirmForGroup : text.confirm}
+      </Button>
+    </Container>
+  );
+}

@@ -1,0 +1,88 @@
+import { TopBar } from '../../../screens/frame/TopBar.js';
+import { Button } from '../../../ui/Button.js';
+import { Submenu } from '../../../ui/Menu.js';
+import { labsText } from '../text.js';
+import { Confirmation } from './Confirmation.js';
+import { findOverdue, type LabViewProps } from './lab-view.js';
+import './lab.css';
+
+/** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */
+export function LabBar({ view, group }: LabViewProps & { readonly group: number | undefined }) {
+  const text = labsText.value;
+  const { driver, progress, round, shared } = view;
+  const isFinished = progress.phase === 'finished';
+  const place = [
+    group === undefined ? [] : text.group(group),
+    driver.lab.text.value.title,
+    shared.progress.isSimulated ? text.simulated : [],
+  ];
+  const title = (
+    <div class="lab-heading">
+      <h1 class="clip">
+        {isFinished ? text.finished : `${progress.round}/${driver.lab.rounds.length} ${round.text().title}`}
+      </h1>
+      <p class="muted clip">{place.flat().join(' · ')}</p>
+    </div>
+  );
+  if (view.isProjector) return title;
+  const canAct = view.hasControls && !isFinished;
+  // The key withdraws an open confirmation once another member has moved the group on.
+  const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
+  return <TopBar activity={{ title, buttons: canAct && <PauseButton view={view} />, menuItems }} />;
+}
+
+function PauseButton({ view: { driver, shared, progress, act } }: LabViewProps) {
+  const text = labsText.value;
+  const isPaused = shared.progress.pause !== null;
+  if (!isPaused && progress.phase !== 'play') return null;
+  return (
+    <span class="pause-button">
+      <Button
+        kind={isPaused ? 'main' : 'plain'}
+        onClick={() => act(() => (isPaused ? driver.resume(shared.progress) : driver.pause()))}
+      >
+        {isPaused ? text.resume : text.pause}
+      </Button>
+    </span>
+  );
+}
+
+function MenuItems({ view }: LabViewProps) {
+  const text = labsText.value;
+  const { driver, active, progress, intervene, act } = view;
+  const omitted = findOverdue(view)?.omitted;
+  // A simulation restarts on this page alone, unless the group now has enough members for real tabs.
+  const restartsOwn = active !== driver && view.present.length < driver.lab.minPlayers;
+  return (
+    <>
+      {progress.phase !== 'predict' && (
+        <Confirmation
+          as={Submenu}
+          title={text.restart}
+          warning={text.warnings.restart}
+          isShared={!view.isAlone && !restartsOwn}
+          onConfirm={() =>
+            restartsOwn ? act(() => active.restart()) : intervene('restart', (seen) => driver.restart(seen))
+          }
+        />
+      )}
+      {omitted !== undefined && (
+        <Confirmation
+          key={omitted.join()}
+          as={Submenu}
+          title={omitted.length === 0 ? text.simulate : text.restartWithout(view.formatNames(omitted))}
+          warning={text.warnings.restart}
+          isShared
+          onConfirm={() => intervene('restart', (seen) => driver.restartWithout(omitted, seen))}
+        />
+      )}
+      <Confirmation
+        as={Submenu}
+        title={text.skip}
+        warning={text.warnings.skip}
+        isShared={!view.isAlone}
+        onConfirm={() => intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
+      />
+    </>
+  );
+}
