@@ -61,6 +61,8 @@ export type MutationContext<Message = never> = {
    * forgery must not depend on this node's own `savedMessages`.
    */
   readonly isColluding?: boolean;
+  /** True if the run has the `oneEntryPerCommand` option, so that a false proposal should not be a batch either. */
+  readonly isUnbatched?: boolean;
   /**
    * For each proposal seen so far, the digest of a forged version in which its requests are reordered. The
    * protocol chooses the keys.

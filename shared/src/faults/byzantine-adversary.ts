@@ -42,6 +42,10 @@ export type ByzantineAdversaryOptions = {
    * number instead.
    */
   readonly seed: number;
+  /** See `MutationContext.isUnbatched`. */
+  readonly isUnbatched?: boolean;
+  /** The last proposal that the node saw before it took on this behaviour. */
+  readonly lastProposal?: unknown;
 };
 
 const maxDelayMs = 2_000;
@@ -76,7 +80,7 @@ export class ByzantineAdversary {
   private readonly injectedVotes = new Set<string>();
 
   constructor(options: ByzantineAdversaryOptions) {
-    const { self, voters, spec, seed } = options;
+    const { self, voters, spec, seed, isUnbatched = false, lastProposal } = options;
     this.options = { ...options, mutator: options.mutator ?? noopMutator };
     this.random = seedRandom(seed, 'liar');
     this.randomChoices = getSupportedStrategies(options.mutator ?? undefined).filter(
@@ -87,10 +91,12 @@ export class ByzantineAdversary {
       self,
       voters,
       isColluding,
+      isUnbatched,
       random: this.random,
       reorderedDigests: new Map(),
       savedMessages: new Map(),
     };
+    if (lastProposal !== undefined) this.options.mutator.recordProposal(lastProposal, this.context);
     const others = voters.filter((voter) => !spec.colluders.includes(voter));
     const isOdd = nextInt(seedRandom(spec.plan, 'sides'), 0, 1);
     this.targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));

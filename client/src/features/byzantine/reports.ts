@@ -72,8 +72,10 @@ function describeAnnouncement(
     if (!colluders.includes(primary)) return text.needsPrimary(who, markUpNodeName(run.nameOf(primary)));
     if (missing > 0) return text.needsColluders(who, missing);
   }
+  // A PBFT replica cannot forge a request, so it equivocates between the new command and the one before it.
   const needsTwo = strategy === 'equivocating' && toleratesByzantine(cluster);
-  return `${text.started(who, byzantineStateText.value.strategies[strategy].name)} ${needsTwo ? text.submitTwo : text.submit}`;
+  const second = run.state.narration.proposals.size === 0 ? text.submitTwo : text.submitAnother;
+  return `${text.started(who, byzantineStateText.value.strategies[strategy].name)} ${needsTwo ? second : text.submit}`;
 }
 
 /** Reports the latest conflicting proposals or, without any, that there is evidence against a node. */

@@ -29,11 +29,19 @@ export class OutboundPipeline {
   private readonly isHeld: (chosen: ChosenMessage) => boolean;
   private colludingSet: readonly NodeId[] = [];
   private closed = false;
+  private readonly isUnbatched: boolean;
+  private lastProposal: unknown;
 
   /** `isHeld` returns whether a breakpoint would withhold a message. */
   constructor(run: RunServices, isHeld: (chosen: ChosenMessage) => boolean) {
     this.run = run;
     this.isHeld = isHeld;
+    const { options } = run.spec;
+    this.isUnbatched =
+      typeof options === 'object' &&
+      options !== null &&
+      'oneEntryPerCommand' in options &&
+      options.oneEntryPerCommand === true;
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
@@ -65,6 +73,8 @@ export class OutboundPipeline {
       spec,
       mutator: mutator ?? null,
       seed: nextUint32(this.run.random),
+      isUnbatched: this.isUnbatched,
+      lastProposal: this.lastProposal,
     });
     this.colludingSet = [self, ...spec.colluders];
   }
@@ -89,6 +99,7 @@ export class OutboundPipeline {
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    if (name === serverInstanceName) this.rememberProposal(message);
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
     if (this.adversary === null || name !== serverInstanceName) return this.sign(name, to, target, message);
     for (const mutated of this.adversary.interceptSend(to, target, message))
@@ -107,11 +118,19 @@ export class OutboundPipeline {
 
   /** Lets this node, if it is Byzantine, react to a received message by sending extra messages. */
   observe(from: NodeId, message: unknown): void {
+    this.rememberProposal(message);
     if (this.adversary === null) return;
     this.manualAdversary?.onReceive(from, message);
     this.sendChosenMessages();
     for (const injected of this.adversary.onReceive(message))
       this.sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
+  }
+
+  /** Keeps a signed proposal, so that a node that turns Byzantine has a second request to equivocate with. */
+  private rememberProposal(message: unknown): void {
+    const { protocol, voters } = this.run.spec;
+    if (!this.isUnbatched || protocol.signed === undefined) return;
+    if (protocol.mutator?.classify(message, voters).kind === 'proposal') this.lastProposal = message;
   }
 
   private sendMutated(

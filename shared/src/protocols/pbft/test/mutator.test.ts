@@ -195,3 +195,13 @@ describe('PBFT message mutator', () => {
     ]);
   });
 });
+
+it('equivocates with the previous request in a run without batches, and with the null request at first', () => {
+  const unbatched = { ...context(), isUnbatched: true };
+  const conflicting = batch.map((request, i) => {
+    const proposal = makePrePrepare('r0', 0, i + 1, [request]);
+    pbftMutator.recordProposal(proposal, unbatched);
+    return pbftMutator.mutate(proposal, 'reorder', unbatched);
+  });
+  expect(conflicting).toMatchObject([{ batch: [] }, { batch: [batch[0]] }]);
+});

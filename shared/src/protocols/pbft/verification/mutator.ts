@@ -69,7 +69,9 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
     evictOldest(reorderedDigests, maxRememberedProposals);
   };
   if (message.type === 'prePrepare') {
-    if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
+    if (context.isUnbatched === true)
+      context.savedMessages.set(recentKey(message.prePrepare.body.sequence), message);
+    else if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
     note(message.prePrepare.body, computeBatchDigest(conflictingBatch(message, context)));
   }
   // Every replica recomputes a NEW-VIEW's pre-prepares, so they cannot be equivocated. Voting for another
@@ -129,11 +131,26 @@ function conflictingBatch(message: PrePrepareMessage, context: MutationContext<P
   // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
   // user's command.
   if (isColluding === true) return hasWrite(batch) ? nullRequestBatch : batch;
+  if (context.isUnbatched === true) return findPreviousBatch(message, context) ?? nullRequestBatch;
   if (batch.length > 1) return [...batch].reverse();
   if (isHeldBack(message)) return nullRequestBatch;
   const { view, sequence } = prePrepare.body;
   const before = savedMessages.get(heldKey({ view, sequence: sequence - 1 }));
   return [...batch, ...(before?.type === 'prePrepare' ? before.batch : batch)];
+}
+
+/** Returns the batch of the previous sequence number, if it is known and differs from this one. */
+function findPreviousBatch(
+  { prePrepare: { body } }: PrePrepareMessage,
+  { savedMessages }: MutationContext<PbftMessage>,
+): Batch | null {
+  const saved = savedMessages.get(recentKey(body.sequence - 1));
+  return saved?.type === 'prePrepare' && saved.prePrepare.body.digest !== body.digest ? saved.batch : null;
+}
+
+/** The keys repeat, which bounds the number of saved proposals. */
+function recentKey(sequence: number): string {
+  return `recent ${sequence % maxRememberedProposals}`;
 }
 
 function hasWrite(batch: Batch): boolean {
