@@ -75,7 +75,8 @@ export const lineHeight = 16;
 const advances: readonly (readonly [RegExp, number])[] = [
   [/[ijlI.,:;·'’|! ]/, 0.28],
   [/[frt()/1-]/, 0.39],
-  [/[mwMW%]/, 0.9],
+  [/[W@%]/, 1.04],
+  [/[mwM]/, 0.9],
   [/[a-z]/, 0.585],
   [/[\x20-\u024f]/, 0.67],
 ];

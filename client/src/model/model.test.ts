@@ -2,7 +2,6 @@ import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../testing/api/tab.js';
 import { parseRoomCode } from '../screens/home/invitation.js';
-import { computeLogColumns, getLogCell, keepIndexInView } from './layout/log-strip.js';
 import { getNodeAppearance, isNodeIsolated } from './layout/node-appearance.js';
 import {
   computeFaultTolerance,
@@ -33,41 +32,6 @@ const observation: Observation = {
   ],
   detail: {},
 };
-
-describe('layout of a node’s log', () => {
-  it('keeps a given index in view, however long the log grows', () => {
-    const show = (last: number, maxColumns: number) =>
-      keepIndexInView(computeLogColumns(last, maxColumns), 7).map((each) =>
-        each.kind === 'fold' ? '…' : each.index,
-      );
-    expect(show(8, 2)).toEqual([7, 8]);
-    expect(show(8, 4)).toEqual(['…', 6, 7, 8]);
-    expect(show(20, 4)).toEqual([7, '…', 19, 20]);
-    expect(show(20, 2)).toEqual([7, '…']);
-  });
-
-  it('shows a short log in full and collapses the middle of a long one', () => {
-    expect(computeLogColumns(4, 12).map((column) => column.kind)).toEqual([
-      'index',
-      'index',
-      'index',
-      'index',
-    ]);
-    const columns = computeLogColumns(1_000_000, 12);
-    expect(columns).toHaveLength(12);
-    expect(columns[0]).toEqual({ kind: 'index', index: 1 });
-    expect(columns[2]).toEqual({ kind: 'fold', first: 3, last: 999_991 });
-    expect(columns.at(-1)).toEqual({ kind: 'index', index: 1_000_000 });
-  });
-
-  it('distinguishes compacted, applied, committed and uncommitted entries and gives their epochs', () => {
-    expect(getLogCell(observation, 2)).toEqual({ kind: 'compacted' });
-    expect(getLogCell(observation, 5)).toEqual({ kind: 'entry', epoch: 1, committed: true, applied: true });
-    expect(getLogCell(observation, 7)).toEqual({ kind: 'entry', epoch: 3, committed: true, applied: false });
-    expect(getLogCell(observation, 8)).toEqual({ kind: 'entry', epoch: 3, committed: false, applied: false });
-    expect(getLogCell(observation, 10)).toEqual({ kind: 'none' });
-  });
-});
 
 describe('node appearance', () => {
   const node = (role: string, epoch: number) => ({

@@ -1,13 +1,10 @@
 import { computed } from '@preact/signals';
-import { plainDiagram } from '../model/layout/diagram-style.js';
 import { combineText } from './protocol-text.js';
 import type { ProtocolView } from './protocol-view.js';
 
 /** The view of a cluster that has not run any protocol yet. It draws nothing. */
 export const idleView: ProtocolView = {
-  text: computed(() =>
-    combineText({ name: '', description: '', diagramNote: '', columns: [], stateTitle: '' }),
-  ),
+  text: computed(() => combineText({ name: '', description: '' })),
   trace: {},
   figure: {
     describeNode: () => ({ role: '' }),
@@ -15,8 +12,6 @@ export const idleView: ProtocolView = {
     getLog: () => ({ length: 0, getCell: () => ({}) }),
     getLogHeading: () => '',
   },
-  diagram: plainDiagram,
   describeRun: () => null,
-  describeNode: () => ({ number: 0, isPending: false, role: '' }),
   listStored: () => [],
 };

@@ -14,13 +14,9 @@ export type SharedText = {
   readonly timers?: Labels;
   /** Labels keyed by the fields of `Observation.detail`. */
   readonly fields?: Labels;
-  /** Labels keyed by the `label` of an item in `DiagramStyle.legend`. */
-  readonly legend?: Labels;
   /** Sentences for the event log, keyed by an item's code, such as `note:promised` or `role:leader`. */
   readonly events?: EventSentenceFormatters;
   readonly invariants?: { readonly [code: string]: InvariantText };
-  readonly diagramNote?: string;
-  readonly columns?: readonly string[];
 };
 
 /** The text in a protocol's own `text.ts`. */
@@ -28,12 +24,6 @@ export type ProtocolSpecificText = SharedText & {
   readonly name: string;
   /** One line about the protocol's guarantees, for the lobby. */
   readonly description: string;
-  /** Explains the number and colour of the nodes in the cluster diagram. */
-  readonly diagramNote: string;
-  /** The headings of the cluster table: the node, its role, its `tableColumnsOf` and its state. */
-  readonly columns: readonly string[];
-  /** The heading of the `Results` panel. */
-  readonly stateTitle: string;
   readonly wording?: Partial<Wording>;
   /** Translated names of message kinds. */
   readonly messageNames?: Labels;
@@ -43,26 +33,8 @@ export type ProtocolSpecificText = SharedText & {
   readonly indices?: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
   /** The names of the protocol's phases, in the order of its paper. */
   readonly phases?: Labels;
-  readonly roleCard?: RoleCardText;
   /** Describes the delivery guarantee for a message that the user broadcasts. */
   readonly guarantee?: string;
-};
-
-/** Text that describes the role of the user's own node. `time` is the time left on its timer. */
-export type RoleCardText = {
-  readonly lead: string;
-  readonly follow: string;
-  /** Titles for the roles other than leader and follower. */
-  readonly electionTitles: Labels;
-  readonly roleDescriptions: Labels;
-  /** The heading of the panel that shows the state of the user's own node. */
-  readonly stateTitle: string;
-  readonly ofEpoch: (leader: string, epoch: number) => string;
-  /** Says what a follower does if it receives nothing from `leader` in time. */
-  readonly ifSilent?: (leader: string, time: string) => string;
-  readonly ifNoLeader?: (time: string) => string;
-  readonly ifLeading?: (time: string) => string;
-  readonly votesSoFar: (yes: number, needed: number) => string;
 };
 
 /** All text of one protocol in one language. */
@@ -81,7 +53,6 @@ export function combineText(own: ProtocolSpecificText, ...shared: readonly Share
     roles: merge(({ roles }) => roles),
     timers: merge(({ timers }) => timers),
     fields: merge(({ fields }) => fields),
-    legend: merge(({ legend }) => legend),
     events: merge(({ events }) => events),
     invariants: { ...invariantsText.value, ...merge(({ invariants }) => invariants) },
     wording: { ...wordingText.value, ...own.wording },

@@ -1,8 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
-import type { DiagramStyle } from '../model/layout/diagram-style.js';
-import type { Member } from '../model/membership/member.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
 import type { TraceRules } from '../model/trace-rules.js';
 import type { ViewState } from '../model/view-state/state.js';
@@ -18,11 +16,8 @@ export type ProtocolView = {
   readonly text: ReadonlySignal<ProtocolText>;
   readonly trace: TraceRules;
   readonly figure: ProtocolFigure;
-  readonly diagram: DiagramStyle;
   /** Describes the protocol's latest progress, or returns null. The screen itself reports crashes and cuts. */
   readonly describeRun: (run: NarratedRun) => Report | null;
-  /** Describes one node for the cluster diagram. `nodes` lists all nodes of its cluster. */
-  readonly describeNode: (member: Member, state: ViewState, nodes: readonly NodeId[]) => NodeStatus;
   /** Returns the tables of the Store panel. */
   readonly listStored: (run: NarratedRun) => readonly StoredTable[];
 
@@ -56,28 +51,6 @@ export type Report = ExplainedSentence & {
   readonly isOngoing?: boolean;
   /** The node whose crash the sentence includes, so that the crash needs no report of its own. */
   readonly crashedNode?: NodeId;
-};
-
-/** What a protocol says about one node in the cluster diagram. */
-export type NodeStatus = {
-  /** The number drawn inside the node's circle. */
-  readonly number: number;
-  /** Whether the node is drawn as waiting, such as for votes. */
-  readonly isPending: boolean;
-  /** The index of the node's colour, if that is not the colour of its epoch. */
-  readonly tint?: number;
-  /** The node's label while it runs normally, such as `follower`. */
-  readonly role: string;
-  /** True if `role` is the default one, such as follower, and is left out of a partitioned node's label. */
-  readonly isRoleImplied?: boolean;
-  /** False if the node is never asked for a vote, such as a Paxos node that only proposes. */
-  readonly canVote?: boolean;
-  /** True if the protocol has no leader, so that the node gets no crown while it drives a ballot. */
-  readonly isLeaderless?: boolean;
-  /** A label that takes priority over the role and over states such as "partitioned". */
-  readonly summary?: string | undefined;
-  /** A remark that follows the label. */
-  readonly remark?: string | undefined;
 };
 
 /** The information about the displayed run from which a protocol builds its explanatory sentences. */

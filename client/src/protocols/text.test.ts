@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { getMessageShape } from '../model/layout/diagram-style.js';
 import { logFamilyText } from './common/log/text.js';
 import { gossip as gossipKo } from './gossip/text.ko.js';
 import { pbftText } from './pbft/text.js';
@@ -53,9 +52,5 @@ describe.each(['__proto__', 'constructor'])('the string %s in a trace event', (k
     for (const { events } of [...views.map(({ text }) => text.value), raftKo, pbftKo, gossipKo])
       for (const sentence of Object.values(events))
         expect(sentence('Ada', data, (id) => id)).not.toMatch(/\[object|native code/);
-  });
-
-  it('is drawn like any other unknown message type', () => {
-    for (const { diagram } of views) expect(getMessageShape(diagram, key)).toBe('entries');
   });
 });

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
+import type { Member } from '../model/membership/member.js';
 import type { TrackedMessage } from '../model/view-state/state.js';
 import type { ExplainedSentence, NarratedRun, Report } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
@@ -7,7 +8,6 @@ import { useStores } from '../stores/index.js';
 import type { Action } from './actions/action.js';
 import { viewsText } from './frame/text.js';
 import { homeText } from './home/text.js';
-import type { ClusterMember } from './members.js';
 
 /** The places in the screens that features can fill, with the props that each place passes. */
 type SlotProps = {
@@ -49,10 +49,10 @@ type SlotProps = {
   aboveInvariants: NoProps;
   belowEventLog: NoProps;
   /** Extra items or submenus in a node's menu. */
-  nodeFaults: { readonly member: ClusterMember };
+  nodeFaults: { readonly member: Member };
 
   /** Extra buttons in the action bar, after those that crash the user's own node and cut its links. */
-  ownFault: { readonly member: ClusterMember };
+  ownFault: { readonly member: Member };
 };
 
 type NoProps = Record<never, never>;

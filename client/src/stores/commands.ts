@@ -1,4 +1,4 @@
-import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { type Signal, signal } from '@preact/signals';
 import { formatCommandText } from '@quorate/shared/store';
 import { QuorateError } from '../api/error.js';
 import type { ChosenValue, ClientApi, Command, CommandResult, QuorateErrorCode } from '../api/types.js';
@@ -37,21 +37,16 @@ export type SentMessage = {
   readonly changedMs: number;
   readonly outcome:
     | { readonly type: 'waiting' }
-    /** The message was sent and got the number `sequence`, which is its log index if there is a log. */
-    | { readonly type: 'sent'; readonly sequence: number }
+    | { readonly type: 'sent' }
     | { readonly type: 'chosen'; readonly choice: ChosenValue }
     | { readonly type: 'error'; readonly message: string };
 };
 
 const maxSentCommands = 5;
-const maxOwnCommands = 200;
-const noCommands: ReadonlyMap<number, string> = new Map();
 
 /** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
 export class CommandStore {
   readonly sent: Signal<readonly SentCommand[]> = signal([]);
-  /** The text of the commands submitted from this tab, keyed by log index. */
-  readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
   /** The error from the last user action. The next action clears it. */
   readonly actionError: Signal<string | null> = signal(null);
   readonly #cluster: Cluster;
@@ -59,7 +54,6 @@ export class CommandStore {
   readonly #viewStore: ViewStore;
   readonly #roster: Roster;
   readonly #lastMessage: Signal<SentMessage | null> = signal(null);
-  readonly #ownCommands: Signal<ReadonlyMap<number, string>> = signal(noCommands);
   #cancelScript: (() => void) | null = null;
   #lastKey = 0;
 
@@ -68,15 +62,12 @@ export class CommandStore {
     this.#room = room;
     this.#viewStore = viewStore;
     this.#roster = roster;
-    // Another group's log has different commands at the same indexes.
-    this.ownCommands = computed(() => (cluster.status.value.isMember ? this.#ownCommands.value : noCommands));
     onRunChange(
-      () => this.#ownRun(),
+      () => cluster.status.value.run,
       () => {
         this.sent.value = [];
         this.#lastMessage.value = null;
         this.actionError.value = null;
-        this.#ownCommands.value = noCommands;
       },
     );
   }
@@ -132,11 +123,9 @@ export class CommandStore {
       changedMs: this.#cluster.nowMs(),
     };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
-    const run = this.#ownRun();
     (async () => (client ?? this.client()).submit(command))().then(
       (result) => {
         settle({ type: 'result', result });
-        if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);
       },
       (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
     );
@@ -154,6 +143,13 @@ export class CommandStore {
     this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
       settle({ type: 'error', message: formatErrorMessage(error) }),
     );
+  }
+
+  /** Under ZAB, a node submits a value by writing it to a znode of its own. Returns null for any other protocol. */
+  toZnodeWrite(node: string, value: string): Command | null {
+    if (this.#cluster.status.value.protocol !== 'zab') return null;
+    const name = this.#roster.nameOf(node).replace(/[^\p{L}\p{N}]/gu, '') || node;
+    return { op: 'put', path: `/menu/${name}`, value };
   }
 
   /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
@@ -186,23 +182,11 @@ export class CommandStore {
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
-    const run = this.#ownRun();
     const kind = getProtocolKind(this.#cluster);
     if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
-    const { sequence } = await this.client().broadcast(text);
-    if (kind === 'log' && run === this.#ownRun()) this.#recordOwnCommand(sequence, text);
-    return { type: 'sent', sequence };
-  }
-
-  /** Returns the id of the run that receives this tab's commands. */
-  #ownRun(): string | null {
-    return this.#cluster.status.value.run;
-  }
-
-  #recordOwnCommand(index: number, text: string): void {
-    this.#ownCommands.value = new Map(
-      [...this.#ownCommands.value, [index, text] as const].slice(-maxOwnCommands),
-    );
+    const write = this.toZnodeWrite(this.#roster.self?.id ?? '', text);
+    await (write === null ? this.client().broadcast(text) : this.client().submit(write));
+    return { type: 'sent' };
   }
 }
 

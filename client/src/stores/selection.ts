@@ -18,8 +18,6 @@ export class SelectionStore {
   /** The node or message whose menu is open, and its place in the window. */
   readonly menu: Signal<{ readonly subject: InspectorSubject; readonly anchor: DOMRect } | null> =
     signal(null);
-  /** The index of the log entry that is highlighted across all logs. */
-  readonly chosenEntry: Signal<number | null> = signal(null);
   readonly #room: RoomSignals | null;
 
   constructor(cluster: Cluster, room: RoomSignals | null) {
@@ -31,7 +29,6 @@ export class SelectionStore {
   }
 
   clear(): void {
-    this.chosenEntry.value = null;
     this.inspected.value = null;
     this.menu.value = null;
   }
@@ -44,10 +41,5 @@ export class SelectionStore {
   /** Opens the inspector, or closes it if `subject` is null. A spectator has no inspector. */
   inspect(subject: InspectorSubject | null): void {
     if (!isSpectator(this.#room)) this.inspected.value = subject;
-  }
-
-  /** Opens a node's inspector, or closes it if it already shows that node. */
-  toggleInspector(node: string): void {
-    this.inspect(this.inspectedNode.value === node ? null : { node });
   }
 }

@@ -48,44 +48,6 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
   expect(shown(5_500)).toEqual([]);
 });
 
-test('reports which timeline event a replay leads up to, for as long as the replay lasts', () => {
-  vi.useFakeTimers();
-  const past = new TimeTravel(() => undefined);
-  past.selectRun('r', (run) => reducers.newRecording('raft', run));
-  const events = [0, 1_000].map((wallMs, i): TraceEvent => {
-    const body: TraceEventBody =
-      i === 0 ? { type: 'started', recovered: false } : { type: 'crashed', why: 'killed' };
-    return {
-      ...body,
-      node: 'a',
-      run: 'r',
-      instance: 'server',
-      incarnation: 1,
-      seq: i + 1,
-      count: i + 1,
-      clock: i,
-      atMs: wallMs,
-      wallMs,
-    };
-  });
-  const before = emptyViewState('r');
-  past.record(
-    before,
-    applyEventsToViewState(protocolViews.raft.trace, before, { run: 'r', events, nowMs: 2_000 }),
-    events,
-    2_000,
-  );
-  const outcome = () => past.shown.peek()?.outcome?.kind;
-  past.replay(500, 1_001, 4_000);
-  expect(outcome()).toBe('crashed');
-  vi.advanceTimersByTime(5_000);
-  expect([past.shown.peek()?.clusterMs, outcome()]).toEqual([1_001, 'crashed']);
-  past.show(1_001);
-  expect(outcome()).toBeUndefined();
-  past.replay(1_001, 1_001, 1);
-  expect(outcome()).toBeUndefined();
-});
-
 test('orders a crash before the election that it caused, even when both are received late', () => {
   const past = new TimeTravel(() => undefined);
   past.selectRun('r', (run) => reducers.newRecording('raft', run));

@@ -2,7 +2,6 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 import type { ActiveFault } from '../api/types.js';
 import type { RecordedRun } from '../cluster/recordings/index.js';
-import type { TimelineEvent } from '../model/timeline/timeline-events.js';
 import { clusterToLocalTime, type DisplayClock, localToClusterTime } from '../model/view-state/clock.js';
 import type { RecordedItem, TraceRecording } from '../model/view-state/recording.js';
 import type { ViewState } from '../model/view-state/state.js';
@@ -16,8 +15,6 @@ export type HistoricalView = {
   readonly faults: readonly ActiveFault[];
   readonly localMs: number;
   readonly clusterMs: number;
-  /** The event with which the running replay ends, such as an election. Null if nothing is being replayed. */
-  readonly outcome: TimelineEvent | null;
 };
 
 /** A run loaded from a recording: its final view, its end in cluster time, and all of its events. */
@@ -88,7 +85,7 @@ export class TimeTravel {
     const shown = this.#shown.peek();
     // A newly opened projector view receives the history gradually, so recompute the state that it displays.
     if (shown !== null && this.#replay === null && this.finished.peek() === null)
-      this.#show(localToClusterTime(bestClock, shown.localMs), shown.outcome);
+      this.#show(localToClusterTime(bestClock, shown.localMs));
     return { clock: bestClock, narration: recording.viewAt(bestClock, nowMs).narration };
   }
 
@@ -110,16 +107,13 @@ export class TimeTravel {
 
   /**
    * Replays the interval from `fromMs` to `toMs` over `durationMs` of real time, and then stays at its end.
-   * Pass false for `endsAtEvent` if the interval does not lead up to a timeline event.
    */
-  replay(fromMs: number, toMs: number, durationMs: number, endsAtEvent = true): void {
+  replay(fromMs: number, toMs: number, durationMs: number): void {
     this.#endReplay();
-    const outcome =
-      endsAtEvent && fromMs < toMs ? (this.#at(toMs)?.view.narration.events.at(-1) ?? null) : null;
     const begunMs = performance.now();
     const next = (): void => {
       const share = Math.min(1, (performance.now() - begunMs) / durationMs);
-      this.#show(fromMs + (toMs - fromMs) * share, outcome);
+      this.#show(fromMs + (toMs - fromMs) * share);
       if (share === 1) this.#endReplay();
     };
     this.#replay = setInterval(next, replayIntervalMs);
@@ -131,7 +125,7 @@ export class TimeTravel {
     this.#replay = null;
   }
 
-  #show(clusterMs: number | null, outcome: TimelineEvent | null = null): void {
+  #show(clusterMs: number | null): void {
     if (clusterMs === null && this.#shown.peek() === null) return;
     const then = clusterMs === null ? null : this.#at(clusterMs);
     if (clusterMs === null || then === null) this.#shown.value = null;
@@ -139,7 +133,7 @@ export class TimeTravel {
       const { view, localMs } = then;
       const faults =
         this.#faults.findLast((since) => since.localMs <= localMs)?.on ?? reportedCutFaults(view);
-      this.#shown.value = { view, faults, localMs, clusterMs, outcome };
+      this.#shown.value = { view, faults, localMs, clusterMs };
     }
     this.#changed();
   }

@@ -10,7 +10,6 @@ import { hasCrashed } from '../api/availability.js';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
-import type { TimelineEvent } from '../model/timeline/timeline-events.js';
 import { localToClusterTime } from '../model/view-state/clock.js';
 import type { TraceRecording } from '../model/view-state/recording.js';
 import type { MultiRunEventBatch, RunViews } from '../model/view-state/reduce-runs.js';
@@ -19,15 +18,11 @@ import { FrameRateLimiter } from '../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
 
-/**
- * The input for drawing one animation frame: the view state and the displayed time. During a replay,
- * `outcome` is the timeline event that it leads up to.
- */
+/** The input for drawing one animation frame: the view state and the displayed time. */
 export type RenderFrame = {
   readonly view: ViewState;
   readonly nowMs: number;
   readonly clusterMs: number;
-  readonly outcome: TimelineEvent | null;
 };
 
 /** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
@@ -103,6 +98,7 @@ export class ViewStore {
   #isFrameScheduled = false;
   /** The timer that postpones the scheduled frame, if any. */
   #frameDelay: ReturnType<typeof setTimeout> | null = null;
+  #lastFrame: ReturnType<typeof setTimeout> | undefined;
   /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
@@ -148,6 +144,11 @@ export class ViewStore {
     cluster.onTrace((events) => this.#enqueue(events));
     // A long trace has been reduced by now. Publishing it saves rendering an empty cluster first.
     this.#now.value = this.#view;
+    // A tab can close while no node emits an event.
+    const crashed = computed(() => cluster.nodes.value.map((tab) => `${tab.id} ${hasCrashed(tab)}`).join());
+    crashed.subscribe(() => {
+      if (this.#shown !== null) this.#scheduleFrame();
+    });
     const shown = computed(() => cluster.status.value.run);
     effect(() => {
       // Subscribe only until the reducers have loaded, or their signal would keep every store in memory.
@@ -230,7 +231,12 @@ export class ViewStore {
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
     const waitMs =
       speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#frameLimiter.waitMs(speed);
-    if (waitMs > 0) this.#frameDelay = setTimeout(() => this.#requestFrame(), waitMs);
+    // Without a painter, a frame before the next update of the panels would change nothing.
+    const delayMs = Math.max(
+      waitMs,
+      this.#painters.size > 0 ? 0 : this.#panelsAtMs + panelUpdateIntervalMs - wallNowMs(),
+    );
+    if (delayMs > 0) this.#frameDelay = setTimeout(() => this.#requestFrame(), delayMs);
     else this.#requestFrame();
   }
 
@@ -259,10 +265,10 @@ export class ViewStore {
     this.#frameLimiter.beginFrame();
     const [nowMs, realMs] = [this.#cluster.nowMs(), wallNowMs()];
     if (this.#pending.length > 0) this.#lastActivityMs = realMs;
-    // Reduce while paused too: no events arrive then, but stale items must still expire.
-    const { paused } = this.#view.clock;
+    // Reduce without events too, because stale items must still expire.
+    const mayExpire = this.#view.clock.paused || this.#painters.size === 0;
     const isOther = this.#hasRunChanged();
-    if (this.#pending.length > 0 || paused || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
+    if (this.#pending.length > 0 || mayExpire || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
       this.#reduce(nowMs);
     const intervalMs = realMs < this.#busyUntilMs ? maxTraceDelayMs : panelUpdateIntervalMs;
     if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= intervalMs)) {
@@ -274,11 +280,15 @@ export class ViewStore {
     const past = this.past.shown.peek();
     const frame =
       past === null
-        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs), outcome: null }
-        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
+        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs) }
+        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs };
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
     const isIdle = (past !== null || this.#view.clock.paused) && realMs - this.#lastActivityMs > idleAfterMs;
     if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
+    // One more frame after the last event discards the messages whose end was never reported.
+    clearTimeout(this.#lastFrame);
+    if (realMs - this.#lastActivityMs < idleAfterMs)
+      this.#lastFrame = setTimeout(() => this.#scheduleFrame(), idleAfterMs);
   }
 
   /** Returns whether the cluster has switched to a different run than the displayed one. */

@@ -1,10 +1,10 @@
 import { mountCluster } from '../../src/app/mount.js';
-import { createStores } from '../../src/stores/index.js';
-import { RandomRun } from '../live/random-run.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
 import { textbookRaft } from '../../src/protocols/raft/options.js';
+import { createStores } from '../../src/stores/index.js';
 import { setCurrentFolder } from '../../src/ui/platform/routes.js';
+import { RandomRun } from './random-run.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
 import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';

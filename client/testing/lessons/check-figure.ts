@@ -4,7 +4,8 @@ import {
   estimateWidth,
   fontSize,
   measureOverlap,
-  type Size, type TextShape,
+  type Size,
+  type TextShape,
 } from '../../src/figure/shapes.js';
 
 /** The area of text that may be covered, because widths are estimates. */
@@ -39,10 +40,16 @@ export function findFigureProblems(figure: Figure): readonly string[] {
 export function findCoveredShapes(panel: Panel, size: Size): readonly string[] {
   const bounds = { x: 0, y: 0, ...size };
   const shapes = panel.draw(bounds);
-  const texts = shapes.flatMap((shape) => shape.type === 'text' ? { text: shape.text, box: measureText(shape) } : []);
-  const targets = shapes.flatMap((shape) => shape.type === 'target' ? { text: shape.label, box: shape.box } : []);
+  const texts = shapes.flatMap((shape) =>
+    shape.type === 'text' ? { text: shape.text, box: measureText(shape) } : [],
+  );
+  const targets = shapes.flatMap((shape) =>
+    shape.type === 'target' ? { text: shape.label, box: shape.box } : [],
+  );
   // A node's value and a message's label are inside their buttons.
-  const captions = texts.filter(({ box }) => targets.every((target) => measureOverlap(box, target.box) < 0.95 * box.width * box.height));
+  const captions = texts.filter(({ box }) =>
+    targets.every((target) => measureOverlap(box, target.box) < 0.95 * box.width * box.height),
+  );
   return [
     ...(/NaN|undefined/.test(JSON.stringify(shapes)) ? ['a value is missing'] : []),
     ...findCollisions(texts, bounds),

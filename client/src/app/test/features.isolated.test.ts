@@ -24,11 +24,6 @@ test('no two actions share a key', () => {
   expect(keys).toEqual([...new Set(keys)]);
 });
 
-test('no two panels share a name', () => {
-  const names = allFeatures.flatMap(({ panels = [] }) => panels).map(({ name }) => name);
-  expect(names).toEqual([...new Set(names)]);
-});
-
 test('a page’s own actions replace those of a room, but not the global ones', () => {
   const actions = getPageActions({ connection: null }, [createAction()]);
   expect(actions.flatMap(({ shortcut }) => shortcut?.keys ?? [])).toEqual(['x', 't', 'l', 'Escape', '?']);

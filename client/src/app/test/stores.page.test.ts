@@ -48,22 +48,24 @@ function makeStores() {
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
 
-test('clears the highlighted trace event and the selected log entry when the next run starts', () => {
+test('clears the highlighted trace event and the selected node when the next run starts', () => {
   const { stores, selectRun } = makeStores();
   stores.timeline.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
-  stores.selection.chosenEntry.value = 3;
+  stores.selection.inspect({ node: 'a' });
   selectRun(null);
   expect(stores.timeline.jumpedTo.value?.run).toBe('first');
   selectRun('second');
   expect(stores.timeline.jumpedTo.value).toBeNull();
-  expect(stores.selection.chosenEntry.value).toBeNull();
+  expect(stores.selection.inspected.value).toBeNull();
 });
 
 test('discards the command results of the previous run, including those that arrive late', async () => {
   const { stores, selectRun, answers } = makeStores();
   stores.commands.submit(put);
   answers[0]?.(11);
-  await vi.waitFor(() => expect(stores.commands.ownCommands.value.has(11)).toBe(true));
+  await vi.waitFor(() =>
+    expect(stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 11 } } }]),
+  );
   stores.commands.submit(put);
   selectRun(null);
   expect(stores.commands.sent.value).toHaveLength(2);
@@ -72,8 +74,9 @@ test('discards the command results of the previous run, including those that arr
   stores.commands.submit(put);
   answers[1]?.(12);
   answers[2]?.(1);
-  await vi.waitFor(() => expect(stores.commands.ownCommands.value.has(1)).toBe(true));
-  expect([...stores.commands.ownCommands.value.keys()]).toEqual([1]);
+  await vi.waitFor(() =>
+    expect(stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 1 } } }]),
+  );
 });
 
 test('subscribes to other nodes’ trace events only while the current screen needs them', () => {

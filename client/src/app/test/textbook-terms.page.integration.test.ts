@@ -1,3 +1,4 @@
+import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { beforeEach, expect, test } from 'vitest';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
@@ -94,14 +95,14 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
   await waitForHeadline(/^Ada reaches only 1 of 3 other nodes\./);
   stores.commands.sendMessage('pizza');
   await waitForHeadline(/^2 of 4 delivered/);
-  const labels = getClusterMembers(stores).map((member) => describeMemberState(member).split(' · ')[0]);
-  expect(labels.sort()).toEqual(['delivered', 'delivered', 'not yet', 'not yet']);
+  const labels = getPicture(stores).actors.map(({ role }) => role?.text);
+  expect(labels.sort()).toEqual(['delivered', 'not delivered', 'not delivered', 'sender']);
   expect(getLobbyText(stores).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
 });
 
 test.each([
-  ['raft', /^2 of 3 votes · candidate/],
-  ['paxos', /^2 of 3 promises/],
+  ['raft', /^2\/3 votes/],
+  ['paxos', /^2\/3 promises/],
 ])('%s: a node in a minority of two counts its own reply', async (protocol, label) => {
   const { app, stores, others } = await start(protocol, 5);
   const minority = others.slice(0, 2);
@@ -111,7 +112,7 @@ test.each([
       await app.sim.waitFor(app.quorate.faults.add({ kind: 'cut', from: to, to: from }));
   if (protocol === 'paxos') stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound(`a label matches ${label}`, () =>
-    getClusterMembers(stores).find((member) => label.test(describeMemberState(member))),
+    getPicture(stores).actors.find(({ status }) => label.test(status?.text ?? '')),
   );
 });
 

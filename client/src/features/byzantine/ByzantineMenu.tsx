@@ -2,9 +2,10 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useState } from 'preact/hooks';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
+import type { Member } from '../../model/membership/member.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { crashOrRestart } from '../../screens/cluster/inspector/node-actions.js';
-import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
+import { useClusterMembers } from '../../screens/members.js';
 import { byzantineStateText } from '../../screens/text.js';
 import { useStores } from '../../stores/index.js';
 import { canManageRoom } from '../../stores/room.js';
@@ -14,7 +15,7 @@ import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 
-type Props = { readonly member: ClusterMember };
+type Props = { readonly member: Member };
 
 /** The action bar's button that makes the user's own node Byzantine. Everyone sees the choice. */
 export function ByzantineMenu({ member }: Props) {

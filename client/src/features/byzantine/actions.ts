@@ -1,15 +1,15 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import type { ByzantineNodeInfo } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
+import type { Member } from '../../model/membership/member.js';
 import { type Action, controlRun } from '../../screens/actions/action.js';
-import type { ClusterMember } from '../../screens/members.js';
 import { byzantineStateText } from '../../screens/text.js';
 import type { Stores } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { byzantineText } from './text.js';
 
 /** Returns whether the user may make a node Byzantine. In a room, a student may change only their own. */
-export function canMakeByzantine({ cluster, room }: Stores, { isSelf }: ClusterMember): boolean {
+export function canMakeByzantine({ cluster, room }: Stores, { isSelf }: Member): boolean {
   if (room === null) return canControl(cluster);
   return canManageRoom(room) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
 }

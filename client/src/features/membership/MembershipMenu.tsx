@@ -1,8 +1,9 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import type { Member } from '../../model/membership/member.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { rotateVoters } from '../../model/membership/voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { type ClusterMember } from '../../screens/members.js';
+import { type Member } from '../../screens/members.js';
 import { useStores } from '../../stores/index.js';
 import { Submenu } from '../../ui/Menu.js';
 import {
@@ -16,7 +17,7 @@ import {
 import { membershipText } from './text.js';
 
 /** The submenu of a node that transfers the leadership to it and changes the voters. */
-export function MembershipMenu({ member }: { readonly member: ClusterMember }) {
+export function MembershipMenu({ member }: { readonly member: Member }) {
   const { cluster, roster } = useStores();
   const text = membershipText.value;
   const status = cluster.status.value;

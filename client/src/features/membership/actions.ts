@@ -1,11 +1,11 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo, QuorateApi } from '../../api/types.js';
 import { canControl, getRunId, supportsReconfiguration } from '../../cluster/cluster.js';
+import type { Member } from '../../model/membership/member.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { maxVoters, minVoters } from '../../model/membership/voters.js';
 import { type Action, controlRoom, controlRun } from '../../screens/actions/action.js';
 import { lobbyText } from '../../screens/lobby/text.js';
-import type { ClusterMember } from '../../screens/members.js';
 import type { Stores } from '../../stores/index.js';
 import { membershipText } from './text.js';
 
@@ -24,7 +24,7 @@ export function addVoter(tab: NodeInfo): Action {
   };
 }
 
-export function removeVoter(member: ClusterMember): Action {
+export function removeVoter(member: Member): Action {
   return {
     ...changeVoters(
       (voters) => voters.filter((id) => id !== member.id),
@@ -34,7 +34,7 @@ export function removeVoter(member: ClusterMember): Action {
   };
 }
 
-export function replaceVoter(member: ClusterMember, next: NodeInfo): Action {
+export function replaceVoter(member: Member, next: NodeInfo): Action {
   return {
     ...changeVoters((voters) => [...voters.filter((id) => id !== member.id), next.id]),
     label: () => membershipText.value.replace(member.name, next.name),
@@ -48,7 +48,7 @@ export const cancelChange: Action = {
   perform: changeVoters((voters) => voters).perform,
 };
 
-export function transferLeadership({ id, name, look }: ClusterMember): Action {
+export function transferLeadership({ id, name, look }: Member): Action {
   return {
     label: () => membershipText.value.transferLeadership(name),
     disabledReason: (stores) =>

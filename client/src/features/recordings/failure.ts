@@ -21,7 +21,7 @@ export function showFailure({
 export function replayFailure(viewStore: ViewStore): void {
   const failureMs = findFailureTime(viewStore);
   if (failureMs !== null)
-    viewStore.past.replay(Math.max(0, failureMs - replaySpanMs), failureMs, replayDurationMs, false);
+    viewStore.past.replay(Math.max(0, failureMs - replaySpanMs), failureMs, replayDurationMs);
 }
 
 /** Returns the cluster time of the failure, or null if there is no failure at a specific time. */

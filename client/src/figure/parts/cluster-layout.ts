@@ -44,7 +44,9 @@ export function layOutCluster(count: number, size: Size): ClusterLayout {
   }
   const layout = arrange(count, size, unlabelled, 'rows');
   // Only the viewer has a caption. At the steep ends of an arc, it would cover the next node.
-  const places = layout.places.map((place) => Math.abs(place.x - 0.5) > 0.45 ? ({ ...place, side: place.x < 0.5 ? 'right' : 'left' } as const) : place);
+  const places = layout.places.map((place) =>
+    Math.abs(place.x - 0.5) > 0.45 ? ({ ...place, side: place.x < 0.5 ? 'right' : 'left' } as const) : place,
+  );
   return { ...layout, places };
 }
 

@@ -23,9 +23,22 @@ function listTexts(panel: Panel, box = phone): readonly string[] {
   return panel.draw(box).flatMap((shape) => (shape.type === 'text' ? shape.text : []));
 }
 
-test.each([[366, 320], [366, 270], [336, 290], [356, 200], [460, 230], [540, 380], [388, 310]])('covers nothing with up to 40 nodes in %i × %i', (width, height) => {
+test.each([
+  [366, 320],
+  [366, 270],
+  [336, 290],
+  [356, 200],
+  [460, 230],
+  [540, 380],
+  [388, 310],
+])('covers nothing with up to 40 nodes in %i × %i', (width, height) => {
   for (let count = 1; count <= 40; count += 1)
-    expect.soft(findCoveredShapes(cluster({ actors: createActors(count) }), { width, height }).slice(0, 1), `${count} nodes`).toEqual([]);
+    expect
+      .soft(
+        findCoveredShapes(cluster({ actors: createActors(count) }), { width, height }).slice(0, 1),
+        `${count} nodes`,
+      )
+      .toEqual([]);
 });
 
 test.each([3, 4, 5])('shows the value, role and count of each of %i nodes on a phone', (count) => {
@@ -35,7 +48,9 @@ test.each([3, 4, 5])('shows the value, role and count of each of %i nodes on a p
 });
 
 test.each([4, 9, 30, 40])('marks the viewer among %i nodes', (count) => {
-  expect(listTexts(cluster({ actors: createActors(count) })).filter((text) => text.endsWith('you'))).toHaveLength(1);
+  expect(
+    listTexts(cluster({ actors: createActors(count) })).filter((text) => text.endsWith('you')),
+  ).toHaveLength(1);
 });
 
 function createRow(name: string, length: number) {
@@ -52,7 +67,10 @@ test('reads only the end of a log of any reported length', () => {
 });
 
 test('merges equal logs if there are too many nodes, except for the viewer’s', () => {
-  const rows = Array.from({ length: 30 }, (_, i) => ({ ...createRow(`n${i}`, i < 20 ? 1 : 0), isSelf: i === 7 }));
+  const rows = Array.from({ length: 30 }, (_, i) => ({
+    ...createRow(`n${i}`, i < 20 ? 1 : 0),
+    isSelf: i === 7,
+  }));
   const texts = listTexts(clusterLogs({ heading: '', rows }), { ...phone, height: measureClusterLogs(30) });
   expect(texts.filter((text) => text.startsWith('n'))).toEqual(['n7', 'n0 +18', 'n20 +9']);
 });

@@ -8,7 +8,7 @@ import type { NodeView } from '../view-state/state.js';
  */
 export type MembershipRole = 'voter' | 'learner' | 'joining' | 'leaving';
 
-/** The data that the panels display for one node of the cluster. */
+/** The data that the screen displays for one node of the cluster. */
 export type Member = {
   readonly id: string;
   readonly name: string;
@@ -26,6 +26,4 @@ export type Member = {
   /** The rate of the node's clock, where 1 is correct. */
   readonly clockRate: number;
   readonly isSelf: boolean;
-  /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
-  readonly tint: number;
 };

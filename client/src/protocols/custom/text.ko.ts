@@ -5,11 +5,7 @@ import type { customText } from './text.js';
 export const custom: typeof customText.value = {
   name: '직접 만든 프로토콜',
   description: '편집기에서 작성한 코드를 실행합니다',
-  diagramNote: '숫자와 색: 코드가 표시하는 에포크(epoch)',
-  columns: ['노드', '역할', '에포크', '상태'],
-  stateTitle: '상태와 출력',
   fields: { outputs: '최근 출력' },
-  legend: { message: '메시지', withValues: '값이나 목록을 담은 메시지' },
   noOutput: '아직 출력 없음',
   named: (name, id) => `${name}(${id})`,
   atLine: (explanation, line) => `${explanation} (${line}행)`,

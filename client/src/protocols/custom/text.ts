@@ -4,11 +4,7 @@ import { defineText } from '../../ui/text/language.js';
 export const customText = defineText('custom', {
   name: 'Custom protocol',
   description: 'Runs code that was written in the editor',
-  diagramNote: 'Number and colour: the epoch that the code displays',
-  columns: ['Node', 'Role', 'Epoch', 'State'],
-  stateTitle: 'State and outputs',
   fields: { outputs: 'latest outputs' },
-  legend: { message: 'message', withValues: 'message with a value or a list' },
   noOutput: 'No output yet',
   named: (name: string, id: string) => `${name} (${id})`,
   atLine: (explanation: string, line: number) => `${explanation} (line ${line})`,

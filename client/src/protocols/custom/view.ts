@@ -1,10 +1,8 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
-import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { withNote } from '../../model/narration/narration.js';
 import type { TraceRules } from '../../model/trace-rules.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import { combineText } from '../protocol-text.js';
 import type { ExplainedSentence, NarratedRun, ProtocolView, Report, StoredTable } from '../protocol-view.js';
@@ -39,21 +37,7 @@ export const customView: ProtocolView = {
   text: computed(() => combineText(customText.value)),
   trace,
   figure: customFigure,
-  diagram: {
-    ...plainDiagram,
-    shapes: { RequestVoteReply: 'vote' },
-    legend: [
-      { label: 'message', kind: '' },
-      { label: 'withValues', kind: '', entries: 1 },
-    ],
-  },
   describeRun,
-  describeNode: ({ id, node }, _state, nodes) => ({
-    number: node?.observation?.epoch ?? 0,
-    isPending: node?.observation?.role === 'candidate',
-    role: redact(node?.observation?.role ?? ''),
-    remark: getProgramId(nodes, id),
-  }),
   isFieldHidden,
   listStored,
 };

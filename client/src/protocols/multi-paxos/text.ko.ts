@@ -7,44 +7,11 @@ import type { multiPaxosText } from './text.js';
 export const multiPaxos: typeof multiPaxosText.value = {
   name: 'Multi-Paxos',
   description: '슬롯마다 Paxos로 값을 선택해 로그를 복제합니다',
-  diagramNote: '숫자와 색: 제안 번호(ballot)',
-  columns: ['노드', '역할', '제안 번호', '마지막', '선택', '적용', '상태'],
-  stateTitle: '슬롯',
   indices: { lastIndex: '마지막 슬롯', commitIndex: '선택', appliedIndex: '적용' },
-  legend: {
-    Prepare: 'Prepare',
-    Promise: 'Promise',
-    Accept: 'Accept',
-    Accepted: 'Accepted',
-    Heartbeat: '하트비트',
-    Refused: '거절',
-    Fetch: 'Fetch',
-    Learn: 'Learn',
-  },
   roles: {
     preparing: '1단계: 준비',
     acceptor: '수락자',
     leading: '리더',
-  },
-  roleCard: {
-    lead: '내 노드는 리더입니다',
-    follow: '내 노드는 수락자입니다',
-    electionTitles: { preparing: '1단계(준비)를 진행 중입니다' },
-    roleDescriptions: {
-      leading: '명령마다 슬롯을 정해 수락자(acceptor)에게 수락을 요청합니다(2단계).',
-      acceptor: '리더의 제안을 수락합니다. 정족수(quorum) 이상이 수락하면 그 슬롯의 값이 선택됩니다.',
-    },
-    stateTitle: '내 슬롯',
-    ofEpoch: (leader, epoch) => `리더 ${leader}, 제안 번호 ${epoch}`,
-    ifSilent: (leader, time) =>
-      `${time} 안에 ${leader}의 하트비트가 오지 않으면 새 제안 번호로 1단계를 시작합니다.`,
-    ifNoLeader: (time) => `${time} 안에 리더가 나오지 않으면 새 제안 번호로 1단계를 시작합니다.`,
-    ifLeading: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
-    votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개의 약속을 받았습니다.`,
-  },
-  phases: {
-    'phase-1': '1단계: 준비',
-    'phase-2': '2단계: 수락',
   },
   wording: {
     epoch: '제안 번호',

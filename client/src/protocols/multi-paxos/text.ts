@@ -11,43 +11,11 @@ import type { LogText } from '../common/log/describe.js';
 export const multiPaxosText = defineText('multiPaxos', {
   name: 'Multi-Paxos',
   description: 'a replicated log, with one Paxos instance per slot',
-  diagramNote: 'number and colour: ballot',
-  columns: ['Node', 'Role', 'Ballot', 'Last', 'Chosen', 'Applied', 'State'],
-  stateTitle: 'Slots',
   indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
-  legend: {
-    Prepare: 'Prepare',
-    Promise: 'Promise',
-    Accept: 'Accept',
-    Accepted: 'Accepted',
-    Heartbeat: 'heartbeat',
-    Refused: 'rejected',
-    Fetch: 'Fetch',
-    Learn: 'Learn',
-  },
   roles: {
     preparing: 'phase 1: prepare',
     acceptor: 'acceptor',
     leading: 'leader',
-  },
-  roleCard: {
-    lead: 'You are the leader',
-    follow: 'You are an acceptor',
-    electionTitles: { preparing: 'You are in phase 1 (prepare)' },
-    roleDescriptions: {
-      leading: 'You assign each command a slot and ask the acceptors to accept it (phase 2).',
-      acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
-    },
-    stateTitle: 'My slots',
-    ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
-    ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
-    ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,
-    ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
-    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'promise')}. The quorum is ${needed}.`,
-  },
-  phases: {
-    'phase-1': 'phase 1: prepare',
-    'phase-2': 'phase 2: accept',
   },
   wording: {
     epoch: 'ballot',

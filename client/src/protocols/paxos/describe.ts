@@ -5,12 +5,7 @@ import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { eventText } from '../common/text.js';
 import type { ExplainedSentence, NarratedRun, Report } from '../protocol-view.js';
-import {
-  computePaxosProgress,
-  getPaxosNodeState,
-  getPaxosNodeStates,
-  type ReportingMember,
-} from './ballots.js';
+import { computePaxosProgress, getPaxosNodeStates, type ReportingMember } from './ballots.js';
 import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
 import { ballotsText } from './text.js';
 
@@ -89,28 +84,4 @@ export function describeOutcome(
           );
     }
   }
-}
-
-/**
- * Describes what a running acceptor has promised and accepted, or what another node has learned. An acceptor
- * that is also a proposer shows its own value until it accepts one. During its ballot, a proposer counts replies.
- */
-export function summariseBallots({ node, look }: Member): string | undefined {
-  if (!node?.observation || !isNodeShownAsRunning(look)) return undefined;
-  const text = ballotsText.value;
-  const { isAcceptor, promised, accepted, chosen, quorum } = getPaxosNodeState(node.observation);
-  const {
-    role,
-    votes = {},
-    detail: { wanted },
-  } = node.observation;
-  const wants = accepted === null && typeof wanted === 'string' ? [text.wants(redact(wanted))] : [];
-  const yes = Object.keys(votes).length;
-  if (role === 'preparing') return [text.promises(yes, quorum), ...wants].join(' · ');
-  // Phase 2 starts with the promise that completes a quorum.
-  if (role === 'proposing') return `${text.acceptances(yes, quorum)} · ${text.promises(quorum, quorum)}`;
-  if (!isAcceptor) return chosen === null ? undefined : text.learned(redact(chosen.text));
-  if (promised === 0) return undefined;
-  const state = text.state(promised, accepted && redact(accepted.value.text));
-  return [...wants, state].join(' · ');
 }

@@ -11,45 +11,13 @@ import type { ballotsText, paxosText } from './text.js';
 export const paxos: typeof paxosText.value = {
   name: 'Paxos',
   description: '두 단계를 거쳐 값 하나에 합의합니다',
-  diagramNote: '숫자와 색: 제안 번호(ballot)',
-  columns: ['노드', '역할', '제안 번호', '약속', '수락', '상태'],
-  stateTitle: '제안 번호',
   indices: {},
-  legend: {
-    Prepare: 'Prepare',
-    Promise: 'Promise',
-    Accept: 'Accept',
-    Accepted: 'Accepted',
-    Refused: '거절',
-    Chosen: 'Chosen',
-    Ask: '조회',
-  },
   roles: {
     acceptor: '수락자',
     proposer: '제안자',
     learner: '학습자',
     preparing: '1단계: 준비',
     proposing: '2단계: 수락 요청',
-  },
-  roleCard: {
-    lead: '값을 제안하는 중입니다',
-    follow: '내 노드는 수락자입니다',
-    electionTitles: {
-      preparing: '1단계(준비)를 진행 중입니다',
-      proposing: '2단계(수락 요청)를 진행 중입니다',
-      proposer: '내 노드는 제안자입니다',
-      learner: '내 노드는 학습자입니다',
-    },
-    roleDescriptions: {
-      acceptor:
-        '더 큰 제안 번호에 약속하지 않았다면 제안을 수락합니다. 정족수(quorum) 이상이 수락한 값이 선택됩니다.',
-      proposer: '값을 제안할 수 있습니다. 1단계에서 이미 수락된 값을 발견하면 그 값을 제안해야 합니다.',
-      learner: '투표는 하지 않습니다. 값을 보낼 수 있고, 어느 값이 선택되었는지 학습합니다.',
-    },
-    stateTitle: '내 제안 번호',
-    ofEpoch: (leader, epoch) => `제안자 ${leader}, 제안 번호 ${epoch}`,
-    ifNoLeader: (time) => `${time} 뒤에 다시 시도합니다.`,
-    votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개의 응답을 받았습니다.`,
   },
   timers: {
     ballot: '제안 타이머',
@@ -68,11 +36,6 @@ export const paxos: typeof paxosText.value = {
     chosenDigest: '선택된 값의 다이제스트',
     quorum: '정족수',
     wanted: '제안하려는 값',
-  },
-  phases: {
-    'phase-1': '1단계: 준비',
-    'phase-2': '2단계: 수락',
-    chosen: '선택됨',
   },
   wording: {
     leader: '제안자',

@@ -13,45 +13,13 @@ import type { ConsensusText } from '../common/consensus.js';
 export const paxosText = defineText('paxos', {
   name: 'Paxos',
   description: 'consensus on a single value, in two phases',
-  diagramNote: 'number and colour: ballot',
-  columns: ['Node', 'Role', 'Ballot', 'Promised', 'Accepted', 'State'],
-  stateTitle: 'Ballots',
   indices: {},
-  legend: {
-    Prepare: 'Prepare',
-    Promise: 'Promise',
-    Accept: 'Accept',
-    Accepted: 'Accepted',
-    Refused: 'rejected',
-    Chosen: 'Chosen',
-    Ask: 'query',
-  },
   roles: {
     acceptor: 'acceptor',
     proposer: 'proposer',
     learner: 'learner',
     preparing: 'phase 1: prepare',
     proposing: 'phase 2: accept',
-  },
-  roleCard: {
-    lead: 'You are proposing a value',
-    follow: 'You are an acceptor',
-    electionTitles: {
-      preparing: 'You are in phase 1 (prepare)',
-      proposing: 'You are in phase 2 (accept)',
-      proposer: 'You are a proposer',
-      learner: 'You are a learner',
-    },
-    roleDescriptions: {
-      acceptor:
-        'You accept a proposal unless you promised a higher ballot. A value is chosen once a quorum accepts it.',
-      proposer: 'You can propose a value. If phase 1 finds an accepted value, you must propose that one.',
-      learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
-    },
-    stateTitle: 'My ballots',
-    ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
-    ifNoLeader: (time) => `You retry in ${time}.`,
-    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
   },
   timers: {
     ballot: 'ballot timer',
@@ -71,11 +39,6 @@ export const paxosText = defineText('paxos', {
     chosenDigest: 'chosen digest',
     quorum: 'quorum',
     wanted: 'own value',
-  },
-  phases: {
-    'phase-1': 'phase 1: prepare',
-    'phase-2': 'phase 2: accept',
-    chosen: 'chosen',
   },
   wording: {
     leader: 'proposer',

@@ -22,7 +22,6 @@ export function findBlockingSequenceNumber(
   );
 }
 
-
 const committedPhases: ReadonlySet<SequenceNumberPhase> = new Set(['committed', 'executed']);
 
 /**

@@ -22,45 +22,12 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
 export const pbft: typeof pbftText.value = {
   name: 'PBFT',
   description: '노드 3f + 1개 중 f개가 비잔틴(Byzantine)이어도 로그를 복제합니다',
-  diagramNote: '숫자와 색: 뷰(view)',
-  columns: ['노드', '역할', '뷰', '하한 워터마크', '실행', '상한 워터마크', '상태'],
-  stateTitle: '순번',
   indices: { appliedIndex: '실행한 명령' },
-  legend: {
-    PrePrepare: 'PRE-PREPARE',
-    Prepare: 'PREPARE',
-    Commit: 'COMMIT',
-    ViewChange: 'VIEW-CHANGE',
-    NewView: 'NEW-VIEW',
-    Checkpoint: '체크포인트',
-    Request: '요청',
-    Reply: '응답',
-    Status: '상태 알림·요청',
-  },
   roles: {
     primary: '프라이머리',
     backup: '백업',
     'view-change': '뷰 변경 중',
   },
-  roleCard: {
-    lead: '내 노드는 프라이머리입니다',
-    follow: '내 노드는 백업입니다',
-    electionTitles: { 'view-change': '뷰 변경을 요청하는 중입니다' },
-    roleDescriptions: {
-      primary:
-        'PRE-PREPARE로 요청의 순서를 정합니다. 레플리카 3f\u00a0+\u00a01개는 비잔틴 노드 f개를 견딥니다.',
-      backup:
-        '프라이머리가 정한 순서를 PREPARE와 COMMIT으로 확인합니다. 레플리카가 3f\u00a0+\u00a01개면 정족수는 2f\u00a0+\u00a01개입니다.',
-    },
-    stateTitle: '내 순번',
-    ofEpoch: (leader, epoch) => `프라이머리 ${leader}, 뷰 ${epoch}`,
-    ifSilent: (leader, time) =>
-      `${appendKoreanParticle(leader, '이/가')} ${time} 안에 요청을 처리하지 못하면 뷰 변경(view change)을 시작합니다.`,
-    ifNoLeader: (time) => `${time} 안에 새 뷰가 시작되지 않으면 그다음 뷰로 넘어갑니다.`,
-    votesSoFar: (yes, needed) => `VIEW-CHANGE가 정족수 ${needed}개 중 ${yes}개 모였습니다.`,
-  },
-  electionStatus: (_, epoch, yes, needed) =>
-    `뷰 ${appendKoreanParticle(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
   messageNames: {
     Request: '요청',
     Reply: '응답',
@@ -92,12 +59,6 @@ export const pbft: typeof pbftText.value = {
     fetching: '상태를 요청한 순번',
   },
   fieldValues: { viewTimer: { none: '없음', request: '요청의 실행', 'new-view': '새 뷰' } },
-  phases: {
-    'pre-prepare': 'pre-prepare',
-    prepare: 'prepare',
-    commit: 'commit',
-    'view-change': '뷰 변경',
-  },
   wording: {
     leader: '프라이머리',
     staleLeader: '이전 프라이머리',
@@ -216,14 +177,6 @@ export const pbftSequences: typeof sequencesText.value = {
   outside: '상한 워터마크 위',
   unreported: '제안됨',
   fold: (first, last) => `순번 ${formatNumber(first)}–${formatNumber(last)} 접힘`,
-  phases: {
-    'batch-missing': '배치 없음',
-    'pre-prepared': 'pre-prepared',
-    prepared: 'prepared',
-    committed: '커밋됨',
-    tentative: '잠정 실행됨',
-    executed: '실행됨',
-  },
   cell: (sequence, phase, view, digest) =>
     `순번 ${formatNumber(sequence)}: 뷰 ${formatNumber(view)}에서 ${phase}, ${digest}`,
   nullRequest: '빈 요청(null)',

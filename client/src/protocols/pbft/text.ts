@@ -28,44 +28,12 @@ const carriedOver = (proposals: number): string =>
 export const pbftText = defineText('pbft', {
   name: 'PBFT',
   description: 'a replicated log that tolerates f Byzantine nodes among 3f + 1',
-  diagramNote: 'number and colour: view',
-  columns: ['Node', 'Role', 'View', 'Low watermark', 'Executed', 'High watermark', 'State'],
-  stateTitle: 'Sequence numbers',
   indices: { appliedIndex: 'commands executed' },
-  legend: {
-    PrePrepare: 'PRE-PREPARE',
-    Prepare: 'PREPARE',
-    Commit: 'COMMIT',
-    ViewChange: 'VIEW-CHANGE',
-    NewView: 'NEW-VIEW',
-    Checkpoint: 'CHECKPOINT',
-    Request: 'REQUEST',
-    Reply: 'REPLY',
-    Status: 'status, fetch',
-  },
   roles: {
     primary: 'primary',
     backup: 'backup',
     'view-change': 'view change',
   },
-  roleCard: {
-    lead: 'You are the primary',
-    follow: 'You are a backup',
-    electionTitles: { 'view-change': 'You are requesting a view change' },
-    roleDescriptions: {
-      primary: 'You order requests with PRE-PREPARE. 3f\u00a0+\u00a01 replicas tolerate f Byzantine nodes.',
-      backup:
-        'You confirm the primary’s order with PREPARE and COMMIT. With 3f\u00a0+\u00a01 replicas, a quorum is 2f\u00a0+\u00a01.',
-    },
-    stateTitle: 'My sequence numbers',
-    ofEpoch: (leader, epoch) => `primary ${leader}, view ${epoch}`,
-    ifSilent: (leader, time) =>
-      `If ${leader} gets no request executed within ${time}, you start a view change.`,
-    ifNoLeader: (time) => `If the view does not start within ${time}, you move to the next one.`,
-    votesSoFar: (yes, needed) =>
-      `${formatCount(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
-  },
-  electionStatus: (_, epoch, yes, needed) => `change to view ${epoch} · ${yes}/${needed}`,
   messageNames: {
     Request: 'Request',
     Reply: 'Reply',
@@ -99,12 +67,6 @@ export const pbftText = defineText('pbft', {
   },
   fieldValues: {
     viewTimer: { none: 'nothing', request: 'a request to be executed', 'new-view': 'the new view' },
-  },
-  phases: {
-    'pre-prepare': 'pre-prepare',
-    prepare: 'prepare',
-    commit: 'commit',
-    'view-change': 'view change',
   },
   wording: {
     leader: 'primary',
@@ -218,14 +180,6 @@ export const sequencesText = defineText('pbftSequences', {
   unreported: 'proposed',
   fold: (first: number, last: number) =>
     `sequence numbers ${formatNumber(first)} to ${formatNumber(last)} collapsed`,
-  phases: {
-    'batch-missing': 'batch missing',
-    'pre-prepared': 'pre-prepared',
-    prepared: 'prepared',
-    committed: 'committed',
-    tentative: 'tentatively executed',
-    executed: 'executed',
-  },
   cell: (sequence: number, phase: string, view: number, digest: string) =>
     `sequence number ${formatNumber(sequence)}: ${phase} in view ${formatNumber(view)}, ${digest}`,
   nullRequest: 'null request',

@@ -1,11 +1,10 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { epochColourIndex, messageColourIndex } from '../../model/layout/diagram-style.js';
-import { findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
-import { applyEventsToViewState, newNodeView } from '../../model/view-state/reduce.js';
+import { getNodeAppearance } from '../../model/layout/node-appearance.js';
+import { applyEventsToViewState } from '../../model/view-state/reduce.js';
 import { emptyViewState, findCurrentLeader, findLatestLedEpoch } from '../../model/view-state/state.js';
-import { getProtocolView, protocolViews } from '../registry.js';
+import { protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
 
@@ -55,25 +54,6 @@ describe('display of PBFT views', () => {
     const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view) };
     expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
     expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
-  });
-
-  it('colours messages by their view number, starting with view 0', () => {
-    const pbft = getProtocolView('pbft').diagram;
-    const message = { epoch: 0, entries: 0, summary: {} };
-    expect([
-      epochColourIndex(pbft, 0),
-      epochColourIndex(getProtocolView('raft').diagram, 0),
-      epochColourIndex(getProtocolView('raft').diagram, 1),
-    ]).toEqual([1, 0, 1]);
-    expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
-    expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
-  });
-
-  it('draws the view-change timer as the countdown arc around a node, even if another timer expires sooner', () => {
-    const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
-    const node = { ...newNodeView('a', 1), timers };
-    expect(findNextTimer(node, getProtocolView('pbft').diagram.arcTimer)?.name).toBe('view');
-    expect(findNextTimer(node, getProtocolView('raft').diagram.arcTimer)?.name).toBe('status');
   });
 });
 

@@ -38,38 +38,12 @@ const roles: { readonly [role: string]: string } = {
 export const raft: typeof raftText.value = {
   name: 'Raft',
   description: '리더를 선출해 로그를 복제합니다',
-  diagramNote: '숫자와 색: 임기(term)',
-  columns: ['노드', '역할', '임기', '마지막', '커밋', '적용', '상태'],
-  stateTitle: '로그',
   indices: { lastIndex: '마지막 인덱스', commitIndex: '커밋 인덱스', appliedIndex: '적용 인덱스' },
-  legend: {
-    entries: '로그 복제(AppendEntries)',
-    empty: '하트비트',
-    vote: '투표 요청(RequestVote)',
-    yes: '수락',
-    no: '거절',
-  },
   roles: {
     follower: '팔로워',
     'pre-candidate': '예비 후보',
     candidate: '후보',
     leader: '리더',
-  },
-  roleCard: {
-    lead: '내 노드는 리더입니다',
-    follow: '내 노드는 팔로워입니다',
-    electionTitles: { candidate: '내 노드는 후보입니다', 'pre-candidate': '내 노드는 예비 후보입니다' },
-    roleDescriptions: {
-      leader: '명령을 로그에 추가하고 팔로워에 복제합니다. 정족수(quorum)만큼 복제된 엔트리를 커밋합니다.',
-      follower: '리더의 로그를 복제합니다. 엔트리가 정족수(quorum)만큼 복제되면 리더가 커밋합니다.',
-    },
-    stateTitle: '내 로그',
-    ofEpoch: (leader, epoch) => `리더 ${leader}, 임기 ${epoch}`,
-    ifSilent: (leader, time) =>
-      `선거 타임아웃: ${time} 안에 ${leader}의 하트비트가 오지 않으면 선거를 시작합니다.`,
-    ifNoLeader: (time) => `선거 타임아웃: ${time} 안에 리더가 나오지 않으면 선거를 시작합니다.`,
-    ifLeading: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
-    votesSoFar: (yes, needed) => `정족수 ${needed}표 중 ${yes}표를 얻었습니다.`,
   },
   timers: {
     commit: '커밋 알림',
@@ -117,7 +91,6 @@ export const raft: typeof raftText.value = {
     `파티션에 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>
     `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
-  electionStatus: (role, _epoch, yes, needed) => `${needed}표 중 ${yes}표 · ${role}`,
   invariants: {
     'election-safety': {
       name: '선거 안전성(Election Safety)',

@@ -12,7 +12,7 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatEntryRange } from '../../ui/text/ranges.en.js';
-import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
+import { formatNumber, pluralize } from '../../ui/text/sentence.js';
 import { createInvariantTexts } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
@@ -45,39 +45,12 @@ export type RaftElectionStep = 'pre-vote' | 'election' | 'split-vote' | 'transfe
 export const raftText = defineText('raft', {
   name: 'Raft',
   description: 'a replicated log with an elected leader',
-  diagramNote: 'number and colour: term',
-  columns: ['Node', 'Role', 'Term', 'Last', 'Committed', 'Applied', 'State'],
-  stateTitle: 'Logs',
   indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
-  legend: {
-    entries: 'AppendEntries',
-    empty: 'heartbeat',
-    vote: 'RequestVote',
-    yes: 'accepted',
-    no: 'rejected',
-  },
   roles: {
     follower: 'follower',
     'pre-candidate': 'pre-candidate',
     candidate: 'candidate',
     leader: 'leader',
-  },
-  roleCard: {
-    lead: 'You are the leader',
-    follow: 'You are a follower',
-    electionTitles: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
-    roleDescriptions: {
-      leader:
-        'You append commands to your log and replicate it. You commit an entry once a quorum stores it.',
-      follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
-    },
-    stateTitle: 'My log',
-    ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
-    ifSilent: (leader, time) =>
-      `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
-    ifNoLeader: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
-    ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
-    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'vote')}. The quorum is ${needed}.`,
   },
   timers: {
     commit: 'commit notice',
@@ -124,7 +97,6 @@ export const raftText = defineText('raft', {
   removedCandidate: (node: string) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
   // The count comes first, because a narrow label drops its end.
-  electionStatus: (role, _epoch, yes, needed) => `${yes} of ${needed} votes · ${role}`,
   invariants: createInvariantTexts({
     'election-safety': 'Election Safety',
     'leader-append-only': 'Leader Append-Only',

@@ -1,4 +1,3 @@
-import { plainDiagram } from '../../model/layout/diagram-style.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { raftFigure } from './figure.js';
@@ -29,31 +28,9 @@ export const raftView: ProtocolView = {
       narrate: keepElectionNotes,
     },
     figure: raftFigure,
-    diagram: {
-      ...plainDiagram,
-      shapes: {
-        RequestPreVote: 'vote',
-        RequestPreVoteResponse: 'vote',
-        RequestVote: 'vote',
-        RequestVoteResponse: 'vote',
-        InstallSnapshot: 'snapshot',
-        InstallSnapshotResponse: 'snapshot',
-        ClientRequests: 'request',
-        ClientResponses: 'request',
-      },
-      electionKinds: ['RequestPreVote', 'RequestVote', 'TimeoutNow'],
-      legend: [
-        { label: 'entries', kind: 'entries', entries: 3 },
-        { label: 'empty', kind: 'entries' },
-        { label: 'vote', kind: 'RequestVote' },
-        { label: 'yes', kind: 'entries', answer: 'yes' },
-        { label: 'no', kind: 'entries', answer: 'no' },
-      ],
-    },
     hasElectionTimeout: true,
     headline: raftHeadlineRules,
     explainHeadline,
-    impliedRole: 'follower',
   }),
   describeStalledNodes: describePartitionedCandidates,
   paperInvariants: {

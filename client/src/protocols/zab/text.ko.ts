@@ -24,42 +24,13 @@ const reasons: { readonly [reason: string]: string } = {
 export const zab: typeof zabText.value = {
   name: 'ZAB',
   description: 'ZooKeeper의 원자적 브로드캐스트. 로그가 가장 최신인 노드가 리더가 됩니다',
-  diagramNote: '숫자와 색: 에포크(epoch)',
-  columns: ['노드', '역할', '에포크', '마지막', '커밋', '적용', '상태'],
-  stateTitle: '히스토리',
   indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '전달' },
-  legend: {
-    Propose: 'PROPOSAL',
-    Ack: 'ACK',
-    Commit: 'COMMIT',
-    Notification: '투표',
-    LeaderInfo: 'NEWEPOCH',
-    Diff: 'DIFF, NEWLEADER',
-    Ping: '하트비트',
-  },
   roles: {
     looking: '선출 중',
     'prospective-leader': '예비 리더',
     leading: '리더',
     following: '팔로워',
     observing: '옵저버',
-  },
-  roleCard: {
-    lead: '내 노드는 리더입니다',
-    follow: '내 노드는 팔로워입니다',
-    electionTitles: {
-      looking: '리더를 선출하는 중입니다',
-      'prospective-leader': '내 노드는 예비 리더입니다',
-      observing: '내 노드는 옵저버입니다',
-    },
-    roleDescriptions: {
-      leading: '브로드캐스트 단계: 트랜잭션의 순서를 정하고, ACK를 정족수(quorum)만큼 받으면 커밋합니다.',
-      following: '리더의 제안을 기록하고 ACK를 보냅니다. ACK가 정족수(quorum)만큼 모이면 커밋됩니다.',
-      observing: '커밋된 트랜잭션을 받아 읽기에 응답합니다. 정족수에는 포함되지 않습니다.',
-    },
-    stateTitle: '내 히스토리',
-    ofEpoch: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
-    votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개가 모였습니다.`,
   },
   phases: {
     election: '선출',

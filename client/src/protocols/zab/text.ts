@@ -28,42 +28,13 @@ const reasons: { readonly [reason: string]: string } = {
 export const zabText = defineText('zab', {
   name: 'ZAB',
   description: 'ZooKeeper’s atomic broadcast: the most up-to-date node leads',
-  diagramNote: 'number and colour: epoch',
-  columns: ['Node', 'Role', 'Epoch', 'Last', 'Committed', 'Applied', 'State'],
-  stateTitle: 'Histories',
   indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
-  legend: {
-    Propose: 'PROPOSAL',
-    Ack: 'ACK',
-    Commit: 'COMMIT',
-    Notification: 'vote',
-    LeaderInfo: 'NEWEPOCH',
-    Diff: 'DIFF, NEWLEADER',
-    Ping: 'heartbeat',
-  },
   roles: {
     looking: 'election',
     'prospective-leader': 'prospective leader',
     leading: 'leader',
     following: 'follower',
     observing: 'observer',
-  },
-  roleCard: {
-    lead: 'You are the leader',
-    follow: 'You are a follower',
-    electionTitles: {
-      looking: 'You are electing a leader',
-      'prospective-leader': 'You are the prospective leader',
-      observing: 'You are an observer',
-    },
-    roleDescriptions: {
-      leading: 'Broadcast phase: you order the transactions, and commit each one that a quorum acknowledges.',
-      following: 'You log and acknowledge the leader’s proposals. A quorum of ACKs commits one.',
-      observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
-    },
-    stateTitle: 'My history',
-    ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
-    votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
   },
   phases: {
     election: 'election',

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { canControl, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import type { ClockFaultPreset } from '../../model/faults/node-faults.js';
+import type { Member } from '../../model/membership/member.js';
 import { useStores } from '../../stores/index.js';
 import { canActAsAnyNode, getPresets, getTabs, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
@@ -20,12 +21,12 @@ import {
 } from '../cluster/inspector/node-actions.js';
 import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
-import { type ClusterMember } from '../members.js';
+import { type Member } from '../members.js';
 import { ValueLabel } from './ActionBar.js';
 import { type Action, ActionButton } from './action.js';
 import { actionText } from './action.text.js';
 
-type Props = { readonly member: ClusterMember };
+type Props = { readonly member: Member };
 
 const clockPresets: readonly ClockFaultPreset[] = ['crawl', 'slow', 'fast', 'back', 'ahead'];
 /** The key that the menu writes and reads. */
@@ -57,7 +58,7 @@ const showOnProjector: Action = {
   perform: ({ room }) => requireRoom(room).flash(),
 };
 
-function actAs({ id, name }: ClusterMember): Action {
+function actAs({ id, name }: Member): Action {
   return {
     label: () => actionText.value.actAs(name),
     isAvailable: ({ cluster }) => requireControl(cluster).setOwnNode !== null,

@@ -1,6 +1,6 @@
 import { Signal } from '@preact/signals';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { leasesText } from '../../features/leases/text.js';
+import { inspectorText } from '../../screens/cluster/inspector/text.js';
 import { joiningText } from '../../screens/home/text.js';
 import {
   completeTranslations,
@@ -60,7 +60,7 @@ describe('UI text', () => {
   });
 
   it('loads only the translations for joining a room until completeTranslations is called', async () => {
-    const areTranslated = () => [joiningText, leasesText].map(({ value }) => /[가-힣]/.test(value.title));
+    const areTranslated = () => [joiningText, inspectorText].map(({ value }) => /[가-힣]/.test(value.title));
     deferTranslations();
     await setLanguage('ko');
     expect(areTranslated()).toEqual([true, false]);

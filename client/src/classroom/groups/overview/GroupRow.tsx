@@ -1,12 +1,8 @@
-import { findManifest } from '@quorate/shared/manifest';
 import { findOutcome, initialProgress } from '../../../activities/lab/progress.js';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
-import { epochColourIndex } from '../../../model/layout/diagram-style.js';
-import { getProtocolView } from '../../../protocols/registry.js';
 import { useRoom, useStores } from '../../../stores/index.js';
 import { groupText } from '../../../stores/text.js';
 import { getNameInitial } from '../../../ui/initial.js';
-import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../names.js';
@@ -46,10 +42,6 @@ export function GroupRow({ activity, group, status }: Props & { readonly status:
 function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;
-  const tint =
-    run === null || findManifest(run.protocol) === null
-      ? 0
-      : epochColourIndex(getProtocolView(run.protocol).diagram, run.epoch);
   const isUp = (member: string): boolean =>
     isReporting && report?.members.find(({ id }) => id === member)?.availability === 'up';
   const getLook = (id: string): string => {
@@ -63,7 +55,6 @@ function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>
       class="group-nodes"
       role="img"
       aria-label={groupStatusText.value.nodesUp(members.filter(isUp).length, members.length)}
-      style={{ '--epoch': getEpochColourCssVar(tint) }}
     >
       {members.map((id) => (
         <span key={id} class={`group-node ${getLook(id)}`}>

@@ -41,13 +41,11 @@ export function drawDivergence(run: TracedRun): Figure {
     .filter(({ from, to, entries }) => from === second && to === third && entries > 0);
   const arrows = [
     ...describeLastCommand(run, second).map((request) => ({ ...request, label })),
-    ...appends
-      .slice(-1)
-      .map((append) => ({
-        ...append,
-        tone: run.log(second).cells.at(-1)?.tone,
-        label: `AppendEntries\n${label}`,
-      })),
+    ...appends.slice(-1).map((append) => ({
+      ...append,
+      tone: run.log(second).cells.at(-1)?.tone,
+      label: `AppendEntries\n${label}`,
+    })),
   ];
   return drawCluster(run, { arrows });
 }

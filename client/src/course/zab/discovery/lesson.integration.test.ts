@@ -32,11 +32,6 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     data: { from: former, epoch: 1, accepted: 2 },
   });
   expect(labels).toEqual(expect.arrayContaining(['ACK pizza', 'NEWEPOCH 1', '1 < 2: reject']));
-
-  const phases = (['delayed', 'newEpoch'] as const).map((step) =>
-    zabView.phase?.ofCluster(nodes.flatMap((node) => at(step).observe(node) ?? [])),
-  );
-  expect(phases).toEqual(['broadcast', 'discovery']);
 });
 
 testExperiment(zabDiscovery, ({ value, result, run }) => {

@@ -1,27 +1,22 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Observation } from '@quorate/shared/core';
 import { evictOldest, formatBroadcastId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { plainDiagram } from '../../../model/layout/diagram-style.js';
-import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
-import type { Member } from '../../../model/membership/member.js';
 import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
 import { withTimelineEvent } from '../../../model/narration/with-timeline-event.js';
 import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import { relativeMessageRedundancy } from '../../../model/view-state/spread-stats.js';
-import type { ViewState } from '../../../model/view-state/state.js';
 import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { combineText, type ProtocolSpecificText } from '../../protocol-text.js';
-import type { NarratedRun, NodeStatus, ProtocolView, Report, StoredTable } from '../../protocol-view.js';
+import type { NarratedRun, ProtocolView, Report, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
 import { broadcastFigure } from './figure.js';
 import { computeBroadcastHeadline } from './headline.js';
-import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
+import { broadcastFamilyText, broadcastText } from './text.js';
 
 /** The text that a broadcast protocol must define. */
-export type BroadcastText = Omit<ProtocolSpecificText, 'diagramNote' | 'columns' | 'stateTitle'> & {
+export type BroadcastText = ProtocolSpecificText & {
   readonly guarantee: string;
   /** Explains how a message from `sender` spreads. */
   readonly spreadsWhy: (sender: string) => string;
@@ -39,23 +34,11 @@ export function createBroadcastView(
 ): ProtocolView {
   const { text, trace, isNeverRelayed = false } = options;
   return {
-    text: computed(() => {
-      const family = broadcastFamilyText.value;
-      return combineText({ ...family, stateTitle: deliveriesText.value.title, ...text.value }, family);
-    }),
+    text: computed(() => combineText(text.value, broadcastFamilyText.value)),
     trace: { narrate: trackDeliveries, ...trace },
     figure: broadcastFigure,
-    diagram: {
-      ...plainDiagram,
-      legend: [
-        { label: 'broadcast', kind: 'entries', entries: 1 },
-        { label: 'control', kind: 'entries' },
-        { label: 'ack', kind: 'entries', answer: 'yes' },
-      ],
-    },
     isNeverRelayed,
     describeRun: (run) => describeBroadcast(run, text.value, isNeverRelayed),
-    describeNode: describeReceiver,
     listStored,
   };
 }
@@ -80,25 +63,6 @@ function listStored({ state, nameOf }: NarratedRun): readonly StoredTable[] {
     },
   );
   return [{ title: text.broadcasts, rows }];
-}
-
-function countDeliveries(observation: Observation | null | undefined): number {
-  return Number(observation?.detail['delivered'] ?? 0);
-}
-
-/** Describes a node by how many messages it has delivered, and whether they include the latest. */
-function describeReceiver({ id, node, look }: Member, { narration }: ViewState): NodeStatus {
-  const number = countDeliveries(node?.observation);
-  const latest = [...narration.broadcasts.values()].at(-1);
-  if (latest === undefined)
-    return {
-      number,
-      isPending: false,
-      role: node?.observation ? broadcastFamilyText.value.roles.member : '',
-    };
-  const hasDelivered = latest.deliveredBy.has(id);
-  const role = broadcastText.value[hasDelivered ? 'delivered' : 'notDelivered'];
-  return { number, isPending: !hasDelivered && isNodeShownAsRunning(look), role, tint: hasDelivered ? 1 : 0 };
 }
 
 function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed: boolean): Report {

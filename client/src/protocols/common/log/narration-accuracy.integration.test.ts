@@ -13,21 +13,15 @@ import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/comm
 import type { Narration } from '../../../model/narration/narration-state.js';
 import { getProtocolView } from '../../registry.js';
 import { computeHeadline, type Headline } from './headline.js';
-import { type MergedLog, mergeLogs } from './merged-log.js';
 
 test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
   '%s: everything that the UI says about a run matches the actual state of the simulated nodes',
   (name) => {
     const headlineKinds = new Set<string>();
     const rules = getProtocolView(name).headline ?? expect.fail(`${name} has no headline rules`);
-    let forks = 0;
     // In seed 22, the logs of Raft's nodes fork.
     const seeds = listSeeds(name === 'raft' ? [22] : [1], 25);
     checkNarrationInSimulations(name, seeds, ({ seed, narration, when, voters, recent }) => {
-      const history = mergeLogs(narration, voters);
-      forks += history.branches.length > 1 ? 1 : 0;
-      if (!recent.some((truth) => matchesLogs(history, truth)))
-        expect({ seed, when, history, recent }).toBe('true');
       const headline = computeHeadline(
         rules,
         narration,
@@ -41,32 +35,8 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
     });
     if (isSweep) return;
     for (const kind of ['elected', 'committed']) expect(headlineKinds).toContain(kind);
-    if (name === 'raft') expect(forks).toBeGreaterThan(0);
   },
 );
-
-/**
- * Returns whether the UI's merged view of the nodes' logs is accurate. Each node must store the entries shown
- * for it, and no committed entry may be shown as uncommitted.
- */
-function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): boolean {
-  const states = [...nodes.values()].filter((state) => state !== null);
-  return branches.every(({ segments, upToDate }) =>
-    segments.every((piece) => {
-      if (piece.kind === 'internal') return true;
-      const { entry, isCommitted } = piece;
-      // In Multi-Paxos, each node may hold the command under a different ballot.
-      const has = (state: Observation): boolean =>
-        hasLogEntry(state, entry) !== false ||
-        (isCommitted && (state.accepted ?? []).some(([slot]) => slot === entry.index));
-      const holders = upToDate.flatMap((node) => nodes.get(node) ?? []);
-      const isKnown = states.some(
-        (state) => state.commitIndex >= entry.index && hasLogEntry(state, entry) === true,
-      );
-      return holders.every(has) && (isCommitted || !isKnown);
-    }),
-  );
-}
 
 /**
  * Returns whether a node's reported phase matches this step of a leader change. It is true if the

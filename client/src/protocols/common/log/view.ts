@@ -3,14 +3,13 @@ import { getStoreContents } from '../../../model/narration/store-contents.js';
 import type { TraceRules } from '../../../model/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
-import { describeVoter } from '../consensus.js';
 import { labelsText } from '../figure.text.js';
 import { describeHeadline, type LogText } from './describe.js';
 import { computeHeadline, type Headline, type HeadlineRules } from './headline.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
-type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'diagram' | 'hasElectionTimeout'> & {
+type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'hasElectionTimeout'> & {
   readonly text: ReadonlySignal<LogText<Step>>;
   readonly trace: TraceRules & { readonly leaderRole: string };
   readonly headline: HeadlineRules<Step>;
@@ -18,8 +17,6 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'diagra
   readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
   /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
   readonly sharedText?: ReadonlySignal<SharedText>;
-  /** The default role, such as follower, which is left out of a partitioned node's label. */
-  readonly impliedRole?: string;
 };
 
 const ongoingKinds: ReadonlySet<Headline['kind']> = new Set([
@@ -33,7 +30,7 @@ const ongoingKinds: ReadonlySet<Headline['kind']> = new Set([
 
 /** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
 export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
-  const { text, trace, diagram, headline, explainHeadline, sharedText, impliedRole } = options;
+  const { text, trace, headline, explainHeadline, sharedText } = options;
   return {
     text: computed(() => combineText(text.value, logFamilyText.value, sharedText?.value ?? {})),
     trace: {
@@ -45,7 +42,6 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
       },
     },
     figure: options.figure,
-    diagram,
     hasElectionTimeout: options.hasElectionTimeout ?? false,
     headline,
     describeRun: (run) => {
@@ -61,10 +57,6 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
         ...(seenMs !== undefined && { seenMs }),
       };
     },
-    describeNode: (member) => ({
-      ...describeVoter(text.value, member),
-      isRoleImplied: impliedRole !== undefined && member.node?.observation?.role === impliedRole,
-    }),
     listStored,
   };
 }

@@ -1,15 +1,12 @@
 import { messageStepKinds } from '@quorate/shared/runtime';
-import { canControl, getProtocolKind } from '../../../cluster/cluster.js';
-import { messageColourIndex } from '../../../model/layout/diagram-style.js';
+import { canControl } from '../../../cluster/cluster.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import { type Stores, useStores } from '../../../stores/index.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
 import { Slot } from '../../feature.js';
-import { getRunProtocol, getRunProtocolText } from '../../run-protocol.js';
-import { MessageMarker } from '../diagram/MessageMarker.js';
-import { diagramText } from '../diagram/text.js';
+import { getRunProtocolText } from '../../run-protocol.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
 import { getMessageName, stepMessage, toggleOneWayFault } from './node-actions.js';
 import { messageText } from './text.js';
@@ -33,7 +30,6 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
   return (
     <>
       <div class="part head">
-        <MessageMarker info={message.info} />
         <div class="head-text">
           <h2>{getMessageName(stores, message)}</h2>
           <p role="status">
@@ -89,7 +85,7 @@ export function LinkFaultButtons({ message }: { readonly message: TrackedMessage
 function describeStatus(message: TrackedMessage | undefined): string {
   const { status } = messageText.value;
   if (message === undefined) return status.untracked;
-  if (message.reason !== null) return diagramText.value.lost[message.reason];
+  if (message.reason !== null) return messageText.value.lost[message.reason];
   return message.end === 'delivered' ? status.delivered : status.inFlight;
 }
 
@@ -97,12 +93,9 @@ function describeStatus(message: TrackedMessage | undefined): string {
 function listFields({ cluster, roster }: Stores, { info }: TrackedMessage): readonly Field[] {
   const text = messageText.value;
   const fields: Field[] = [];
-  const hasEpoch =
-    getProtocolKind(cluster) !== 'broadcast' &&
-    messageColourIndex(getRunProtocol(cluster).diagram, info) !== 0;
-  if (hasEpoch && !['ballot', 'epoch', 'view'].some((name) => name in info.summary))
+  if (info.epoch > 0 && !['ballot', 'epoch', 'view'].some((name) => name in info.summary))
     fields.push([getRunProtocolText(cluster).wording.epoch, formatNumber(info.epoch)]);
-  if (info.answer !== undefined) fields.push([text.result, diagramText.value.markers[info.answer]]);
+  if (info.answer !== undefined) fields.push([text.result, text.answers[info.answer]]);
   for (const [name, value] of Object.entries(info.summary))
     fields.push([name, formatFieldValue(roster, value)]);
   if (info.entries > 0) fields.push([text.entries, formatNumber(info.entries)]);

@@ -6,24 +6,26 @@ import {
   groupFaultsForDisplay,
   type LinkFaultListItem,
 } from '../../../model/faults/fault-lines.js';
+import type { Member } from '../../../model/membership/member.js';
 import { findVotersWithClosedTabs } from '../../../model/membership/tabs.js';
 import { deliveriesText } from '../../../protocols/common/broadcast/text.js';
 import { useRoom, useStores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
+import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
-import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { ActionButton } from '../../actions/action.js';
 import { formatBrowserName } from '../../lobby/browser-name.js';
 import { linkText } from '../../lobby/text.js';
-import type { ClusterMember } from '../../members.js';
-import { describeMemberState, useClusterMembers } from '../../members.js';
+import { useClusterMembers } from '../../members.js';
+import { getRunProtocol } from '../../run-protocol.js';
+import { byzantineStateText } from '../../text.js';
+import { usePicture } from '../picture/use-picture.js';
 import { runControlsText } from '../text.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
 import { removeFaults } from './node-actions.js';
 import { PendingEventsSection } from './PendingEvents.js';
 import { faultsText, inspectorText } from './text.js';
-import '../../../ui/styles/diagram.css';
 import './inspector.css';
 
 /**
@@ -43,14 +45,19 @@ export function NodeInspector({ node }: { readonly node: string }) {
   );
 }
 
-function NodeHead(props: { readonly member: ClusterMember }) {
+function NodeHead(props: { readonly member: Member }) {
   const { member } = props;
   const room = useRoom();
+  const actor = usePicture().actors.find(({ id }) => id === member.id);
+  const { strategies, was } = byzantineStateText.value;
+  const nameOf = (strategy: keyof typeof strategies): string => strategies[strategy].name;
   // Only the tabs of a room have real links.
   const link = room === null || member.tab === undefined ? '' : linkText.value[member.tab.link];
   const roundTrip = member.tab?.roundTripMs ?? null;
   const about = [
-    describeMemberState(member),
+    redact(actor?.role?.text ?? ''),
+    ...(member.byzantineStrategies ?? []).map(nameOf),
+    member.pastStrategies.length === 0 ? '' : was(member.pastStrategies.map(nameOf).join(', ')),
     member.tab === undefined ? '' : formatBrowserName(member.tab),
     member.isSelf ? '' : link,
     roundTrip === null ? '' : `${Math.ceil(roundTrip)} ms`,
@@ -59,9 +66,6 @@ function NodeHead(props: { readonly member: ClusterMember }) {
     .join(' · ');
   return (
     <div class="part head">
-      <span class={`dot big ${member.look}`} style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
-        {member.node?.observation == null ? '' : member.number}
-      </span>
       <div class="head-text">
         <h2 class="clip">{member.name}</h2>
         <p>{about}</p>
@@ -73,11 +77,11 @@ function NodeHead(props: { readonly member: ClusterMember }) {
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
 /** Lists every field of the state that a node's protocol reports. */
-function NodeStateFields(props: { readonly member: ClusterMember }) {
+function NodeStateFields(props: { readonly member: Member }) {
   const { cluster, roster } = useStores();
   const text = inspectorText.value;
-  const { isFieldHidden } = props.member.protocol;
-  const { fields, fieldValues, indices, wording } = props.member.protocol.text.value;
+  const { isFieldHidden } = getRunProtocol(cluster);
+  const { fields, fieldValues, indices, wording } = getRunProtocol(cluster).text.value;
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   const known = (name: string, value: string | number | boolean | null): string | undefined =>

@@ -7,7 +7,6 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../../actions/action.js';
 import { getRunProtocolText } from '../../run-protocol.js';
-import { MessageMarker } from '../diagram/MessageMarker.js';
 import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
@@ -82,7 +81,6 @@ function QueuedMessage({
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
   const content = (
     <>
-      <MessageMarker info={info} />
       <span class="kind clip">{kind}</span>
       <span class="about clip">{about}</span>
     </>

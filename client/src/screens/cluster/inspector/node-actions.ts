@@ -21,6 +21,7 @@ import {
 } from '../../../model/faults/node-faults.js';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
+import type { Member } from '../../../model/membership/member.js';
 import { isNextMessageOnLink } from '../../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { Stores } from '../../../stores/index.js';
@@ -30,7 +31,6 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRun } from '../../actions/action.js';
 import { actionText } from '../../actions/action.text.js';
-import type { ClusterMember } from '../../members.js';
 import { getRunProtocolText } from '../../run-protocol.js';
 import { stepText } from '../playback/text.js';
 import { faultsText, messageText } from './text.js';
@@ -38,7 +38,7 @@ import { faultsText, messageText } from './text.js';
 /* The actions on one node, one message or one timer. */
 
 /** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
-export function crashOrRestart(member: ClusterMember): Action {
+export function crashOrRestart(member: Member): Action {
   const isRestart = !isNodeShownAsRunning(member.look);
   return {
     label: () => faultsText.value[isRestart ? 'restart' : 'crash'],
@@ -50,25 +50,25 @@ export function crashOrRestart(member: ClusterMember): Action {
 }
 
 /** Returns whether this tab may crash the node and cut its links. */
-function canCrash({ cluster, room }: Stores, { isSelf }: ClusterMember): boolean {
+function canCrash({ cluster, room }: Stores, { isSelf }: Member): boolean {
   if (cluster.control === null) return false;
   return canControl(cluster) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
 }
 
 /** Returns the reason to show on a disabled button if the node has crashed or left, and null otherwise. */
-export function nodeDownDisabledReason({ look }: ClusterMember): string | null {
+export function nodeDownDisabledReason({ look }: Member): string | null {
   if (look === 'crashed') return faultsText.value.isCrashed;
   return look === 'left' ? faultsText.value.hasLeft : null;
 }
 
 /** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
-function cannotRestartReason({ look, tab }: ClusterMember): string | null {
+function cannotRestartReason({ look, tab }: Member): string | null {
   if (look === 'left') return faultsText.value.hasLeft;
   return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
 }
 
 /** Cuts all of a node's links, or restores them. Students may do this to their own node. */
-export function cutOrRestoreLinks(member: ClusterMember): Action {
+export function cutOrRestoreLinks(member: Member): Action {
   const { id, isSelf } = member;
   const findCuts = ({ cluster, roster }: Stores): readonly ActiveFault[] => {
     const faults = cluster.faults.value;
@@ -102,11 +102,11 @@ export function partitionNodes(side: readonly string[]): Action {
   };
 }
 
-export function cutLink(member: ClusterMember, other: string): Action {
+export function cutLink(member: Member, other: string): Action {
   return { ...toggleLinkFault('cut', member, other), label: ({ roster }) => roster.nameOf(other) };
 }
 
-export function dropNodeMessages(member: ClusterMember): Action {
+export function dropNodeMessages(member: Member): Action {
   return {
     ...toggleLinkFault('drop', member, anyNodeWildcard),
     label: () => faultsText.value.drop(Math.round(presetDropRate * 100)),
@@ -114,7 +114,7 @@ export function dropNodeMessages(member: ClusterMember): Action {
   };
 }
 
-export function delayNodeMessages(member: ClusterMember): Action {
+export function delayNodeMessages(member: Member): Action {
   return {
     ...toggleLinkFault('delay', member, anyNodeWildcard),
     label: () => faultsText.value.slow(commonText.value.ms(presetDelayMs)),
@@ -123,7 +123,7 @@ export function delayNodeMessages(member: ClusterMember): Action {
 }
 
 /** Changes a node's clock. A changed rate can be switched off again, but a jump cannot be undone. */
-export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Action {
+export function skewClock(member: Member, preset: ClockFaultPreset): Action {
   const create = ({ cluster }: Stores) => createClockFault(preset, member.id, cluster.status.value.speed);
   const findActive = (stores: Stores): readonly ActiveFault[] =>
     stores.cluster.faults.value.filter(
@@ -141,7 +141,7 @@ export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Acti
 }
 
 /** Toggles a fault on both directions of a link. An active fault can be removed even if the node is down. */
-function toggleLinkFault(kind: LinkFaultKind, member: ClusterMember, other: string): Omit<Action, 'label'> {
+function toggleLinkFault(kind: LinkFaultKind, member: Member, other: string): Omit<Action, 'label'> {
   const findActive = ({ cluster }: Stores) =>
     findActiveFaultsBetween(cluster.faults.value, kind, member.id, other);
   return {
@@ -178,11 +178,13 @@ export function removeFaults(ids: readonly string[]): Action {
 }
 
 /** Makes a node submit, broadcast or propose a value. */
-export function submitValueVia({ id, isSelf }: ClusterMember, value: string): Action {
+export function submitValueVia({ id, isSelf }: Member, value: string): Action {
   return {
     label: () => redact(value),
     perform: controlRun(async (control, run, { cluster, commands }) => {
+      const write = commands.toZnodeWrite(id, value);
       if (isSelf) commands.sendMessage(value);
+      else if (write !== null) await control.submit(id, write, run);
       else if (getProtocolKind(cluster) === 'decision') await control.propose(id, value, run);
       else await control.broadcast(id, value, run);
     }),
@@ -190,7 +192,7 @@ export function submitValueVia({ id, isSelf }: ClusterMember, value: string): Ac
 }
 
 /** Makes a node submit a store command. Another tab's node reports the result only in its trace. */
-export function submitCommandVia({ id }: ClusterMember, command: Command): Action {
+export function submitCommandVia({ id }: Member, command: Command): Action {
   return {
     label: () => redact(formatCommandText(command)),
     isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'log',

@@ -24,7 +24,13 @@ const maxCuts = 20;
 /** Returns a message with its label and colour. */
 export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
   const { id, from, to, end, reason } = tracked;
-  const { label, routine, isFaulty, isRequest, value = isRequest ? source.findPendingValue(from) : undefined } = isBackgroundProcess(tracked.instance)
+  const {
+    label,
+    routine,
+    isFaulty,
+    isRequest,
+    value = isRequest ? source.findPendingValue(from) : undefined,
+  } = isBackgroundProcess(tracked.instance)
     ? describeBackground(tracked)
     : source.figure.describeMessage(tracked, source);
   const text =
@@ -53,11 +59,22 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
       .slice(-maxMessages)
       .map((each) => toArrow(each, source));
   const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
-  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number => tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
+  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
+    tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
   const recent = state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs);
   const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
-  const flying = convert(state.flights.values()).map((arrow) => ({ ...arrow, during: getFlightTime(arrow.tracked) }));
-  const held = convert(state.held.values()).map(({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }));
+  const flying = convert(state.flights.values()).map(
+    (arrow): MessageArrow => ({
+      ...arrow,
+      during: getFlightTime(arrow.tracked),
+      fate: source.members.some(({ id, look }) => id === arrow.to && look === 'crashed')
+        ? 'lost'
+        : arrow.fate,
+    }),
+  );
+  const held = convert(state.held.values()).map(
+    ({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }),
+  );
   const notable = [
     ...convert(figure.listTrail?.(source) ?? []),
     ...held.filter(({ isFaint }) => !isFaint),
@@ -66,7 +83,10 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
   const shown = keepOnePerLink(notable.length > 0 ? notable : listHeartbeats([...ended, ...flying], source));
   const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
   const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
-  return { arrows: [...omitRepeatedLossLabels(shown), ...dots], untilMs: Math.min(...expiring.map(getExpiry)) };
+  return {
+    arrows: [...omitRepeatedLossLabels(shown), ...dots],
+    untilMs: Math.min(...expiring.map(getExpiry)),
+  };
 }
 
 function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
@@ -74,17 +94,24 @@ function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
 }
 
 /** Omits routine traffic, and the messages of an earlier message delay that are no longer on their way. */
-function keepLatestWave(arrows: readonly MessageArrow[], { state, clusterMs }: PictureSource): readonly Arrow[] {
+function keepLatestWave(
+  arrows: readonly MessageArrow[],
+  { state, clusterMs }: PictureSource,
+): readonly Arrow[] {
   const notable = arrows.filter(({ isFaint }) => !isFaint);
   const latestMs = Math.max(...notable.map(({ tracked }) => tracked.sentMs));
   // The receiver's report of a delivery can be later than its reply.
-  const isOnItsWay = ({ during }: Arrow): boolean => during !== undefined && (state.clock.paused || during.untilMs > clusterMs);
-  return notable.filter((arrow) => isOnItsWay(arrow) || latestMs - arrow.tracked.sentMs < slowMotionTransitMs / 2);
+  const isOnItsWay = ({ during }: Arrow): boolean =>
+    during !== undefined && (state.clock.paused || during.untilMs > clusterMs);
+  return notable.filter(
+    (arrow) => isOnItsWay(arrow) || latestMs - arrow.tracked.sentMs < slowMotionTransitMs / 2,
+  );
 }
 
 /** Returns a still arrow for each heartbeat on a link that works. */
 function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource): readonly Arrow[] {
-  const isActive = (node: string): boolean => source.members.some((each) => each.id === node && isResponding(each));
+  const isActive = (node: string): boolean =>
+    source.members.some((each) => each.id === node && isResponding(each));
   return arrows
     .filter(({ isHeartbeat, fate }) => isHeartbeat && fate !== 'lost')
     .filter(({ from, to }) => isActive(from) && isActive(to) && !isCut(source, from, to))
@@ -94,7 +121,9 @@ function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource):
 /** A cross is enough for a lost message if an equal one has a label. */
 function omitRepeatedLossLabels(arrows: readonly Arrow[]): readonly Arrow[] {
   const labels = new Set(arrows.map(({ fate, label }) => fate !== 'lost' && label));
-  return arrows.map((arrow) => (arrow.fate === 'lost' && labels.has(arrow.label) ? { ...arrow, label: undefined } : arrow));
+  return arrows.map((arrow) =>
+    arrow.fate === 'lost' && labels.has(arrow.label) ? { ...arrow, label: undefined } : arrow,
+  );
 }
 
 /** Orders the messages on one link: a fault matters most, and then a value. */

@@ -2,7 +2,7 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import type { Panel } from '../../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../../figure/parts/cluster.js';
-import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
+import { clusterLogs, type LogSource } from '../../../figure/parts/cluster-logs.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import { type Stores, useStores } from '../../../stores/index.js';
 import { getClusterMembers } from '../../members.js';
@@ -28,7 +28,7 @@ export function getPicture(stores: Stores) {
   const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
   const rows = members.map((member) => {
     const report = findReport(member);
-    const log = report ? figure.getLog(report, source) : { length: 0, getCell: () => ({}) };
+    const log: LogSource = report ? figure.getLog(report, source) : { length: 0, getCell: () => ({}) };
     return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
   });
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
@@ -76,7 +76,8 @@ function getSource(stores: Stores): PictureSource {
     ...getNarratedRun(stores),
     clusterMs: viewStore.displayedClusterMs(),
     figure: getRunProtocol(cluster).figure,
-    findPendingValue: (node) => node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
+    findPendingValue: (node) =>
+      node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
     faults: viewStore.faults.value,
     members: getClusterMembers(stores)
       .filter(({ id, isSelf }) => !hidesLearners || isSelf || voters.includes(id))

@@ -11,7 +11,6 @@ import { getNameInitial } from '../../../ui/initial.js';
 import { getLobbyText } from '../protocol-choice.js';
 import { lobbyText } from '../text.js';
 import { getVoterChoice } from '../voter-choice.js';
-import '../../../ui/styles/diagram.css';
 import './mesh.css';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
@@ -53,9 +52,9 @@ export function MeshDiagram() {
   return (
     <div class="mesh">
       <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
-      <div class="diagram" ref={ref}>
+      <div class="mesh-diagram" ref={ref}>
         {size.width > 0 && (
-          <svg class="ring" width={size.width} height={size.height} role="img" aria-label={text.mesh}>
+          <svg width={size.width} height={size.height} role="img" aria-label={text.mesh}>
             {tabs.flatMap((a, i) =>
               tabs.slice(i + 1).map((b, j) => {
                 const from = places[i];

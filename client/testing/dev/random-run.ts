@@ -1,13 +1,19 @@
 import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import { QuorateError } from '../../src/api/error.js';
+import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { createBidirectionalFaults } from '../../src/model/faults/node-faults.js';
 import { getChosenOptions } from '../../src/screens/lobby/protocol-choice.js';
 
-import { maxVoters } from '../../src/api/limits.js';
-
-const names = ['Maximiliana Wolfeschlegel', '남궁독고황보제갈선우', 'Ada', 'WWWWWWWWWWWWWWWW', 'Maximiliana Montgomery', '민지'];
+const names = [
+  'Maximiliana Wolfeschlegel',
+  '남궁독고황보제갈선우',
+  'Ada',
+  'WWWWWWWWWWWWWWWW',
+  'Maximiliana Montgomery',
+  '민지',
+];
 const values = ['pizza', 'tea', '불고기', 'a very long order for the table'];
 
 /** A simulated run in slow motion, on which students with long names act at random. */
@@ -27,7 +33,11 @@ export class RandomRun {
     const run = new RandomRun(size, seed);
     const { control, nodes } = run.cluster;
     await control.speed.set(1 / 40);
-    await control.start({ protocol, options: getChosenOptions(protocol, size), voters: nodes.value.slice(0, maxVoters).map(({ id }) => id) });
+    await control.start({
+      protocol,
+      options: getChosenOptions(protocol, size),
+      voters: nodes.value.slice(0, maxVoters).map(({ id }) => id),
+    });
     run.cluster.advance(8_000);
     return run;
   }
@@ -50,7 +60,9 @@ export class RandomRun {
       case 0:
         return control.crash(id);
       case 1:
-        return control.faults.set(createBidirectionalFaults(pickRandom(this.#random, ['cut', 'cut', 'drop']), id, '*'));
+        return control.faults.set(
+          createBidirectionalFaults(pickRandom(this.#random, ['cut', 'cut', 'drop']), id, '*'),
+        );
       case 2:
         return control.clearFaults();
       case 3:
@@ -65,7 +77,10 @@ export class RandomRun {
   #submit(node: string, value: string): void {
     const { control } = this.cluster;
     const kind = getProtocolKind(this.cluster);
-    const request = kind === 'log' ? control.submit(node, { op: 'put', path: `/lunch/${node}`, value }) : control[kind === 'decision' ? 'propose' : 'broadcast'](node, value);
+    const request =
+      kind === 'log'
+        ? control.submit(node, { op: 'put', path: `/lunch/${node}`, value })
+        : control[kind === 'decision' ? 'propose' : 'broadcast'](node, value);
     request.catch((error: unknown) => {
       // A later fault may make the request fail.
       if (!(error instanceof QuorateError)) throw error;
