@@ -33,7 +33,7 @@ export const errors: typeof errorsText.value = {
   unsupported: '이 프로토콜이 지원하지 않는 기능입니다.',
   'change-in-progress': '다른 변경이 진행 중입니다. 끝날 때까지 기다리세요.',
   'not-caught-up': '새 투표 노드가 제때 로그를 따라잡지 못했습니다. 구성은 그대로입니다.',
-  'not-transferred': '리더십 이양이 타임아웃되었습니다.',
+  'not-transferred': '리더십 이양에 실패했습니다.',
   'bad-step': '올바른 단계가 아닙니다.',
   'not-paused': '먼저 클러스터를 일시정지하세요.',
   'not-pending': '그 메시지나 타이머는 더 이상 대기 중이 아닙니다.',

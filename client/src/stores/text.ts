@@ -35,7 +35,7 @@ export const errorsText = defineText('errors', {
   unsupported: 'This protocol does not support that.',
   'change-in-progress': 'Another change is in progress. Wait for it to finish.',
   'not-caught-up': 'A new voter did not catch up in time. The voters are unchanged.',
-  'not-transferred': 'The leadership transfer timed out.',
+  'not-transferred': 'The leadership transfer failed.',
   'bad-step': 'That is not a valid step.',
   'not-paused': 'Pause the cluster first.',
   'not-pending': 'That message or timer is no longer pending.',

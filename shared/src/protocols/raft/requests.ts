@@ -4,7 +4,7 @@ import {
   respondWithRetryToAllPending,
   sendClientResponses,
 } from '../common/client/index.js';
-import type { AdminRequestId, LeaderRole } from './state.js';
+import type { AdminRequestId, LeaderRole, TransferResult } from './state.js';
 import type { RaftStepContext } from './step.js';
 
 /**
@@ -17,15 +17,30 @@ export function rejectPendingRequests(step: RaftStepContext, leader: LeaderRole)
 }
 
 /**
- * Answers the requesters of a leadership transfer once the new leader is known. Success is reported
- * explicitly, because two clients that kept retrying with different targets would move the leadership back
- * and forth for ever.
+ * Answers the requesters of a leadership transfer once the new leader is known. They are never asked to retry,
+ * because a target that cannot win an election would then depose one leader after another.
  */
 export function respondToLeadershipTransfer(step: RaftStepContext): void {
   const { pendingTransfer, leader } = step.state;
   step.state.pendingTransfer = null;
   if (pendingTransfer !== null)
-    respondToAdminRequest(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
+    finishTransfer(
+      step,
+      pendingTransfer.requesters,
+      pendingTransfer.to === leader ? 'done' : 'not-transferred',
+    );
+}
+
+/** Sends the outcome of a leadership transfer to its requesters, and caches it in case a response is lost. */
+export function finishTransfer(
+  step: RaftStepContext,
+  requesters: readonly AdminRequestId[],
+  outcome: TransferResult['outcome'],
+): void {
+  const { state } = step;
+  const results = requesters.map((requester) => ({ ...requester, outcome }));
+  state.transferResults = [...state.transferResults, ...results].slice(-maxRequesters);
+  respondToAdminRequest(step, requesters, outcome);
 }
 
 /**

@@ -92,6 +92,9 @@ export type Reconfiguration = {
   readonly deadlineAt: number;
 };
 
+/** The outcome of a request for a leadership transfer. */
+export type TransferResult = AdminRequestId & { readonly outcome: 'done' | 'not-transferred' };
+
 /** A leadership transfer in progress (dissertation 3.10). */
 export type LeadershipTransfer = {
   readonly to: NodeId;
@@ -178,6 +181,8 @@ export type RaftState = CounterJumpGuard &
      * response once the new leader is known.
      */
     pendingTransfer: Pick<LeadershipTransfer, 'to' | 'requesters'> | null;
+    /** The outcomes of the latest transfer requests that this node handled as leader, oldest first. */
+    transferResults: readonly TransferResult[];
     readonly durability: DurabilityTracker;
     nextQuery: number;
   };
@@ -201,6 +206,7 @@ export function createRaftState(init: ProcessInit<RaftOptions>): RaftState {
     ...createLeaseState(),
     durability: createDurabilityTracker(),
     pendingTransfer: null,
+    transferResults: [],
     nextQuery: 1,
   };
 }

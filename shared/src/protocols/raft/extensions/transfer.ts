@@ -4,7 +4,7 @@ import { stepDown } from '../follower.js';
 import * as logs from '../log.js';
 import { getFollowerProgress, getReplicatedIndex, isRecentlyActive } from '../progress.js';
 import { replicateToFollower } from '../replication.js';
-import { addAdminRequester, respondToAdminRequest } from '../requests.js';
+import { addAdminRequester, finishTransfer, respondToAdminRequest } from '../requests.js';
 import type { AdminRequestId, LeaderRole, LeadershipTransfer } from '../state.js';
 import { type RaftStepContext, send } from '../step.js';
 
@@ -18,7 +18,12 @@ export function onTransferLeadership(
   requester: AdminRequestId,
   to: NodeId,
 ): void {
-  const { configuration, self } = step.state;
+  const { configuration, self, transferResults } = step.state;
+  // Every attempt blocks writes, so a client that receives no responses must not start one per retransmission.
+  const cached = transferResults.find(
+    ({ client, request }) => client === requester.client && request === requester.request,
+  );
+  if (cached !== undefined) return respondToAdminRequest(step, [requester], cached.outcome);
   const { transfer } = leader;
   const { voters, incoming } = configuration;
   if (!(incoming ?? voters).includes(to)) return respondToAdminRequest(step, [requester], 'bad-voters');
@@ -74,7 +79,7 @@ export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole):
   }
   leader.transfer = null;
   addTraceNote(step, 'transfer-aborted', { to: transfer.to });
-  respondToAdminRequest(step, transfer.requesters, 'not-transferred');
+  finishTransfer(step, transfer.requesters, 'not-transferred');
 }
 
 /**

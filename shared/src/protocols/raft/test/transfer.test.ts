@@ -42,12 +42,32 @@ describe('leadership transfer (dissertation 3.10)', () => {
     expect(cluster.responses).toContainEqual(done(again));
   });
 
-  it('asks the requester to retry if a different server becomes leader', () => {
+  it('refuses the request if a different server becomes leader', () => {
     const cluster = createClusterWithLeader(3);
     const request = cluster.transfer('s1', 's3');
     cluster.settle(({ message }) => message.type !== 'timeoutNow');
     cluster.elect('s2');
-    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
+    expect(cluster.responses).toEqual([{ request, status: 'refused', reason: 'not-transferred' }]);
+  });
+
+  it('refuses the request if the target deposes the leader but cannot reach a majority', () => {
+    const cluster = createClusterWithLeader(5);
+    const request = cluster.transfer('s1', 's5');
+    cluster.advanceTime(2_000, ({ from, to }) => from !== 's5' || to === 's1');
+    expect(cluster.statusesOf(request)).toEqual(['not-transferred']);
+  });
+
+  it('repeats the response to a retransmitted request instead of starting the transfer again', () => {
+    const server = leading();
+    server.deliver('z', transfer(1, 'b'));
+    server.deliver('c', makeAppendSuccess(1, 1), testNowMs + 140);
+    server.fireAt('heartbeat', testNowMs + 150);
+    expect(getSentMessages(server.deliver('z', transfer(1, 'b')))).toMatchObject([
+      { message: { responses: [{ request: 1, status: 'refused', reason: 'not-transferred' }] } },
+    ]);
+    expect(server.state.role).toMatchObject({ transfer: null });
+    server.deliver('z', transfer(2, 'b'));
+    expect(server.state.role).toMatchObject({ transfer: { to: 'b' } });
   });
 
   it('sends TimeoutNow only after the target has the whole log', () => {
