@@ -296,3 +296,11 @@ test('restores a checkpoint that was taken during a backlog of commands', () => 
   expect(report.batched).toBeGreaterThan(0);
   expect(report.invariant).toBeNull();
 });
+
+test.each([
+  ['Raft makes progress after a transfer to a node that cannot reach a majority', raft, 5, 704_896_198],
+  ['a PBFT replica catches up while session renewals keep creating checkpoints', pbft, 4, 229_255_607],
+])('%s', (_name, protocol: AnyProtocol, nodes, seed) => {
+  const report = runSeedSimulation({ protocol, nodes, seed, steps: 4_000, faults: swarm });
+  expect(report).toMatchObject({ verdict: 'clean', reason: '' });
+});

@@ -6,6 +6,7 @@ import { rollBackTentativeExecution } from '../execution.js';
 import type { StateTransferMessage } from '../messages.js';
 import { dropRequestsInSnapshot } from '../requests.js';
 import { broadcast, type PbftStepContext } from '../step.js';
+import { createStatusMessage } from './status.js';
 import { endStateTransfer, startStateTransfer } from './transfer.js';
 
 /**
@@ -62,8 +63,11 @@ export function onSnapshotInstalled(step: PbftStepContext): void {
   const stable = findCheckpointProof(state.group.quorum, proof, sequence);
   if (stable !== null) onCheckpointProven(step, stable);
   countCheckpointVotes(step, sequence);
-  if (state.executed >= state.stable.sequence) endStateTransfer(step);
-  else startStateTransfer(step);
+  if (state.executed < state.stable.sequence) return startStateTransfer(step);
+  endStateTransfer(step);
+  // Request the messages that were dropped above the old high watermark. By the time the status timer detects
+  // the gap, the others may have discarded them at their next checkpoint, which forces another state transfer.
+  broadcast(step, createStatusMessage(state));
 }
 
 /**

@@ -36,7 +36,8 @@ describe('a state transfer whose proof repeats a signer', () => {
       message: { type: 'state', checkpoint: { ...stable, proof }, meta: snapshot.meta },
       snapshot: group.node('r0').store.snapshot(),
     });
-    group.settle();
+    // The answer to a status message would contain a valid proof.
+    group.settle(({ message }) => message.type !== 'status');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 0 } });
     group.failFirstPrimary();
     group.advanceTime(5_000);

@@ -46,6 +46,14 @@ describe('snapshot installation', () => {
     });
   });
 
+  it('catches up with the batches after the snapshot without waiting for the status timer', () => {
+    const group = new PbftCluster();
+    group.orderRequests(5, 'r0', isolating('r3'));
+    startInstallation(group);
+    group.settle();
+    expect(group.state('r3').executed).toBe(5);
+  });
+
   it('discards the views recorded for the log entries that the snapshot replaces', () => {
     const group = afterInstallation();
     group.orderRequests(1, 'r0');

@@ -251,6 +251,7 @@ describe('a replica that installs a transferred state', () => {
       'write 1: stable = {sequence 4, digest A, proof [{r0 checkpoint 4 A} {r1 checkpoint 4 A} {r2 checkpoint 4 A}]}',
       'checkpoint-stable, sequence 4',
       'no fetch',
+      'r0 r1 r2 <- status, view 0, isActive true, stable 4, executed 4, open 5, phases [], missing [], viewChanges []',
     ]);
     expect(group.state('r3')).toMatchObject({
       executed: 4,
