@@ -1,4 +1,5 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openPanel, selectPanel } from '../support/screens/cluster-view.js';
 import {
@@ -60,9 +61,7 @@ test('a textbook log has only commands after a reload, and a disabled rule is an
   context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const { page: host } = getHostTab(tabs);
-  const textbook = { implicitSessions: true, leaderNoOp: false, unsafeDisabledRules: ['joint-consensus'] };
-  // A retry would add a duplicate entry.
-  const given = { ...options.raft, ...textbook, retryMinMs: 5_000, retryMaxMs: 5_000 };
+  const given = { ...options.raft, ...getTextbookOptions('raft'), unsafeDisabledRules: ['joint-consensus'] };
   await host.evaluate((options) => window.quorate.start({ protocol: 'raft', options }), given);
   await host.evaluate(() => window.quorate.speed.set(1));
   const leader = await waitForLeader(tabs);

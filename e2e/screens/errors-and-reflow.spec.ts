@@ -122,10 +122,4 @@ test.describe('on a small touch screen', () => {
     await expect(page.locator('.step-choices')).toBeInViewport({ ratio: 1 });
     await expect(more).toBeHidden();
   });
-
-  test('a new log explains its entries without tooltips @full', async ({ page }) => {
-    await page.goto(`${offlineFile}?tabs=3`);
-    await page.getByRole('button', { name: 'Start Raft' }).tap();
-    await expect(page.getByText(/^no-op: /)).toBeVisible();
-  });
 });

@@ -9,6 +9,8 @@ import { raftManifest } from './protocols/raft/index.js';
 import { reliableManifest } from './protocols/reliable/index.js';
 import { zabManifest } from './protocols/zab/index.js';
 
+export { getTextbookOptions } from './textbook-options.js';
+
 /**
  * The manifest of every protocol, in the order in which the lobby offers them. This table is separate from
  * `registry.ts` so that a page can use it without loading the implementations.

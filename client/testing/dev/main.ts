@@ -1,6 +1,6 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
-import { textbookRaft } from '../../src/protocols/raft/options.js';
 import { setCurrentFolder } from '../../src/ui/platform/routes.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import { SimulatedConnection } from './simulated-connection.js';
@@ -10,7 +10,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  * Entry point of dev.html, which shows the UI over a simulated room for development. URL parameters:
  *
  * - `page=home|lobby|error`, `host=0`, `watch=1` and `tab=8` select the page and this tab's role and index.
- * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room. `textbook=1` turns off Raft's extensions.
+ * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room. `textbook=1` uses the lobby's Raft options.
  * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
  *   commands per second.
  * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
@@ -78,7 +78,7 @@ async function raft(sim: SimulatedRoom): Promise<void> {
   const { host } = sim;
   const voters = sim.tabs.slice(0, number('voters', Math.min(maxVoters, tabs)));
   const put = (value: number) => host.quorate.submit({ op: 'put', path: '/class/count', value });
-  const options = query.get('textbook') === '1' ? textbookRaft : {};
+  const options = query.get('textbook') === '1' ? getTextbookOptions('raft') : {};
   await sim.waitFor(host.quorate.start({ protocol: 'raft', options, voters: voters.map(({ id }) => id) }));
   for (const leader of [sim.tab(1), host]) {
     // Concurrent commands would be batched into one log entry.

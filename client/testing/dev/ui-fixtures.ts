@@ -5,7 +5,6 @@ import type { PollsApi } from '../../src/api/types.js';
 import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
 import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
-import { textbookRaft } from '../../src/protocols/raft/options.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal.js';
 import { createRoomStage } from './room-stage.js';
@@ -98,7 +97,6 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
   },
   pbft: async (stage) => {
     const voters = await start(stage, 'pbft', 4);
-    // The first command opens the client's session.
     await broadcast(stage, 3, 'kimbap');
     await stage.setSpeed(slow);
     await stage.setFaults(stage.isolationFaults(...takeNodes(2, without(voters, await stage.untilLeader()))));
@@ -166,7 +164,7 @@ export function setUpUiFixture(name: string, sim: SimulatedRoom): Promise<void> 
 /** Starts a protocol on the first tabs, lets it settle, and returns the voters. */
 async function start(stage: Stage, protocol: string, count = voterCount): Promise<readonly NodeId[]> {
   const voters = stage.nodes.slice(0, count);
-  await stage.start({ protocol, voters, options: protocol === 'raft' ? textbookRaft : {} });
+  await stage.start({ protocol, voters });
   await stage.sleep(2_000);
   return voters;
 }
@@ -200,8 +198,7 @@ async function openPoll(sim: SimulatedRoom, poll: Parameters<PollsApi['open']>[0
  */
 async function leaveLeaderInMinority(stage: Stage): Promise<void> {
   const voters = await start(stage, 'raft');
-  // Open every client's session now, because the minority could not commit one.
-  for (const node of voters) await stage.submit(node, 'kimbap');
+  await broadcast(stage, 1, 'kimbap');
   const leader = await stage.untilLeader();
   const [follower, ...majority] = takeNodes(4, without(voters, leader));
   await stage.setFaults(createPartitionFaults([leader, follower], majority, stage.clients));

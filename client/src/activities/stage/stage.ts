@@ -1,6 +1,6 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { FaultInput } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
@@ -274,10 +274,11 @@ export class Stage {
 
   /* Actions */
 
-  /** Starts a run, which this stage controls from then on. */
-  async start(options: StartOptions): Promise<void> {
+  /** Starts a run, which this stage controls from then on. The given options override the textbook options. */
+  async start(given: StartOptions): Promise<void> {
     this.throwIfCancelled();
-    this.#run = await this.#clock.waitFor(this.#control.start(options));
+    const options = Object.assign({}, getTextbookOptions(given.protocol), given.options);
+    this.#run = await this.#clock.waitFor(this.#control.start({ ...given, options }));
     this.#states.clear();
     this.#incarnations.clear();
     this.#pausedNodes.clear();

@@ -1,11 +1,11 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { SimulatedRun } from '../../cluster/simulated/simulated-run.js';
 import type { Scheduler } from '../../net/index.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 
 const nodes = { names: ['Jun', 'Minji', 'Lea', 'Ada', 'Tomás'], seed: 1 };
 /** At this speed, a crashed leader is replaced in about five seconds. */
@@ -21,7 +21,7 @@ export class DemoCluster {
   readonly #run: SimulatedRun;
 
   constructor() {
-    const setup = { run: 'demo', protocol: 'raft', options: textbookRaft, speed };
+    const setup = { run: 'demo', protocol: 'raft', options: getTextbookOptions('raft'), speed };
     const run = new SimulatedRun(nodes, setup, { isRewindable: false });
     const cluster = new SimulatedCluster({ ...nodes, run });
     cluster.advance(warmUpMs);

@@ -3,17 +3,15 @@ import type { Stores } from '../../stores/index.js';
 import { getPresets } from '../../stores/room.js';
 
 /**
- * Submits the preset message with this index, if there is one.
+ * Submits the first preset message, if there is one.
  * If this tab's node is down or not in the cluster, another correct node submits it.
  */
 export function submitPresetMessage(
   stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster' | 'commands'>,
-  index = 0,
 ): void {
   const { cluster, room, roster, commands } = stores;
   const run = getRunId(cluster);
-  const { values } = getPresets(room);
-  const value = values[index % values.length];
+  const [value] = getPresets(room).values;
   if (value === undefined) return;
   // Query the current status, because the rendered one may predate a crash of this node.
   const { running, isMember, voters } = cluster.readStatus();

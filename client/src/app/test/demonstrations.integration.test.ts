@@ -1,3 +1,4 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -5,7 +6,6 @@ import { applyTraceEvent, markNodeCrashed } from '../../model/narration/narratio
 import type { Narration } from '../../model/narration/narration-state.js';
 import { emptyNarration } from '../../model/narration/narration-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 import { getProtocolView } from '../../protocols/registry.js';
 
 /*
@@ -59,7 +59,7 @@ function waitForEvent(sim: SimulatedRoom, kind: TimelineEvent['kind']): Timeline
   return waitForValue(sim, () => currentNarration(sim).events.find((event) => event.kind === kind));
 }
 
-test.each([textbookRaft, {}])(
+test.each([getTextbookOptions('raft'), {}])(
   'a minority leader’s entry is overwritten, retried and committed with the options %j',
   async (options) => {
     const sim = createSimulatedRoom(5, 7);

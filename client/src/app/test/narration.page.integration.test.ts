@@ -123,6 +123,7 @@ test('a command that commits after its first log entry was overwritten is descri
   await advanceTimeUntilFound('a new leader is elected', () =>
     ids.includes(findLeaders(narrationOf(stores))[0] ?? ''),
   );
+  await sim.waitFor((others[0] ?? sim.host).quorate.broadcast('pizza'));
   await sim.waitFor(quorate.speed.set(1 / 20));
   await sim.waitFor(quorate.faults.clear());
   await advanceTimeUntilFound('the entry is overwritten', () => headline(stores).includes('is overwritten'));

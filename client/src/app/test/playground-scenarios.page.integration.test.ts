@@ -111,7 +111,7 @@ test.each(['raft', 'multi-paxos', 'zab'])(
     await stage.sleep(200);
     expect([...getNarration().uncommitted.values()]).toMatchObject([{ text: 'stale', author: stale }]);
     await stage.setFaults([]);
-    await stage.sleep(1_000);
+    await stage.until(() => getNarration().committed.size === 2);
     expect(getNarration().events.filter(({ kind }) => kind === 'overwritten')).toMatchObject([
       { node: stale, entry: { text: 'stale' } },
     ]);
@@ -123,8 +123,8 @@ test.each([
   ['multi-paxos', ['session', 'pizza']],
   ['zab', ['session', 'pizza']],
   ['pbft', ['session', 'pizza']],
-])('%s: the merged log identifies every entry', async (protocol, expected) => {
-  const { stage, stores } = await openStage(protocol);
+])('%s: the merged log identifies session entries and no-ops', async (protocol, expected) => {
+  const { stage, stores } = await openStage(protocol, protocol === 'pbft' ? {} : { eagerSessions: true });
   await stage.setSpeed(1);
   await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
   await stage.sleep(1_000);
@@ -133,6 +133,19 @@ test.each([
     expected,
   );
 });
+
+test.each(listProtocolNames('log'))(
+  '%s: with the lobby’s options, each command is one entry',
+  async (protocol) => {
+    const { stage } = await openStage(protocol);
+    await stage.setSpeed(1);
+    const { voters } = stage.status;
+    for (const node of voters) stage.beginSubmit(node, 'pizza');
+    await stage.sleep(2_000);
+    for (const node of voters)
+      expect(stage.observe(node)).toMatchObject({ firstIndex: 1, lastIndex: 5, appliedIndex: 5 });
+  },
+);
 
 test('Multi-Paxos: the merged log identifies the no-op that fills a gap', async () => {
   const { stage, stores } = await openStage('multi-paxos', {});

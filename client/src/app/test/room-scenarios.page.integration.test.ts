@@ -186,7 +186,7 @@ test('the Byzantine scenario makes the primary equivocate', async () => {
   const [leader = ''] = findLeaders(narrationOf(stores));
   press(stores, 'equivocation');
   expect(await waitForEvent(stores, 'equivocation')).toMatchObject({ node: leader });
-  await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
+  await expectTimeline(stores, 'elected', 'equivocation', 'committed');
 });
 
 test('the Byzantine scenario works in a room with a single preset word', async () => {

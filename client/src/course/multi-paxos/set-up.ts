@@ -16,13 +16,7 @@ const slowClientRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };
  */
 export async function startMultiPaxos(stage: Stage, options: Partial<MultiPaxosOptions>): Promise<Nodes<3>> {
   // At full speed, an election timer could expire before the hold is in place.
-  const voters = await startRun(
-    stage,
-    'multi-paxos',
-    3,
-    { implicitSessions: true, ...slowClientRetries, ...options },
-    watchingSpeed,
-  );
+  const voters = await startRun(stage, 'multi-paxos', 3, { ...slowClientRetries, ...options }, watchingSpeed);
   await stage.hold({ event: 'timeout', timer: electionTimer });
   await stage.until(() => voters.every((node) => stage.observe(node) !== undefined));
   return voters;

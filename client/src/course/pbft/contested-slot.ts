@@ -3,18 +3,17 @@ import { anyNodeWildcard, type ContestedSlot } from '@quorate/shared/faults';
 import type { HoldableEvent } from '@quorate/shared/runtime';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
+import { areConnected } from '../../activities/stage/start.js';
 import { manualText } from '../../features/byzantine/manual/text.js';
 import { findQueuedDigest } from './queries.js';
 import { viewTimeout } from './set-up.js';
 
 /** The primary orders one request at a time, and the clients wait for as long as the players take. */
-const options = { pipelineMax: 1, requestsPerBatchMax: 1, traceRequests: true, requestTimeoutMs: 600_000 };
-/** Each of the two clients opens a session and reads once. */
-const warmUpSequences = 4;
+const options = { pipelineMax: 1, traceRequests: true, requestTimeoutMs: 600_000 };
 
 /**
- * Starts PBFT with two pending requests, pizza and tea, and lets `players` play their replicas by hand for the
- * next sequence number. The replicas' timers and the messages of all three phases are held.
+ * Starts PBFT with two pending requests, pizza and tea, and lets `players` play their replicas by hand for
+ * sequence number 1. The replicas' timers and the messages of all three phases are held.
  */
 export async function startContestedSlot(
   stage: Stage,
@@ -30,12 +29,7 @@ export async function startContestedSlot(
   await stage.setSpeed(1);
   await stage.start({ protocol: 'pbft', voters: replicas, options });
   await hold(viewTimeout);
-  await stage.until(() => replicas.every((node) => stage.observe(node)));
-  // A request that a backup forwards late would be ordered again, and could take the contested sequence number.
-  const forwarding = await stage.hold({ event: 'send', kind: 'Request' });
-  // A client's first request opens its session, which takes a sequence number of its own.
-  for (const client of clients) await stage.submit(client, { op: 'get', path: '/lunch' });
-  const executed = await stage.until(() => findIdleSequence(stage, replicas));
+  await stage.until(() => replicas.every((node) => stage.observe(node)) && areConnected(stage, replicas));
   await hold({ event: 'timeout', timer: 'status' });
   for (const kind of manualPhases) await hold({ event: 'send', kind });
 
@@ -47,20 +41,12 @@ export async function startContestedSlot(
   };
   // The requests reach the primary only once the run is secret, or everyone would know which it should propose.
   await stage.setFaults([{ kind: 'cut', from: anyNodeWildcard, to: primary }]);
-  await forwarding.release();
   const digests = [await submit(clients[0], requests[0]), await submit(clients[1], requests[1])] as const;
-  const slot = { epoch: 0, sequence: executed + 1, digests };
+  const slot = { epoch: 0, sequence: 1, digests };
   if (isSecret) await hold({ event: 'report' });
   await stage.control(({ byzantine }, run) => byzantine.deal(players, slot, run));
   await stage.setFaults([]);
   // A simulation has no fixed time for the first phase, in which the clients would retransmit.
   if (stage.cluster.hasSharedClock) await stage.until(() => stage.observe(primary)?.detail['waiting'] === 2);
   return slot;
-}
-
-/** Returns the last sequence number if every replica has executed it and no request is pending. */
-function findIdleSequence(stage: Stage, replicas: readonly NodeId[]): number | false {
-  const states = replicas.map((node) => stage.observe(node));
-  const last = Math.max(warmUpSequences, ...states.map((state) => state?.slots?.last ?? 0));
-  return states.every((state) => state?.slots?.executed === last && state.detail['waiting'] === 0) && last;
 }

@@ -8,10 +8,10 @@ import { findSlot } from './queries.js';
 export const viewTimeout = { event: 'timeout', timer: 'view' } as const;
 
 /**
- * PBFT options that make the primary order one batch at a time from sequence number 1, and keep clients from
+ * PBFT options that make the primary order one request at a time, and keep clients from
  * retransmitting during a slow set-up.
  */
-const lessonOptions = { pipelineMax: 1, implicitSessions: true, retryMinMs: 2_000 };
+const lessonOptions = { pipelineMax: 1, retryMinMs: 2_000 };
 
 /** Time in which the replicas of a new run connect to each other. */
 const connectMs = 100;

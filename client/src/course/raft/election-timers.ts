@@ -3,7 +3,6 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { type Nodes, takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed, startRun, watchingSpeed } from '../../activities/stage/start.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 import { hasTimedOut, startElection } from './elections.js';
 import { electionTimeout } from './set-up.js';
 
@@ -44,7 +43,7 @@ function canRequestVoteInTime(stage: Stage, early: NodeId, late: NodeId): boolea
  */
 export async function startWithDifferentTimers(stage: Stage): Promise<Nodes<3>> {
   for (let attempt = 1; ; attempt++) {
-    const voters = await startRun(stage, 'raft', 3, { ...textbookRaft, leaderNoOp: false }, setUpSpeed);
+    const voters = await startRun(stage, 'raft', 3, {}, setUpSpeed);
     await stage.hold(electionTimeout);
     await stage.untilEach(voters, (node) => stage.observe(node) !== undefined);
     await stage.pause();

@@ -26,7 +26,7 @@ async function startFirstElection(stage: Stage, players: readonly NodeId[]): Pro
 export async function startWithLeader(
   stage: Stage,
   players: readonly NodeId[],
-  options: object,
+  options: object = {},
 ): Promise<NodeId> {
   await stage.setSpeed(labSpeed);
   await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });

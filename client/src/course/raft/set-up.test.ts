@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { Stage } from '../../activities/stage/stage.js';
 import { startRun } from '../../activities/stage/start.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 import { startElection } from './elections.js';
 import { electionTimeout, electLeader } from './set-up.js';
 
@@ -13,7 +12,7 @@ test.each([
 ])('electLeader succeeds after the vote requests of %s were lost', async (_name, from, to) => {
   const cluster = new SimulatedCluster({ names: ['Ada', 'Minji', 'Jun'], seed: 1 });
   const stage = new Stage(cluster, cluster);
-  const voters = await startRun(stage, 'raft', 3, textbookRaft);
+  const voters = await startRun(stage, 'raft', 3);
   await stage.hold(electionTimeout);
   await stage.setFaults(voters.flatMap((node) => stage.isolationFaults(node)));
   await startElection(stage, ...voters.slice(from, to));
@@ -28,7 +27,7 @@ test.each([
 test('electLeader waits for a partitioned follower without firing a timer at the leader', async () => {
   const cluster = new SimulatedCluster({ names: ['Ada', 'Minji', 'Jun'], seed: 1 });
   const stage = new Stage(cluster, cluster);
-  const [leader, follower] = await startRun(stage, 'raft', 3, textbookRaft);
+  const [leader, follower] = await startRun(stage, 'raft', 3);
   await stage.hold(electionTimeout);
   await stage.setFaults(stage.isolationFaults(follower));
 

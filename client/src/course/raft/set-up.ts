@@ -3,10 +3,12 @@ import { type Nodes, takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected, setUpSpeed, startRun } from '../../activities/stage/start.js';
 import { QuorateError } from '../../api/error.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 
-/** Options with which a log contains only commands, and each only once: no client retries, even on a slow network. */
-const textbookLog = { implicitSessions: true, leaderNoOp: false, retryMinMs: 5_000, retryMaxMs: 5_000 };
+/**
+ * Only a lesson's script adds entries. A no-op would commit the entries of earlier terms that the lessons
+ * are about, and a client's retry would restore an overwritten command.
+ */
+const lessonOptions = { noOpIfUncommitted: false, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 
@@ -27,7 +29,7 @@ export async function startRaft<Count extends number>(
 ): Promise<Nodes<Count>> {
   // On real tabs, an election before the hold would give each run of a lesson other terms and indexes.
   const speed = stage.cluster.hasSharedClock ? 1 : setUpSpeed;
-  const voters = await startRun(stage, 'raft', count, { ...textbookRaft, ...textbookLog, ...options }, speed);
+  const voters = await startRun(stage, 'raft', count, { ...lessonOptions, ...options }, speed);
   const [leader] = takeNodes(1, stage.status.voters);
   await stage.hold(electionTimeout);
   if (speed !== 1) await stage.setSpeed(1);

@@ -22,7 +22,7 @@ export async function startZab<Count extends number>(
   count: Count,
   options: object = {},
 ): Promise<Nodes<Count>> {
-  await startRun(stage, 'zab', count, { implicitSessions: true, ...longTimeouts, ...options }, setUpSpeed);
+  await startRun(stage, 'zab', count, { ...longTimeouts, ...options }, setUpSpeed);
   const { voters } = stage.status;
   // Without this timer, a candidate needs the votes of all connected nodes, so it cannot have a rival.
   await stage.hold({ event: 'timeout', timer: 'settle' });

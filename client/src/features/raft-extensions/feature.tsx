@@ -1,6 +1,6 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import * as v from 'valibot';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 import type { Feature } from '../../screens/feature.js';
 import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
 import { useCluster } from '../../stores/index.js';
@@ -37,7 +37,7 @@ function ExtensionsSwitch() {
           type="checkbox"
           checked={isOn}
           disabled={isRunning}
-          onChange={() => chooseOptions('raft', isOn ? textbookRaft : extendedRaft)}
+          onChange={() => chooseOptions('raft', isOn ? getTextbookOptions('raft') : extendedRaft)}
         />
         {text.label}
       </label>

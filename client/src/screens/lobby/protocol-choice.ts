@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
-import { defaultProtocolName, findManifest } from '@quorate/shared/manifest';
+import { defaultProtocolName, findManifest, getTextbookOptions } from '@quorate/shared/manifest';
 import type { Json } from '../../api/types.js';
-import { textbookRaft } from '../../protocols/raft/options.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Stores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
@@ -10,15 +9,8 @@ import { broadcastLobbyText, lobbyText } from './text.js';
 type Options = { readonly [name: string]: Json };
 
 const picked = signal<string | null>(null);
-/**
- * The options for each protocol's next run, where they differ from the protocol's defaults. `eagerSessions`
- * lets a user's first command reach the log of a leader that is in a minority partition.
- */
-const pickedOptions = signal<{ readonly [protocol: string]: Options }>({
-  raft: { ...textbookRaft, eagerSessions: true },
-  'multi-paxos': { eagerSessions: true },
-  zab: { eagerSessions: true },
-});
+/** The options for the next run of each protocol whose options the user has changed. */
+const pickedOptions = signal<{ readonly [protocol: string]: Options }>({});
 
 /** The protocol to run next: the one picked since the page was opened, or else the one that ran last. */
 export function getChosenProtocol(room: RoomSignals | null): string {
@@ -50,7 +42,7 @@ const usualGroupSize = 4;
 /** Returns the options with which the lobby starts a protocol on this many nodes. */
 export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
   if (protocol === 'gossip' && nodes <= maxSmallRoomNodes) return { fanOutMax: nodes <= 3 ? 1 : 2 };
-  return pickedOptions.value[protocol] ?? {};
+  return pickedOptions.value[protocol] ?? getTextbookOptions(protocol);
 }
 
 /** Changes some of the options for a protocol's next run. */

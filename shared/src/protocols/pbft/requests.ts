@@ -11,6 +11,7 @@ import {
   type RequestKey,
 } from './messages.js';
 import { getPrimaryForView } from './replica-group.js';
+import { getSortedSlots, hasAcceptedPrePrepare } from './slots.js';
 import type { CachedReply, PbftState, PendingRequest } from './state.js';
 import { isPrimary, isReplica, type PbftStepContext, sendToClient, sendToReplica } from './step.js';
 
@@ -37,9 +38,21 @@ export function onRequest(step: PbftStepContext, from: NodeId, request: Request)
   }
   const isKnown = state.waiting.some((waiting) => matchesRequest(waiting, { client, number: body.number }));
   if (!isKnown && !enqueueRequest(step, request)) return;
+  // The primary would order the request again if the forwarded copy arrived after its execution.
+  if (state.options.oneEntryPerCommand && isBeingOrdered(state, request)) return;
   if (isFromClient && !isPrimary(state) && state.isActive) {
     sendToReplica(step, getPrimaryForView(state.group, state.view), { type: 'request', request });
   }
+}
+
+/** Returns whether the current primary has assigned the request a sequence number that is not executed yet. */
+function isBeingOrdered(state: PbftState, { signer, body }: Request): boolean {
+  return getSortedSlots(state).some(
+    (slot) =>
+      slot.sequence > state.executed &&
+      hasAcceptedPrePrepare(state, slot) &&
+      slot.batch?.some((each) => each.signer === signer && each.body.number === body.number),
+  );
 }
 
 /** Returns the number of the client's latest executed request, or 0 if there is none. */

@@ -81,7 +81,9 @@ export function becomeLeader(step: RaftStepContext): void {
   step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: state.options.heartbeatMs });
   syncProgressWithConfiguration(step, leader);
-  if (state.options.leaderNoOp) ensureEntryOfCurrentTerm(step, leader);
+  const { leaderNoOp, noOpIfUncommitted } = state.options;
+  if (leaderNoOp || (noOpIfUncommitted && logs.lastIndex(log) > commitIndex))
+    ensureEntryOfCurrentTerm(step, leader);
   else for (const node of leader.others) sendHeartbeat(step, leader, node);
 }
 

@@ -32,6 +32,11 @@ export type RaftOptions = LeaderClientOptions & {
    */
   readonly leaderNoOp: boolean;
   /**
+   * Without `leaderNoOp`, still makes a new leader append a no-op if it has entries that it does not know to be
+   * committed. They would otherwise wait for the next command (section 5.4.2).
+   */
+  readonly noOpIfUncommitted: boolean;
+  /**
    * Lets the leader serve reads locally while it holds a lease (dissertation 6.4.1). Requires `checkQuorum`.
    */
   readonly leaseReads: boolean;
@@ -99,6 +104,7 @@ export const optionSpecs = {
   preVote: true,
   checkQuorum: true,
   leaderNoOp: true,
+  noOpIfUncommitted: false,
   leaseReads: false,
   clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
   commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },

@@ -1,6 +1,6 @@
 import { TraceInvariantChecker } from '../../check/index.js';
 import { type NodeId, serverInstanceName } from '../../core/index.js';
-import type { ProtocolName } from '../../manifest.js';
+import { getTextbookOptions, type ProtocolName } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
 import { MessageRouter } from '../../simulator/scripted/message-router.js';
@@ -18,10 +18,8 @@ const run = 'textbook';
 
 /** Options for Raft without extensions or bookkeeping entries. Elections start only through `elect`. */
 export const manualRaft = {
-  implicitSessions: true,
-  leaderNoOp: false,
-  preVote: false,
-  checkQuorum: false,
+  ...getTextbookOptions('raft'),
+  noOpIfUncommitted: false,
   electionTimeoutMinMs: 60_000,
   electionTimeoutMaxMs: 60_000,
 };
@@ -109,6 +107,7 @@ export class TextbookCluster extends VirtualCluster<MessageRouter> {
       (answer) => {
         if (answer.ok) result = decodeResult(answer.result);
       },
+      { mayBatch: true },
     );
     this.wait(waitMs);
     return result;

@@ -19,14 +19,8 @@ export const equivocationScenario: Scenario = {
     );
     for (const node of new Set(active.map((each) => each.node)))
       await stage.control(({ byzantine }, run) => byzantine.remove(node, undefined, run));
-    // The first command opens the client's session. Otherwise the primary would equivocate about that request,
-    // which the screens do not show.
-    const getCommitted = () => stores.viewStore.now.value.narration.committed;
-    const before = getCommitted();
-    submitPresetMessage(stores);
-    await stage.until(() => getCommitted() !== before);
     const primary = await stage.untilLeader();
     await stage.control(({ byzantine }, run) => byzantine.add(primary, 'equivocating', { run }));
-    submitPresetMessage(stores, 1);
+    submitPresetMessage(stores);
   },
 };

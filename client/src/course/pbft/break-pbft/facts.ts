@@ -19,12 +19,11 @@ export type HistoryFacts = {
 export type SecretFacts = HistoryFacts & {
   readonly primary: NodeId;
   readonly playerCount: PlayerCount;
-  readonly sequence: number;
   readonly digests: readonly [string, string];
 };
 
-export function getSlot({ sequence, digests }: SecretFacts): ContestedSlot {
-  return { epoch: 0, sequence, digests };
+export function getSlot({ digests }: SecretFacts): ContestedSlot {
+  return { epoch: 0, sequence: 1, digests };
 }
 
 function listPossibleMessages(replicas: readonly NodeId[]) {

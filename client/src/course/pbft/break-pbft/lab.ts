@@ -43,7 +43,7 @@ const commit = defineRound<CommitFacts>({
       settleMs: 1_500,
       check: ({ stage, facts }) => {
         const events = haveAllDecided(stage, facts.pizza) ? stage.events() : [];
-        const proposal = events.find((event) => event.type === 'proposed' && event.entries.length > 0);
+        const proposal = events.find((event) => event.type === 'proposed');
         if (proposal?.type !== 'proposed') return false;
         const { epoch, sequence, digest } = proposal;
         const { voters } = stage.status;

@@ -22,8 +22,8 @@ export function createSecretRound(
   return {
     async setUp(stage, members, kept) {
       const { replicas, players } = dealRoles(members, playerCount, kept);
-      const { sequence, digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
-      return { replicas, primary: replicas[0], playerCount, sequence, digests };
+      const { digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
+      return { replicas, primary: replicas[0], playerCount, digests };
     },
     steps: {
       briefing: { View: Briefing, isAnonymous: true },

@@ -19,7 +19,6 @@ import {
 import { defineRound, type Lab, type LabStep, type RoundContext } from '../../../activities/lab/lab.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { textbookRaft } from '../../../protocols/raft/options.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
@@ -34,7 +33,7 @@ const stragglerMs = 20_000;
 const closingMs = 1_500;
 
 async function setUp(stage: Stage, players: readonly NodeId[]) {
-  const leader = await startWithLeader(stage, players, textbookRaft);
+  const leader = await startWithLeader(stage, players);
   const { pizza, tea, bulgogi } = exampleValues.value;
   const count = players.length;
   const majority = Math.floor(count / 2) + 1;
@@ -56,7 +55,6 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const facts = await setUp(stage, players);
   await stage.hold(electionTimeout);
   const { leader, term } = await stage.until(() => findLeader(stage));
-  // This opens the leader's client session, without which it could append nothing while it is partitioned.
   stage.beginSubmit(leader, facts.pizza);
   const isCommitted = (): boolean => haveAllDecided(stage, facts.pizza);
   await fastForward(stage, isCommitted);

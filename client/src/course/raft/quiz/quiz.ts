@@ -11,7 +11,6 @@ import {
 } from '../../../activities/quiz/set-up.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
-import { textbookRaft } from '../../../protocols/raft/options.js';
 import { LogComparisonTable } from './LogComparisonTable.js';
 import { captureRequest, type RaftSituation } from './situation.js';
 import { text } from './text.js';
@@ -23,15 +22,16 @@ type Roles = {
 
 /** Raft as in the paper, with timeouts long enough that no timer fires during a case. */
 const options = {
-  ...textbookRaft,
+  // The cases need an entry of every term.
+  leaderNoOp: true,
   electionTimeoutMinMs: 30_000,
   electionTimeoutMaxMs: 60_000,
   heartbeatMs: 10_000,
 };
 
 /**
- * Starts Raft and holds a random number of elections, the last of which the first peer wins. Submits enough
- * commands that the client's session entry is too old to appear in a question.
+ * Starts Raft and holds a random number of elections, the last of which the first peer wins. Submits two
+ * commands in each term.
  */
 async function setUp(stage: Stage, nextValue: NextValue, random: RandomState): Promise<Roles> {
   const peers = await startWithPeers(stage, 'raft', options);

@@ -1,7 +1,7 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { yieldToEventLoop } from '../../../browser/event-loop.js';
 import { SimulatedRun } from '../../../cluster/simulated/simulated-run.js';
 import { createExampleNodes } from '../../../features/playground/example-nodes.js';
-import { textbookRaft } from '../../../protocols/raft/options.js';
 import { countdownSpeed } from '../election-timers.js';
 
 export const sampleSize = 40;
@@ -22,7 +22,7 @@ export async function sampleSplitVotes(electionTimeoutMaxMs: number): Promise<re
 
 /** Runs two of three nodes. Their timers start together, as they do after a leader's last heartbeat. */
 function countSplitVotes(electionTimeoutMaxMs: number, seed: number): number {
-  const options = { ...textbookRaft, electionTimeoutMaxMs };
+  const options = { ...getTextbookOptions('raft'), electionTimeoutMaxMs };
   // The speed determines the message delay, which must equal that of the run on screen.
   const { history, setup } = new SimulatedRun(
     { ...createExampleNodes(3), seed },

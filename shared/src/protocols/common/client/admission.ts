@@ -1,11 +1,20 @@
-import { type Index, maxQuotaMembers, type NodeId } from '../../../core/index.js';
+import {
+  type Index,
+  isRuleDisabled,
+  maxQuotaMembers,
+  type NodeId,
+  type SafetyRule,
+} from '../../../core/index.js';
 import { encodeAnswer } from '../../../store/index.js';
 import {
   type ClientRequest,
+  type ClientResponse,
   countCommands,
   maxRequestBytesPerMessage,
   maxRequestsPerMessage,
 } from './messages.js';
+import type { ClientOptions } from './options.js';
+import { findRecentResult, recordRecentWrites } from './recent-writes.js';
 import {
   countUnansweredRequests,
   type PendingRead,
@@ -104,6 +113,10 @@ export function selectRequestsWithinCapacity(
   return { taken: fresh.slice(0, taken), refused: fresh.slice(taken), isOverQuota };
 }
 
+type AdmissionOptions = Pick<ClientOptions, 'oneEntryPerCommand'> & {
+  readonly unsafeDisabledRules: readonly SafetyRule[];
+};
+
 const notFromLeader = encodeAnswer({
   kind: 'bad-command',
   why: 'only the leader may expire a session',
@@ -111,26 +124,29 @@ const notFromLeader = encodeAnswer({
 
 /**
  * Returns the writes and reads that the leader accepts from a client, and responds `busy` to those that do
- * not fit.
+ * not fit. A retry of a write in `recentWrites` gets the original result.
  *
  * Only the leader's own node may ask to expire an idle session. Another node's request may date from an
  * earlier leadership, and the session may be in use again.
  */
 export function acceptClientRequests(
-  step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
+  step: ServerResponseContext & {
+    readonly state: { readonly self: NodeId; readonly options: AdmissionOptions };
+  },
   open: UnansweredRequests,
   client: NodeId,
   received: readonly ClientRequest[],
   capacity: LeaderCapacity,
 ): { readonly writes: readonly ClientRequest[]; readonly reads: readonly PendingRead[] } {
   const isForeign = ({ mode }: ClientRequest): boolean => mode === 'claim' && client !== step.state.self;
-  const foreign = received.filter(isForeign);
-  const requests = foreign.length === 0 ? received : received.filter((request) => !isForeign(request));
-  sendClientResponses(
-    step,
-    client,
-    foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
-  );
+  const requests: ClientRequest[] = [];
+  const responses: ClientResponse[] = [];
+  for (const each of received) {
+    const result = isForeign(each) ? notFromLeader : findRecentResult(open.recentWrites, client, each);
+    if (result === null) requests.push(each);
+    else responses.push({ request: each.request, status: 'ok', result });
+  }
+  sendClientResponses(step, client, responses);
   const { taken, refused, isOverQuota } = selectRequestsWithinCapacity(open, client, requests, capacity);
   if (isOverQuota) step.effects.push({ type: 'quotaExceeded', client });
   sendClientResponses(
@@ -139,8 +155,11 @@ export function acceptClientRequests(
     refused.map(({ request }) => ({ request, status: 'busy' })),
   );
   const reads = taken.filter(({ mode }) => mode === 'read');
+  const writes = taken.filter(({ mode }) => mode !== 'read');
+  if (step.state.options.oneEntryPerCommand && !isRuleDisabled(step.state, 'deduplication'))
+    recordRecentWrites(open.recentWrites, client, writes);
   return {
-    writes: taken.filter(({ mode }) => mode !== 'read'),
+    writes,
     reads: reads.map(({ request, body }) => ({ client, request, operation: body })),
   };
 }

@@ -13,6 +13,7 @@ import {
   maxRequestBytesPerMessage,
   maxRequestsPerMessage,
 } from './messages.js';
+import { findRecentWrite, type RecentWrite } from './recent-writes.js';
 
 /** A client's write that is in the leader's log and has not been answered yet. */
 export type PendingWrite = {
@@ -39,6 +40,8 @@ export type ReadAwaitingStoreResult = {
 export type UnansweredRequests = {
   /** The pending writes, in index order. */
   readonly writes: PendingWrite[];
+  /** The latest writes, including answered ones. Empty unless the `oneEntryPerCommand` option is on. */
+  readonly recentWrites: RecentWrite[];
   /**
    * Reads that wait for the next round of heartbeats, with which the leader confirms that it is still the
    * leader.
@@ -143,6 +146,8 @@ export function respondToAppliedWrites(
     const write = writes[done];
     if (write?.index !== index) continue;
     done += 1;
+    const recent = findRecentWrite(open.recentWrites, write.client, write.request);
+    if (recent !== undefined) recent.result ??= result;
     answers.push({ client: write.client, response: { request: write.request, status: 'ok', result } });
   }
   writes.splice(0, done);

@@ -45,7 +45,7 @@ export function startCommand(
   }
   if (mode === 'write') updateSessionRenewalForCommand(step, operation);
   const added = enqueueRequest(step, request, mode, operation);
-  added.mayBatch = mayBatch && isBatchable(operation);
+  added.mayBatch = mayBatch && !state.options.oneEntryPerCommand && isBatchable(operation);
   added.deadlineAt = deadlineAt;
   scheduleRetryTimerNoLaterThan(step, deadlineAt);
   if (mode === 'localRead') sendLocalRead(step, added);

@@ -20,7 +20,16 @@ export type LeaderPendingRequests = UnansweredRequests & {
 };
 
 export function createLeaderPendingRequests(): LeaderPendingRequests {
-  return { writes: [], waiting: [], confirming: [], queries: [], readIndex: 0, readRound: 0, round: 0 };
+  return {
+    writes: [],
+    recentWrites: [],
+    waiting: [],
+    confirming: [],
+    queries: [],
+    readIndex: 0,
+    readRound: 0,
+    round: 0,
+  };
 }
 
 /**

@@ -28,7 +28,7 @@ export const attemptsBeforeReissue = 3;
 export function sendQueuedOperations(step: PbftClientStepContext): void {
   const { state } = step;
   if (state.options.readOnlyOptimisation) sendReads(step);
-  // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile are
+  // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile can be
   // combined into the next request.
   if (state.inFlight.some(({ request }) => request !== null)) return;
   const asked = takeNextOperations(state);
@@ -42,8 +42,9 @@ export function sendQueuedOperations(step: PbftClientStepContext): void {
 function takeNextOperations(state: ClientState): PendingOperation[] {
   const { waiting, session, options } = state;
   const taken: PendingOperation[] = [];
+  const maxOperations = options.oneEntryPerCommand ? 1 : maxOperationsPerRequest;
   let bytes = 0;
-  for (let at = 0; at < waiting.length && taken.length < maxOperationsPerRequest; ) {
+  for (let at = 0; at < waiting.length && taken.length < maxOperations; ) {
     const next = waiting[at];
     const isRead = next?.mode === 'read' && options.readOnlyOptimisation && next.sequence === 0;
     if (next === undefined || isRead || (next.mode !== 'openSession' && session === null)) {

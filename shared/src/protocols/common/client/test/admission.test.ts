@@ -5,7 +5,7 @@ import { acceptClientRequests, type LeaderCapacity, selectRequestsWithinCapacity
 import type { ClientResponses } from '../messages.js';
 import { recordPendingWrites, type UnansweredRequests } from '../responses.js';
 
-const none: UnansweredRequests = { writes: [], waiting: [], confirming: [], queries: [] };
+const none: UnansweredRequests = { writes: [], recentWrites: [], waiting: [], confirming: [], queries: [] };
 const capacity: LeaderCapacity = { maxPending: 64, writes: 64, bytes: 64, commitIndex: -1 };
 const body = new Uint8Array();
 const requestsOf = (mode: 'write' | 'read', count: number) =>
@@ -123,7 +123,15 @@ test('a leader does not count committed writes against a client’s limit of unc
 /** Submits three requests from `client` to leader `s1`: a request to expire a session, a write and a read. */
 function take(client: string, limits = capacity) {
   const effects: Effect<ClientResponses>[] = [];
-  const step = { state: { self: 's1', leader: 's1', appliedIndex: 0 }, effects };
+  const step = {
+    state: {
+      self: 's1',
+      options: { oneEntryPerCommand: false, unsafeDisabledRules: [] },
+      leader: 's1',
+      appliedIndex: 0,
+    },
+    effects,
+  };
   const requests = (['claim', 'write', 'read'] as const).map((mode, request) => ({ request, mode, body }));
   const { writes, reads } = acceptClientRequests(step, none, client, requests, limits);
   const responses = effects.flatMap((effect) => (effect.type === 'send' ? effect.message.responses : []));

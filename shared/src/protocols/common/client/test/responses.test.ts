@@ -23,6 +23,7 @@ function open(): UnansweredRequests {
       { index: 7, client: 'b', request: 2, bytes: 0, commands: 1 },
       { index: 8, client: 'a', request: 3, bytes: 0, commands: 1 },
     ],
+    recentWrites: [],
     waiting: [{ client: 'a', request: 4, operation }],
     confirming: [
       { client: 'b', request: 5, operation },
