@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { type Stores, useStores } from '../../stores/index.js';
+import { useStores } from '../../stores/index.js';
 import { getPresets } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
@@ -21,7 +21,6 @@ const maxValueButtons = 3;
 /** What the user can do with their own node or, while an earlier time is shown, the way back. */
 export function ActionBar() {
   const stores = useStores();
-  useSession(stores);
   const isNow = isShowingNow(stores);
   const bar = useRef<HTMLElement>(null);
   // The focused button disappears when the bar changes its content.
@@ -113,26 +112,4 @@ function OwnFaultButtons() {
       <Slot name="ownFault" props={{ member }} />
     </div>
   );
-}
-
-/**
- * Opens this tab's client session in advance, instead of with its first command.
- * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
- * commands at all.
- */
-function useSession({ cluster, commands, roster }: Stores<'cluster' | 'commands' | 'roster'>): void {
-  const run =
-    getProtocolKind(cluster) === 'log' && commands.sendDisabledReason() === null
-      ? getRunId(cluster)
-      : undefined;
-  useEffect(() => {
-    // A tab that has just been removed is no longer listed.
-    if (run === undefined || roster.self === undefined) return;
-    commands
-      .client()
-      .openSession()
-      .catch((cause: unknown) =>
-        console.warn('Could not open a session in advance; the first command will open it:', cause),
-      );
-  }, [cluster, run, roster.self?.id]);
 }
