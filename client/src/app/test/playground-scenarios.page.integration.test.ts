@@ -1,3 +1,4 @@
+import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';
@@ -10,9 +11,8 @@ import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
-import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { reducers } from '../../screens/reducers.js';
-import { createStores } from '../../stores/index.js';
+import { createStores, type Stores } from '../../stores/index.js';
 import { loadedReducers } from '../../stores/view-store.js';
 
 beforeEach(() => stubBrowser());
@@ -44,6 +44,49 @@ async function openStage(protocol: string, options?: Json) {
   return { stores, stage: new Stage(cluster, { advance, waitFor: (call) => cluster.waitFor(call) }) };
 }
 
+/** Returns the entries of a node's log as they are drawn, without their epochs. */
+function readLog(stores: Stores, node: string | undefined) {
+  const { actors, rows } = getPicture(stores);
+  const { length, getCell } = rows[actors.findIndex(({ id }) => id === node)] ?? expect.fail('no such node');
+  return Array.from({ length }, (_, i) =>
+    getCell(i + 1)
+      .text?.split(' ')
+      .at(-1),
+  );
+}
+
+function readLabels(stores: Stores): readonly string[] {
+  const picture = getPicture(stores);
+  return [picture.drawNodes().panel, picture.drawLogs()]
+    .flatMap((panel) => panel.draw({ x: 0, y: 0, width: 366, height: 320 }))
+    .flatMap((shape) => (shape.type === 'text' ? shape.text : []));
+}
+
+test.each([
+  ['raft', ['Append 1, tea', '1/3 copies', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
+  ['multi-paxos', ['Accept 1, tea', '1/3 accepted', 'Accepted 1, tea', 'holds the lease']],
+  ['zab', ['PROPOSAL 1, tea', '1/3 ACKs', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
+  ['pbft', ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '2/4 prepares', 'COMMIT 1, tea', '1/4 commits']],
+  ['paxos', ['Prepare 1', 'Promise 1', '1/3 promises', 'Accept 1, tea', 'Accepted 1, tea']],
+  ['gossip', ['Gossip, tea', 'sender', 'not delivered', 'delivered']],
+  ['reliable', ['Broadcast, tea']],
+  ['best-effort', ['Broadcast, tea']],
+])(
+  '%s: a phone shows each step of a command, and then its value at every node',
+  async (protocol, expected) => {
+    const { stage, stores } = await openStage(protocol);
+    const seen = new Set<string>();
+    await stage.sleep(2_000);
+    stores.commands.sendMessage('tea');
+    for (let frame = 0; frame < 60; frame += 1) {
+      await stage.sleep(100);
+      for (const label of readLabels(stores)) seen.add(label);
+    }
+    expect([...seen]).toEqual(expect.arrayContaining(expected));
+    await stage.until(() => getPicture(stores).actors.every(({ value }) => value === 'tea'));
+  },
+);
+
 test('Raft: the headline names all candidates of the same term', async () => {
   const { stage, stores } = await openStage('raft');
   const leader = await stage.untilLeader();
@@ -62,9 +105,7 @@ test('textbook Raft: the headline explains why a server that missed its removal 
   await stage.setFaults(createPartitionFaults(removed, rest, []));
   await stage.control((control, run) => control.reconfigure(rest, run));
   await stage.sleep(1_000);
-  expect(mergeLogs(stores.viewStore.now.value.narration, rest).commonPrefix.at(-1)).toMatchObject({
-    content: 'configuration',
-  });
+  expect(readLog(stores, rest[0]).at(-1)).toBe('config');
   await stage.setFaults([]);
   await stage.until(() => chooseHeadline(stores)?.why.includes('missed its removal'));
   expect(chooseHeadline(stores)?.why).toContain(stores.roster.nameOf(removed[0] ?? ''));
@@ -89,6 +130,9 @@ test.each(['raft', 'multi-paxos', 'zab'])(
     expect(getNarration().events.filter(({ kind }) => kind === 'overwritten')).toMatchObject([
       { node: stale, entry: { text: 'stale' } },
     ]);
+    expect(getPicture(stores).rows.map((row) => row.getCell(1).overwritten)).toEqual(
+      stage.status.voters.map((node) => (node === stale ? 'stale' : undefined)),
+    );
   },
 );
 
@@ -96,16 +140,13 @@ test.each([
   ['raft', ['no-op', 'session', 'pizza']],
   ['multi-paxos', ['session', 'pizza']],
   ['zab', ['session', 'pizza']],
-  ['pbft', ['session', 'pizza']],
-])('%s: the merged log identifies session entries and no-ops', async (protocol, expected) => {
+  ['pbft', ['⋯', 'pizza']],
+])('%s: the drawn log identifies session entries and no-ops', async (protocol, expected) => {
   const { stage, stores } = await openStage(protocol, protocol === 'pbft' ? {} : { eagerSessions: true });
   await stage.setSpeed(1);
   await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
   await stage.sleep(1_000);
-  const { commonPrefix } = mergeLogs(stores.viewStore.now.value.narration, stage.status.voters);
-  expect(commonPrefix.map((each) => (each.kind === 'command' ? each.entry.text : each.content))).toEqual(
-    expected,
-  );
+  expect(readLog(stores, stage.status.voters[0])).toEqual(expected);
 });
 
 test.each(listProtocolNames('log'))(
@@ -121,7 +162,7 @@ test.each(listProtocolNames('log'))(
   },
 );
 
-test('Multi-Paxos: the merged log identifies the no-op that fills a gap', async () => {
+test('Multi-Paxos: the drawn log identifies the no-op that fills a gap', async () => {
   const { stage, stores } = await openStage('multi-paxos', {});
   await stage.setSpeed(1);
   const leader = await stage.untilLeader();
@@ -137,9 +178,7 @@ test('Multi-Paxos: the merged log identifies the no-op that fills a gap', async 
   await stage.crash(leader);
   await stage.untilLeader(rest);
   await stage.sleep(1_000);
-  const { commonPrefix } = mergeLogs(stores.viewStore.now.value.narration, rest);
-  const labels = commonPrefix.map((each) => (each.kind === 'command' ? each.entry.text : each.content));
-  expect(labels).toEqual(['session', 'pizza', 'no-op', 'soup']);
+  expect(readLog(stores, rest[0])).toEqual(['session', 'pizza', 'no-op', 'soup']);
 });
 
 test('Paxos: the label of a proposer in phase 1 shows its value', async () => {
@@ -149,7 +188,8 @@ test('Paxos: the label of a proposer in phase 1 shows its value', async () => {
     stage.beginSubmit(proposer, 'tea'),
   );
   await stage.sleep(500);
-  expect(getClusterMembers(stores).map(describeMemberState)).toContainEqual(
-    expect.stringMatching(/^1 of 3 promises · wants tea/),
-  );
+  expect(getPicture(stores).actors[0]).toMatchObject({
+    role: { text: 'wants tea' },
+    status: { text: '1/3 promises' },
+  });
 });

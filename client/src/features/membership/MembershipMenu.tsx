@@ -3,7 +3,6 @@ import type { Member } from '../../model/membership/member.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { rotateVoters } from '../../model/membership/voters.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { type Member } from '../../screens/members.js';
 import { useStores } from '../../stores/index.js';
 import { Submenu } from '../../ui/Menu.js';
 import {

@@ -31,7 +31,7 @@ export const figureLabels: typeof labelsText.value = {
     outputs: '출력',
   },
   paxosColumns: ['약속', '수락', '학습'],
-  wants: (value) => `${value} 제안 대기`,
+  wants: (value) => `${value} 제안 중`,
   lacks: (sequence) => `${sequence}번 대기 중`,
   holdsLease: '리스 보유',
   grantedLease: '리스 승인',

@@ -15,9 +15,8 @@ import { paxosText } from './text.js';
 export const paxosFigure: ProtocolFigure = {
   describeNode(node, run) {
     const { accepted, chosen } = getPaxosNodeState(node.observation);
-    const { role, epoch } = describeRole(node, run);
     return {
-      ...(node.observation.votes === undefined ? { role } : { role: paxosText.value.roles.proposer, epoch }),
+      role: describePaxosRole(node, run),
       value: (chosen ?? accepted?.value)?.text,
       isTentative: chosen === null,
       status: chosen === null ? describeProgress(node, run) : undefined,
@@ -57,14 +56,23 @@ export const paxosFigure: ProtocolFigure = {
   isLeaderless: true,
 };
 
-function describeProgress(node: ReportedNode, { quorum }: DrawnRun): Detail | undefined {
+/** Until phase 2, no message carries a proposer's value, so its role names it. */
+function describePaxosRole(node: ReportedNode, run: DrawnRun): string {
   const {
     role,
+    commitIndex,
     detail: { wanted },
   } = node.observation;
+  if (role === 'proposing') return paxosText.value.roles.proposer;
+  return typeof wanted === 'string' && commitIndex === 0
+    ? labelsText.value.wants(wanted)
+    : describeRole(node, run).role;
+}
+
+function describeProgress(node: ReportedNode, { quorum }: DrawnRun): Detail | undefined {
+  const { role } = node.observation;
   const votes = countVotes(node);
-  if (votes === undefined)
-    return typeof wanted === 'string' ? { text: labelsText.value.wants(wanted) } : undefined;
+  if (votes === undefined) return undefined;
   // If some voters only propose, the quorum is smaller than a majority of all voters.
   const needed = Math.min(quorum.needed, getPaxosNodeState(node.observation).quorum);
   return countTowardsQuorum(role === 'preparing' ? 'promises' : 'accepts', votes, needed);

@@ -21,7 +21,6 @@ import {
 } from '../cluster/inspector/node-actions.js';
 import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
-import { type Member } from '../members.js';
 import { ValueLabel } from './ActionBar.js';
 import { type Action, ActionButton } from './action.js';
 import { actionText } from './action.text.js';
