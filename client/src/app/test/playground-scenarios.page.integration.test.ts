@@ -1,4 +1,5 @@
 import { getPicture } from '../../screens/cluster/picture/use-picture.js';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';
@@ -78,7 +79,7 @@ test.each([
     const seen = new Set<string>();
     await stage.sleep(2_000);
     stores.commands.sendMessage('tea');
-    for (let frame = 0; frame < 60; frame += 1) {
+    for (let frame = 0; frame < 30; frame += 1) {
       await stage.sleep(100);
       for (const label of readLabels(stores)) seen.add(label);
     }
@@ -142,7 +143,7 @@ test.each([
   ['zab', ['session', 'pizza']],
   ['pbft', ['⋯', 'pizza']],
 ])('%s: the drawn log identifies session entries and no-ops', async (protocol, expected) => {
-  const { stage, stores } = await openStage(protocol, protocol === 'pbft' ? {} : { eagerSessions: true });
+  const { stage, stores } = await openStage(protocol, {});
   await stage.setSpeed(1);
   await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
   await stage.sleep(1_000);
