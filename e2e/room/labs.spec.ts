@@ -95,7 +95,7 @@ test('two remaining members each play in a simulation, and move on together @ful
   for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
     await page.getByRole('button', { name }).click();
   await expect(locateOwnRow(page)).toContainText('tea');
-  for (const name of [/^Kim$/, /^Crash$/, 'Next round', 'Continue without waiting'])
+  for (const name of [/^Kim$/, 'Close my tab', 'Next round', 'Continue without waiting'])
     await page.getByRole('button', { name }).click();
   for (const each of group.openPages)
     await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();

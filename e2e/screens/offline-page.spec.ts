@@ -340,7 +340,7 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
     /Nothing$/,
     'Start round',
     /^Broadcast/,
-    /^Crash$/,
+    'Close my tab',
     'Try again',
     /^Broadcast/,
     /^Jun$/,
@@ -348,7 +348,8 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
   ])
     await page.getByRole('button', { name }).click();
   await expect(locateOwnRow(page)).toContainText('tea');
-  for (const name of [/^Ada$/, /^Crash$/, 'Next round']) await page.getByRole('button', { name }).click();
+  for (const name of [/^Ada$/, 'Close my tab', 'Next round'])
+    await page.getByRole('button', { name }).click();
   await expect(page).toHaveURL(/round=2/);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();

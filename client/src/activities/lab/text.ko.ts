@@ -37,8 +37,8 @@ export const labs: typeof labsText.value = {
   howToReturn: (address) =>
     `탭을 닫은 뒤에는 이 브라우저에서 ${address} 주소를 열고 내 이름을 누르면 돌아옵니다.`,
   mayReturn: (names) => `${names} 님은 이제 돌아와도 됩니다.`,
-  crash: '다운시키기',
-  restartNode: '내 노드 재시작',
+  ownNode: { crash: '다운시키기', restart: '내 노드 재시작' },
+  simulatedTab: { crash: '내 탭 닫기', restart: '내 탭 다시 열기' },
   done: '이미 했습니다.',
   hint: '힌트',
   seeMenu: '⋯ 메뉴에서 다시 시작할 수 있습니다.',

@@ -39,8 +39,8 @@ export const labsText = defineText('labs', {
   howToReturn: (address: string) =>
     `To come back after closing this tab, open ${address} in this browser and press your name.`,
   mayReturn: (names: string) => `${names} can come back now.`,
-  crash: 'Crash',
-  restartNode: 'Restart my node',
+  ownNode: { crash: 'Crash', restart: 'Restart my node' },
+  simulatedTab: { crash: 'Close my tab', restart: 'Reopen my tab' },
   done: 'You have already done this.',
   hint: 'Hint',
   seeMenu: 'You can restart from the ⋯ menu.',

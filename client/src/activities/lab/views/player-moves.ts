@@ -9,11 +9,12 @@ export type PlayerMove = LabMove & { readonly isDone?: boolean };
 
 /** Returns a player's moves in the current step, including the crash and the restart of their node. */
 export function listPlayerMoves(driver: LabDriver, player: string): readonly PlayerMove[] {
-  const text = labsText.value;
+  // The instructions speak of tabs, and a learner who is alone must not close the real one.
+  const labels = labsText.value[driver.cluster.hasSharedClock ? 'simulatedTab' : 'ownNode'];
   const { context } = driver;
   const control = requireControl(driver.cluster);
   if (!context.stage.isUp(player))
-    return [{ name: 'restart', label: text.restartNode, play: () => control.restart(player) }];
+    return [{ name: 'restart', label: labels.restart, play: () => control.restart(player) }];
   const moves = driver.listMoves(player).map((move) => ({
     ...move,
     // A reload loses a pending request, so an overdue move can be repeated.
@@ -21,7 +22,7 @@ export function listPlayerMoves(driver: LabDriver, player: string): readonly Pla
       driver.awaited.value === null && move.answer !== undefined && move.answer === context.answers[player],
   }));
   return driver.playableStep?.mayClose?.(context, player) === true
-    ? [...moves, { name: 'crash', label: text.crash, play: () => control.crash(player) }]
+    ? [...moves, { name: 'crash', label: labels.crash, play: () => control.crash(player) }]
     : moves;
 }
 

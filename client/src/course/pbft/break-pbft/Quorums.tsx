@@ -9,6 +9,8 @@ import { fontSize } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { useRoster, useStores } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
+import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { Tabs } from '../../../ui/Tabs.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
 import { text } from './text.js';
 import './break-pbft.css';
@@ -67,8 +69,25 @@ export function QuorumPicker({ facts, self, onAnswer }: RoundViewProps) {
   );
 }
 
-/** Draws the best attack of one Byzantine replica beside that of two. */
+/** Draws the best attack of one Byzantine replica beside that of two. A phone shows one at a time. */
 export function QuorumComparison({ facts }: RoundViewProps) {
+  const [shown, show] = useState<'1' | '2'>('1');
+  const { quorums, suppose } = text.value.figure;
+  if (useIsNarrow())
+    return (
+      <div class="quorum-comparison tabbed">
+        <Tabs
+          label={quorums}
+          of={[
+            ['1', suppose(1)],
+            ['2', suppose(2)],
+          ]}
+          shown={shown}
+          show={show}
+        />
+        <BestAttack facts={facts} count={shown === '1' ? 1 : 2} />
+      </div>
+    );
   return (
     <div class="quorum-comparison">
       <BestAttack facts={facts} count={1} />
