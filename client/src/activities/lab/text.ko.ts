@@ -33,6 +33,7 @@ export const labs: typeof labsText.value = {
   broadcast: (value) => `${value} 브로드캐스트`,
   cut: '내 링크 끊기',
   reconnect: '내 링크 복구',
+  goal: (goal) => `목표: ${goal}`,
   yourTurn: '내 차례',
   howToReturn: (address) =>
     `탭을 닫은 뒤에는 이 브라우저에서 ${address} 주소를 열고 내 이름을 누르면 돌아옵니다.`,

@@ -35,6 +35,7 @@ export const labsText = defineText('labs', {
   broadcast: (value: string) => `Broadcast ${value}`,
   cut: 'Cut my links',
   reconnect: 'Restore my links',
+  goal: (goal: string) => `Goal: ${goal}`,
   yourTurn: 'Your turn',
   howToReturn: (address: string) =>
     `To come back after closing this tab, open ${address} in this browser and press your name.`,

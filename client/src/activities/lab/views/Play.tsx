@@ -36,7 +36,7 @@ export function Play({ view }: LabViewProps) {
   const turn = self === null ? undefined : findTurn(stepText, moves, roster.nameOf(self));
   const instruction = turn ?? stepText.body;
   const isLive = step.View === undefined;
-  const status = findStatus(view, moves) ?? (isLive ? round.text().goal : undefined);
+  const status = findStatus(view, moves) ?? (isLive ? text.goal(round.text().goal) : undefined);
   return (
     <RoundScreen
       view={view}

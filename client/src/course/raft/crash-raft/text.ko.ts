@@ -212,7 +212,7 @@ export const crashRaftLab: typeof text.value = {
     },
     steps: {
       closeAll: ({ pizza }) => ({
-        body: '모든 노드가 한 번씩 다운될 때까지 메시지는 보류됩니다. 로그는 디스크에 남은 내용입니다.',
+        body: '모든 노드가 한 번씩 다운될 때까지 메시지는 보류됩니다.',
         turns: {
           crash: `${appendKoreanParticle(pizza, '이/가')} 커밋되었습니다. 탭을 닫았다가 다시 여세요.`,
           restart: '내 노드가 다운되었습니다. 재시작하세요.',

@@ -226,7 +226,7 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       closeAll: ({ pizza }: RaftFacts) => ({
-        body: 'Messages are held until every node has crashed once. The logs show what is on disk.',
+        body: 'Messages are held until every node has crashed once.',
         turns: {
           crash: `${pizza} is committed. Close your tab, and then reopen it.`,
           restart: 'Your node has crashed. Restart it.',
