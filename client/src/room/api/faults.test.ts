@@ -21,6 +21,7 @@ beforeEach(() => {
   changes = [];
   byzantine = [];
   const room = {
+    self: a,
     page: createFakePageEnvironment(),
     canControl: true,
     document: { ...createRoomDocument('maple-otter-42', a, 1), runs: [run] },
