@@ -3,7 +3,13 @@ import { type ByzantineStrategy, byzantineStrategies } from '../../shared/src/fa
 import { broadcast, getDeliveredMessages } from '../support/broadcasts.js';
 import { closeConnectionBetween, getDtlsFingerprints, recordConnections } from '../support/connections.js';
 import { reducedMotionOptions, test } from '../support/live.js';
-import { chooseScenario, openNodeInspector, openPanel } from '../support/screens/cluster-view.js';
+import {
+  chooseFromNodeMenu,
+  openNodeInspector,
+  openPanel,
+  showCluster,
+  showRoom,
+} from '../support/screens/cluster-view.js';
 import {
   getHostTab,
   getItemOrThrow,
@@ -148,7 +154,7 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
 
   // The host has selected no protocol since the reload, so the lobby preselects the one that ran last.
   await getHostTab(tabs).page.evaluate(() => window.quorate.stop());
-  await getHostTab(tabs).page.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(getHostTab(tabs).page);
   await expect(getHostTab(tabs).page.getByRole('combobox', { name: 'Choose a protocol' })).toHaveValue(
     'pbft',
   );
@@ -226,7 +232,6 @@ test("a student can start, reveal and stop their own node's Byzantine behaviour 
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
   await start(voters);
   const { page } = getItemOrThrow(tabs, 1);
-  await page.getByRole('button', { name: 'My node' }).click();
   await page.getByRole('button', { name: 'Choose…' }).click();
   await page.getByRole('button', { name: /^Equivocate/ }).click();
   await expect(page.getByText('Equivocate. This is still secret.')).toBeVisible();
@@ -251,8 +256,8 @@ test('a secretly Byzantine node stays Byzantine when the primary is isolated fro
   const [, jun = ''] = voters;
   await makeByzantine({ node: jun, strategy: 'replay' });
   const { page } = getHostTab(tabs);
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await chooseScenario(page, 'Isolate the primary');
+  await showCluster(page);
+  await chooseFromNodeMenu(page, 'ada', /^Cut/);
   await openNodeInspector(page, 'ada');
   await expect(page.locator('.active-faults li')).toHaveCount(1);
   expect(await getHostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');

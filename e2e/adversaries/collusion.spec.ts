@@ -66,8 +66,8 @@ test('the projector view shows an agreement violation when two students make the
   await expectViolation(laptop);
   for (const page of [ana, ben, cho])
     await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeVisible();
-  await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
-  await expect(ana.getByText('Your command kimbap is committed.')).toBeVisible();
+  await ana.getByRole('button', { name: 'tea', exact: true }).click();
+  await expect(ana.getByText('Your command tea is committed.')).toBeVisible();
   await projector.reload();
   await waitForJoin(projector);
   await expectViolation(projector);

@@ -4,7 +4,7 @@ import { encodeFrame, encodeValue, type Frame, frameVersion, maxFrameBytes } fro
 import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
 import { HostileTab } from '../support/hostile.js';
 import { test } from '../support/live.js';
-import { selectPanel } from '../support/screens/cluster-view.js';
+import { openPanel, showCluster } from '../support/screens/cluster-view.js';
 import { getHostTab, openRoom, startRaft, type Tab, waitForFullMesh } from '../support/tabs.js';
 
 const hugeNumber = Number.MAX_SAFE_INTEGER;
@@ -81,7 +81,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
   await startRaft(tabs);
   const { run } = await correct.status();
   const node = await eve.tab.id();
-  await correct.page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await showCluster(correct.page);
   const envelope = {
     node,
     incarnation: 1,
@@ -108,7 +108,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     null,
     { ...envelope, seq: 5, type: 'note', code: 'still-shown', data: {} },
   ];
-  await selectPanel(correct.page, 'Events');
+  await openPanel(correct.page, 'Messages');
   await expect(async () => {
     // Retry, because trace events are ignored between one response and the next request.
     await eve.sendTrace(events);

@@ -158,7 +158,7 @@ test('a node loses no data when IndexedDB transactions abort, as they do when a 
   address.hostname = insecureHostname;
   const { page } = await openTab(context, address.href);
   await page.evaluate(() => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }));
-  await page.getByRole('button', { name: 'My node' }).click();
+  await page.getByLabel('Menu', { exact: true }).click();
   await expect(page.getByText('Keep this screen on')).toBeVisible();
   const put = (value: number) =>
     page.evaluate((written) => window.quorate.submit({ op: 'put', path: '/a', value: written }), value);

@@ -47,8 +47,7 @@ test('WebKit opens a room at phone size and is the same node with the same disk 
     await safari.run(() => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }));
     await safari.run(() => window.quorate.submit({ op: 'put', path: '/a', value: 1 }));
     const before = await safari.run(applied);
-    await safari.press('My node');
-    await expect.poll(() => safari.run(heading)).toBe('Teacher');
+    await expect.poll(() => safari.run(() => document.title)).toBe('Teacher · leader');
     expect(await safari.run(size)).toEqual(phone);
 
     await safari.reload();

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { insecureHostnameArg } from '../support/harness.js';
 import { reducedMotionOptions, test } from '../support/live.js';
+import { getActionBar } from '../support/screens/cluster-view.js';
 import { openTab, type Tab, waitForJoin } from '../support/tabs.js';
 import { injectApiFailure } from './api-failures.js';
 
@@ -74,7 +75,7 @@ test('without OPFS, a reloaded host is the same node with the same data', async 
   const id = await tab.id();
   await writeValue(tab);
   await tab.page.reload();
-  await expect(tab.page.getByRole('button', { name: 'Cluster', exact: true })).toBeVisible();
+  await expect(getActionBar(tab.page)).toBeVisible();
   expect(await tab.id()).toBe(id);
   expect(await tab.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 7 });
 });

@@ -1,7 +1,8 @@
 import { expect } from '@playwright/test';
 import { closeOneConnection, countConnections, recordConnections } from '../support/connections.js';
 import { test } from '../support/live.js';
-import { chooseScenario, openScenarios } from '../support/screens/cluster-view.js';
+import { showRoom } from '../support/screens/cluster-view.js';
+import { openNetworkDialog } from '../support/screens/lobby.js';
 import { startServer } from '../support/server.js';
 import {
   getHostTab,
@@ -52,7 +53,8 @@ test("while the server's signaling is stopped, the cluster keeps working but new
   await startRaft(tabs);
   expect(await getItemOrThrow(tabs, 1).errorCodeOf('quorate.stopSignaling()')).toBe('not-host');
   const stop = getHostTab(tabs).page.getByRole('button', { name: 'Disconnect server' });
-  await openScenarios(getHostTab(tabs).page);
+  await showRoom(getHostTab(tabs).page);
+  await openNetworkDialog(getHostTab(tabs).page);
   await stop.click();
   for (const tab of tabs) {
     await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', signalingEnabled: false });
@@ -78,7 +80,7 @@ test("while the server's signaling is stopped, the cluster keeps working but new
   await expect(applicant.getByRole('heading', { name: 'Waiting for the host' })).toBeVisible();
 
   expect(await getItemOrThrow(tabs, 1).errorCodeOf('quorate.resumeSignaling()')).toBe('not-host');
-  await chooseScenario(getHostTab(tabs).page, 'Reconnect server');
+  await getHostTab(tabs).page.getByRole('button', { name: 'Reconnect server' }).click();
   const newcomer = await waitForJoin(applicant);
   await waitForFullMesh([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])

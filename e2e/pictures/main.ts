@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
 import { repositoryRoot } from '../support/root.js';
-import { chooseScenario, getResumeButton } from '../support/screens/cluster-view.js';
+import { getResumeButton, partitionLeader } from '../support/screens/cluster-view.js';
 import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lesson-player.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotDemoCases } from './cases.js';
@@ -43,7 +43,7 @@ const browser = await chromium.launch(browserOptions());
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
   await openSimulatedRoom(server, page, `tabs=9&voters=5&textbook=1&slow=20&commands=0&${query}`);
-  await page.locator('.headline h1, .my-node').first().waitFor();
+  await page.locator('.headline h1').first().waitFor();
   await submitValue(page, 1, 'kimbap');
   await submitValue(page, 3, 'tea');
   await page.waitForTimeout(7_000);
@@ -95,7 +95,7 @@ async function recordElection(): Promise<void> {
 /** Takes a screenshot of a partition that leaves the leader in the minority, with one write on each side. */
 async function screenshotPartition(): Promise<void> {
   const page = await open(laptop, 'light', '');
-  await chooseScenario(page, 'Partition the leader into a minority');
+  await partitionLeader(page);
   await submitValue(page, 0, 'pizza');
   await submitValue(page, 4, 'bulgogi');
   if (await page.evaluate(isPaused)) await getResumeButton(page).click();

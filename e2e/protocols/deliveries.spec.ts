@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
-import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
+import { chooseFromNodeMenu, openPanel, showRoom, typeCommand } from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import { getHostTab, getItemOrThrow } from '../support/tabs.js';
@@ -14,7 +14,7 @@ test.beforeEach(() => room.reset());
 /** Selects a protocol in the host's lobby and starts it with all four tabs. */
 async function startFromLobby(name: string): Promise<Page> {
   const { page } = getHostTab(tabs);
-  await page.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(page);
   await selectProtocol(page, name);
   for (const tab of (await getHostTab(tabs).room()).tabs) await setVoter(page, tab.name, true);
   await page.getByRole('button', { name: `Start ${name}` }).click();
@@ -29,19 +29,14 @@ function column(page: Page, name: string): Promise<string[]> {
   return panel.locator('ol .delivery > .clip').allInnerTexts();
 }
 
-async function sendMessage(page: Page, text: string): Promise<void> {
-  await page.getByPlaceholder('Hello everyone').fill(text);
-  await page.getByRole('button', { name: 'Submit', exact: true }).click();
-}
-
 test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
   const page = await startFromLobby('Best-effort broadcast');
-  await sendMessage(page, 'good morning');
+  await typeCommand(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
     await expect.poll(() => column(page, name)).toEqual(['good morning']);
   await expect(page.getByText('same on every node')).toBeVisible();
-  await chooseScenario(page, 'Crash sender mid-broadcast');
-  await expect(page.getByRole('button', { name: 'Heal all' })).toBeVisible();
+  await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   await expect(page.getByText('1 delivery missing')).toBeVisible();
   const lacking = page.locator('.delivery-column ul');
   await expect(lacking).toHaveCount(1);
@@ -50,8 +45,8 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
 
 test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
   const page = await startFromLobby('Reliable broadcast');
-  await chooseScenario(page, 'Crash sender mid-broadcast');
-  await expect(page.getByRole('button', { name: 'Heal all' })).toBeVisible();
+  await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   // The run pauses automatically while a node lacks the message.
   const resumeIfPaused = async (): Promise<void> => {
     const { paused } = await page.evaluate(() => window.quorate.status());
@@ -88,7 +83,7 @@ test('broadcasts through Raft appear in the same order on every node, without du
   await Promise.all(
     tabs.slice(1).map((tab, i) => tab.page.evaluate((text) => window.quorate.broadcast(text), `word ${i}`)),
   );
-  await selectPanel(page, 'Deliveries');
+  await openPanel(page, 'Logs');
   await expect.poll(async () => (await column(page, 'ada')).length).toBe(4);
   const order = await column(page, 'ada');
   expect(order).toContain('good morning');

@@ -1,7 +1,7 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import type { ChosenValue } from '../../client/src/api/types.js';
 import { reducedMotionOptions, test } from '../support/live.js';
-import { openPanel, selectPanel } from '../support/screens/cluster-view.js';
+import { openPanel, showCluster, typeCommand } from '../support/screens/cluster-view.js';
 import { getHostTab, getItemOrThrow, openRoom, type Tab } from '../support/tabs.js';
 
 let context: BrowserContext;
@@ -41,14 +41,13 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   expect(await away.errorCodeOf("quorate.broadcast('x')")).toBe('unsupported');
 
   const { page } = getHostTab(tabs);
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await showCluster(page);
   const panel = page.getByRole('region', { name: 'Ballots' });
   await expect(panel.getByRole('status')).toHaveText(
     /^.+’s “value \d” is chosen\. Every running node has learned it\.$/,
   );
-  await page.getByPlaceholder('pizza').fill('something else');
-  await page.getByRole('button', { name: 'Submit', exact: true }).click();
-  const answer = page.getByRole('status').filter({ hasText: 'No other value can be chosen now.' });
+  await typeCommand(page, 'something else');
+  const answer = page.getByRole('heading', { level: 1 });
   await expect(answer).toHaveText(/^(\w+’s )?“value \d” is chosen[.,]/);
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });
@@ -71,7 +70,7 @@ test('an equivocating proposer gets two values chosen, and correct nodes detect 
   await openPanel(page, 'Safety');
   const broken = page.getByRole('region', { name: 'Safety' }).getByRole('listitem');
   await expect(broken.filter({ hasText: 'One value chosen (violated)' })).toBeVisible();
-  await selectPanel(page, 'Acceptors');
+  await openPanel(page, 'Logs');
   await expect(page.getByRole('region', { name: 'Ballots' }).getByRole('status')).toHaveText(
     /^Nodes have learned two different values/,
   );

@@ -1,7 +1,7 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
 import { getTextbookOptions } from '@quorate/shared/manifest';
 import { reducedMotionOptions, test } from '../support/live.js';
-import { openPanel, selectPanel } from '../support/screens/cluster-view.js';
+import { openPanel } from '../support/screens/cluster-view.js';
 import {
   generousRaftTimeouts,
   getHostTab,
@@ -130,7 +130,7 @@ test('when two of four PBFT replicas collude, each correct tab shows the safety 
   const { page } = getItemOrThrow(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
-  await selectPanel(page, 'Logs by node');
+  await openPanel(page, 'Logs');
   // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
   const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.divergent').first();
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);

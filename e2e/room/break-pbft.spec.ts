@@ -1,6 +1,7 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { getSolution } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { LabTabs, openLab } from '../support/screens/labs.js';
 import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
 
@@ -128,8 +129,7 @@ test('two replicas that are played by hand violate agreement in the playground @
   await page.goto(`${server.url}/playground/?tabs=4`);
   await page.waitForFunction(() => window.quorate !== undefined);
   await page.evaluate(() => window.quorate.start({ protocol: 'pbft' }));
-  await page.getByText('Scenarios', { exact: true }).click();
-  await page.getByRole('button', { name: 'Play a Byzantine node…' }).click();
+  await chooseFromTopBarMenu(page, 'Play a Byzantine node…');
   await page.getByRole('button', { name: 'Play both' }).click();
   for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
     await splitVotes(page, phase);

@@ -3,6 +3,7 @@ import type { Json } from '../../client/src/api/types.js';
 import { broadcast, expectDelivered } from '../support/broadcasts.js';
 import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
+import { showRoom } from '../support/screens/cluster-view.js';
 import { advanceTo, chooseFromLessonMenu, pickLesson, requireLesson } from '../support/screens/lessons.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
@@ -78,7 +79,6 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   const student = getItemOrThrow(getOtherTabs(tabs, primary), 5);
   const correct = tabs.filter((tab) => tab !== primary && tab !== student);
   const [byzantineNode, { epoch }] = [await student.id(), await primary.status()];
-  await student.page.getByRole('button', { name: 'My node', exact: true }).click();
   await student.page.getByRole('button', { name: 'Choose…' }).click();
   await student.page.getByRole('button', { name: /^Equivocate/ }).click();
   await expect(student.page.getByText('Equivocate. This is still secret.')).toBeVisible();
@@ -170,7 +170,7 @@ test('two groups keep separate stores, and one commits while the other is paused
 
 test('in a lesson, a student closes the leader’s tab and the class predicts the result in a poll @quick', async () => {
   const { page: teacher } = room.host;
-  await teacher.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(teacher);
   await pickLesson(teacher, requireLesson('election-restriction'));
   await advanceTo(teacher, 1);
   const leader = room.tabOf((await room.host.status()).voters[0]);

@@ -9,6 +9,7 @@ import {
 } from '../../client/src/room/document/signed.js';
 import { HostileTab } from '../support/hostile.js';
 import { test } from '../support/live.js';
+import { getActionBar, showRoom } from '../support/screens/cluster-view.js';
 import { openNetworkDialog, openParticipant, openSettings } from '../support/screens/lobby.js';
 import {
   getHostTab,
@@ -46,7 +47,7 @@ test.describe('the host', () => {
     const address = ada.page.url();
     await startRaft(tabs);
     expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
-    await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
+    await showRoom(ada.page);
     await openParticipant(ada.page, 'jun');
     await ada.page.getByRole('button', { name: 'Make co-host' }).click();
     await expect.poll(async () => (await jun.room()).coHost).toBe(true);
@@ -87,15 +88,12 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   await startRaft([...tabs, eve.tab]);
   const adaId = await ada.id();
 
-  await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(ada.page);
   await openSettings(ada.page);
   await ada.page.getByRole('radio', { name: 'only submit commands' }).click();
   await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
   expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
-  await eve.page.getByRole('button', { name: 'My node' }).click();
-  await expect(
-    eve.page.getByText('The host does not allow students to crash their nodes.').first(),
-  ).toBeVisible();
+  await expect(getActionBar(eve.page)).toBeVisible();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toBeHidden();
   // Bypass the sender's own check: the receiving tab must check the permission too.
   const permit = { type: 'change', change: { kind: 'setStudentPermissions', permissions: 'everything' } };
@@ -219,7 +217,7 @@ test('a room that the host has ended stays ended for all tabs, including those t
   await startRaft(tabs);
   const addressOfMia = mia.page.url();
   await mia.close();
-  await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(ada.page);
   await openSettings(ada.page);
   await ada.page.getByRole('button', { name: 'End the room…' }).click();
   await ada.page.getByRole('button', { name: 'End room' }).click();

@@ -47,7 +47,7 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   await press(teacher, 'Start: Raft');
   const rows = teacher.locator('.group-row');
   await expect(rows).toHaveText([/Leader (Ada|Jun|Kim)/, /Leader (Lea|Oto|Sam)/], { timeout: 60_000 });
-  await expect(ada.getByRole('navigation', { name: 'Group 1' })).toBeVisible();
+  await expect(ada.getByLabel('Protocol: Raft')).toBeVisible();
   await expect(ada.getByRole('button', { name: 'Room', exact: true })).toBeHidden();
 
   await press(ada, /^Pause/);
@@ -56,7 +56,7 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   const { run } = await new Tab(lea).status();
   await ada.evaluate(() => window.quorate.stop());
   await expect(rows.first()).toContainText('Stopped for');
-  await press(ada, 'Restart cluster');
+  await press(ada, 'Start a new run');
   await expect(rows.first()).toContainText('Leader', { timeout: 60_000 });
   expect((await new Tab(lea).status()).run).toBe(run);
 

@@ -263,10 +263,11 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
     teacher,
     Object.values(paxos.lesson.steps).findIndex(({ answer }) => answer !== undefined) + 1,
   );
-  await expect(teacher.getByRole('banner')).toContainText('2 proposers · 3 acceptors');
   await student.locator('.lesson-poll').getByRole('button').last().click();
   await expect(teacher.getByText('1 of 4 answered')).toBeVisible();
-  const recording = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save recording'));
+  const recording = await readDownload(teacher, () =>
+    chooseFromTopBarMenu(teacher, 'Save this run', 'Save recording'),
+  );
   for (const tab of tabs) expect(recording).toContain(`"node":"${await tab.id()}"`);
   await chooseFromLessonMenu(teacher, 'Leave the lesson');
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
-import { chooseScenario } from '../support/screens/cluster-view.js';
+import { crashLeader, showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
@@ -48,7 +48,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await expectLeaderHeadline(page);
   const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
 
-  await press(page, 'New poll…');
+  await chooseFromTopBarMenu(page, 'New poll…');
   await page.getByLabel('Your question').fill('Who is the next leader?');
   await page.getByLabel('Option A').fill('The oldest node');
   await page.getByLabel('Option B').fill('Any node');
@@ -72,24 +72,23 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await press(page, 'Done');
 
   // The projector view follows the host's replay.
-  await chooseScenario(page, 'Crash the leader');
+  await crashLeader(page);
   await expect(headingOf(page)).toHaveText(crashed);
   await expectLeaderHeadline(page);
   await press(page, 'Replay slowly');
   // The replay of a long election shows only its end.
   await expect(headingOf(projector.page)).toHaveText(crashed);
-  for (const each of students)
-    await expect(each.page.getByText('The projector is showing the past.')).toBeVisible();
+  for (const each of students) await expect(each.page.getByRole('banner').getByText('paused')).toBeVisible();
   await press(page, 'Back to now', true);
   await expectLeaderHeadline(projector.page);
 
   // It also follows a co-host's phone that acts as a remote control.
   const remote = first;
-  await press(page, 'Room', true);
+  await showRoom(page);
   await openParticipant(page, getItemOrThrow(names, 1));
   await press(page, 'Make co-host');
-  await press(page, 'Cluster', true);
-  await press(remote, 'Cluster', true);
+  await showCluster(page);
+  await showCluster(remote);
   // Retry, because the phone learns of its new permission a moment later.
   await expect(async () => {
     await press(remote, `${oldLeader} crashed`, true);
@@ -109,7 +108,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
 
   // A tab that joins now can still go back to the crash.
   const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
-  await press(late.page, 'Cluster', true);
+  await showCluster(late.page);
   await expectLeaderHeadline(late.page);
   // Retry, because the new tab fetches the earlier trace one node at a time.
   await expect(async () => {

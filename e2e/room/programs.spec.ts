@@ -5,6 +5,7 @@ import { correctElectionPrograms, doubleVoter } from '../../shared/corpus/electi
 import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { readExample } from '../../shared/testing/programs.js';
 import { reducedMotionOptions, test } from '../support/live.js';
+import { showCluster } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import {
   getHostTab,
@@ -98,6 +99,7 @@ test('the host reviews and runs a student’s program, whose sandbox is download
   expect(new Set(downloads).size).toBe(3);
   await context.route(`${server.url}/assets/**`, (route) => route.abort());
   await student.page.evaluate(() => window.quorate.crash().then(() => window.quorate.restart()));
+  await student.page.getByRole('button', { name: 'Send a request…' }).click();
   await expect(async () => {
     await student.page.getByRole('button', { name: 'Submit', exact: true }).click();
     await expect(student.page.getByText('Reply: "pong"')).toBeVisible();
@@ -233,7 +235,7 @@ test('three different election programs interoperate, and only a faulty program 
   const [leaders, faulty] = involved ?? [];
   expect([left, right].map((pair) => pair.some((id) => leaders?.includes(id)))).toEqual([true, true]);
   expect(faulty).toEqual([ids[4]]);
-  await host.page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await showCluster(host.page);
   await expect(host.page.getByRole('heading', { name: 'Election safety violated' })).toBeVisible();
 });
 
@@ -293,15 +295,16 @@ test('a student without a program is shown a link to the editor while the other 
   await host.page.getByRole('button', { name: 'Start Custom protocol' }).click();
   const slowly = { timeout: 120_000 };
   await expect(student.page.getByRole('heading', { name: 'No code to run' })).toBeVisible(slowly);
-  await expect(student.page.getByRole('button', { name: /^Restart/ })).toHaveCount(1);
+  await student.page.getByRole('button', { name: 'Send a request…' }).click();
   await expect(student.page.getByRole('link', { name: 'Edit code' })).toHaveAttribute(
     'href',
     /assignment=election/,
   );
   expect((await host.status()).voters.toSorted()).toEqual(ids.slice(1).sort());
   await expect(host.page.getByRole('heading', { name: /is the leader/ })).toBeVisible(slowly);
+  await student.page.keyboard.press('Escape');
   await saveDraft(student, 'election', source);
-  await student.page.getByRole('button', { name: 'Restart my node' }).click();
+  await student.page.getByRole('button', { name: 'Restart', exact: true }).click();
   await expect(host.page.getByText('3 of 3 nodes are running.')).toBeVisible(slowly);
 });
 

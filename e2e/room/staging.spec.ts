@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
-import { chooseScenario } from '../support/screens/cluster-view.js';
+import { chooseFromNodeMenu } from '../support/screens/cluster-view.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import { getHostTab } from '../support/tabs.js';
 
-/* Checks that a one-button scenario stages exactly the same situation every time on real tabs. */
+/* Checks that a mid-broadcast crash stages exactly the same situation every time on real tabs. */
 
 const protocols = ['best-effort', 'reliable', 'gossip'] as const;
 const rounds = 20;
@@ -29,7 +29,7 @@ async function crashSenderMidBroadcast(protocol: (typeof protocols)[number]): Pr
   const voters = await Promise.all(tabs.map((tab) => tab.id()));
   await page.evaluate((options) => window.quorate.start(options), { protocol, voters });
   if (protocol === 'gossip') await page.waitForFunction(hasNeighbours, tabs.length - 1);
-  await chooseScenario(page, 'Crash sender mid-broadcast');
+  await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
   await page.waitForFunction(() => !window.quorate.status().running);
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
   await expect.poll(haveDelivered).toEqual([true, true, true, false]);

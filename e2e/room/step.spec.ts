@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
-import { openScenarios } from '../support/screens/cluster-view.js';
+import { openNodeInspector, showCluster } from '../support/screens/cluster-view.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
   getHostTab,
@@ -94,20 +95,14 @@ test('clicking a pending timer in the cluster view fires it @full', async () => 
   const { page } = getHostTab(tabs);
   const [candidate] = getOtherTabs(tabs, leader);
   if (candidate === undefined) throw new Error('Expected three tabs.');
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.locator(`g[data-node='${await candidate.id()}'] .fill`).click();
+  await showCluster(page);
+  await openNodeInspector(page, (await candidate.tabInfo(await candidate.id()))?.name ?? '');
   await page.getByTitle('Fire the election timeout now').click();
   await candidate.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
   // No command has been submitted, so the run continues until it is paused by hand.
-  const stopWhen = page.getByRole('combobox', { name: 'Pause when' });
-  await openScenarios(page);
-  await stopWhen.selectOption('commit');
-  await expect(stopWhen).toHaveValue('commit');
-  expect(await page.evaluate(() => window.quorate.status())).toMatchObject({
-    paused: false,
-    until: 'commit',
-  });
+  await chooseFromTopBarMenu(page, 'Pause when', /commit/);
+  await expect.poll(() => getHostTab(tabs).status()).toMatchObject({ paused: false, until: 'commit' });
   await page.getByRole('button', { name: /^Pause/ }).click();
-  await openScenarios(page);
-  await expect(stopWhen).toHaveValue('');
+  const menu = await chooseFromTopBarMenu(page, 'Pause when');
+  await expect(menu.getByRole('button', { pressed: true })).toHaveCount(0);
 });

@@ -1,25 +1,29 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { repositoryRoot } from '../support/root.js';
 import {
-  chooseScenario,
+  causeStaleRead,
+  chooseFromNodeMenu,
+  crashLeader,
+  getNode,
   getResumeButton,
   openNodeInspector,
-  openScenarios,
-  selectPanel,
+  openPanel,
+  partitionLeader,
 } from '../support/screens/cluster-view.js';
-import { listVisibleControls } from '../support/screens/controls.js';
+import { chooseFromTopBarMenu, listVisibleControls } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
 const playground = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
-const maxControls = 14;
+const maxControls = 18;
 /**
  * Selects the clickable elements that do not count as controls: nodes, timeline events and submitted values.
  */
-const content = '.disc, .row-name, .timeline li button, .user-text';
+const content = '.nodes-picture *, .timeline li button, .user-text';
 
 const places = {
   room: (page: Page) => open(page, 'page=lobby&tabs=5'),
@@ -42,7 +46,7 @@ for (const [place, enter] of Object.entries(places)) {
         await quorate.crash(quorate.status().voters.at(-1));
         await quorate.pause();
       }, protocol);
-      await expect(page.getByRole('button', { name: 'Heal all' })).toBeVisible();
+      await expect(getResumeButton(page)).toBeVisible();
       const controls = await listVisibleControls(page, content);
       expect(controls.length, `${protocol}: ${controls.join(', ')}`).toBeLessThanOrEqual(maxControls);
       await page.evaluate(() => window.quorate.stop());
@@ -50,14 +54,13 @@ for (const [place, enter] of Object.entries(places)) {
   });
 }
 
-test('a node’s inspector submits a command from that node @full', async ({ page }) => {
+test('a node’s menu submits a command from that node @full', async ({ page }) => {
   await open(page, 'slow=5&commands=0');
-  await openNodeInspector(page, 'Jun');
-  await page.getByRole('button', { name: /^Submit “/ }).click();
+  await chooseFromNodeMenu(page, 'Jun', 'Submit via', 'tea');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Jun’s .* is committed/);
 });
 
-test('a message can be inspected by keyboard and by pointer, delayed and dropped @full', async ({ page }) => {
+test('a message can be inspected by keyboard, delayed and dropped @full', async ({ page }) => {
   await open(page, 'slow=20&commands=0');
   await page.evaluate(() => window.quorate.pause());
   const inspector = page.getByRole('complementary');
@@ -68,11 +71,6 @@ test('a message can be inspected by keyboard and by pointer, delayed and dropped
   await expect(inspector).toBeFocused();
   await expect(inspector.getByRole('term')).toContainText(['term', 'prevLogIndex', 'leaderCommit']);
 
-  const marker = await page.locator('.message-highlight').boundingBox();
-  if (marker === null) throw new Error('The message is not highlighted.');
-  await page.keyboard.press('Escape');
-  await expect(inspector).toBeHidden();
-  await page.mouse.click(marker.x + marker.width / 2, marker.y + marker.height / 2);
   await expect(inspector.getByRole('status')).toHaveText('Ada → Jun · in flight');
   await inspector.getByRole('button', { name: /^Delay by/ }).click();
   await expect(inspector).toContainText(/Arrives in 1[2-4]\d/);
@@ -85,19 +83,17 @@ test('a message can be inspected by keyboard and by pointer, delayed and dropped
   );
 });
 
-test('a phone shows the whole partitioned cluster and the whole Scenarios menu', async ({ page }) => {
+test('a phone shows the whole partitioned cluster and the whole menu of a node', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'slow=5&commands=0');
-  await chooseScenario(page, 'Partition the leader into a minority');
-  await expect(page.locator('.partition')).toHaveCount(2);
+  await partitionLeader(page);
   await expect(getResumeButton(page)).toBeVisible();
   await page.evaluate(() => scrollTo(0, 0));
-  await expect(page.locator('.ring')).toBeInViewport({ ratio: 1 });
-  await openScenarios(page);
-  await expect(page.locator('.menu[open] > .panel')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.nodes-picture')).toBeInViewport({ ratio: 1 });
+  await expect((await chooseFromNodeMenu(page, 'Jun')).locator('.panel')).toBeInViewport({ ratio: 1 });
 });
 
-test('on a phone, the playground neither loses the keyboard focus nor covers the diagram with the inspector @full', async ({
+test('on a phone, the playground keeps the keyboard focus, and the inspector leaves the upper half visible @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -106,33 +102,29 @@ test('on a phone, the playground neither loses the keyboard focus nor covers the
   await expect(page.getByLabel(/is a voter$/)).toHaveCount(3);
   await expect(page.getByLabel('Number of nodes')).toBeFocused();
   await page.getByRole('button', { name: 'Start Raft' }).click();
-  await chooseScenario(page, 'Crash the leader');
-  await expect(page.getByText('Undo…')).toBeVisible();
+  await crashLeader(page);
+  await expect(page.locator('tr[data-look=crashed]')).toBeAttached();
   await page.keyboard.press('Control+z');
-  await expect(page.locator('.branch-controls')).toBeFocused();
+  await expect(page.locator('.notices').getByText('New branch')).toBeFocused();
   await openNodeInspector(page, 'Kim');
   const inspector = page.getByRole('complementary');
   await expect(inspector).toBeFocused();
-  const measureOverlap = async (): Promise<number> => {
-    const [ring, sheet] = await Promise.all([page.locator('.ring').boundingBox(), inspector.boundingBox()]);
-    return ring === null || sheet === null ? Number.NaN : ring.y + ring.height - sheet.y;
-  };
-  await expect.poll(measureOverlap).toBeLessThanOrEqual(1);
+  expect((await inspector.boundingBox())?.y).toBeGreaterThanOrEqual(844 / 2);
 });
 
 test('a violated invariant is reported until the user dismisses it @full', async ({ page }) => {
   await open(page, 'page=lobby&tabs=3');
   await page.evaluate(() => window.quorate.start({ protocol: 'multi-paxos' }));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
-  await chooseScenario(page, 'Slow the leader’s clock');
-  const alert = page.locator('.violation-alert');
+  await causeStaleRead(page);
+  const alert = page.getByRole('region', { name: 'Narration' });
   await expect(alert).toContainText('A stale read occurred.');
-  await page.getByRole('button', { name: 'Heal all' }).click();
+  await chooseFromTopBarMenu(page, 'Heal all');
   await alert.getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('region', { name: 'Safety' })).toContainText('(violated)');
-  await selectPanel(page, 'Events');
+  await openPanel(page, 'Messages');
   await alert.getByRole('button', { name: 'Dismiss' }).click();
-  await expect(alert).toBeHidden();
+  await expect(alert).not.toContainText('A stale read occurred.');
 });
 
 test('all five Paxos acceptors are visible below the chosen value on a small laptop @full', async ({
@@ -179,4 +171,34 @@ test('the projector shows the partition and the logs with a poll about them @ful
   await page.keyboard.press('w');
   await expect(page.locator('.projector-poll .partition')).toHaveCount(2);
   await expect(page.locator('.projector-poll .branches')).toBeInViewport({ ratio: 1 });
+});
+
+test('a message’s menu pauses the run until it is dismissed, and offers to drop the message', async ({
+  page,
+}) => {
+  await open(page, 'slow=40&commands=0');
+  const message = page
+    .locator('.nodes-picture')
+    .getByRole('button', { name: /^heartbeat/ })
+    .first();
+  await message.dispatchEvent('click');
+  await expect(getResumeButton(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(getResumeButton(page)).toBeHidden();
+  // A moving message could arrive before the pause.
+  await page.evaluate(() => window.quorate.pause());
+  await chooseFromNodeMenu(page, 'Ada', 'Clock', 'Fire the heartbeat');
+  await message.press('Enter');
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^Drop/ })).toBeVisible();
+});
+
+test('a node’s menu works by keyboard, and returns the focus', async ({ page }) => {
+  await open(page, 'slow=20&commands=0');
+  await getNode(page, 'Jun').press('Enter');
+  expect(
+    (await new AxeBuilder({ page }).include('.context-menu').include('.action-bar').analyze()).violations,
+  ).toEqual([]);
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expect(page.getByRole('row', { name: /^Jun .*crashed/ })).toBeAttached();
+  await expect(getNode(page, 'Jun')).toBeFocused();
 });

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { repositoryRoot } from '../support/root.js';
+import { showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -19,8 +20,8 @@ test('the error message of a failed action is visible on every screen, even when
   await page.keyboard.press('Space');
   const alert = page.getByRole('alert').filter({ hasText: 'The test refuses to resume.' });
   await expect(alert).toBeInViewport();
-  for (const screen of await page.getByRole('navigation', { name: 'Views' }).getByRole('button').all()) {
-    await screen.dispatchEvent('click');
+  for (const show of [showRoom, showCluster]) {
+    await show(page);
     await expect(alert).toBeInViewport();
   }
   await page.keyboard.press('w');

@@ -22,12 +22,12 @@ function isLazy({ href }: URL): boolean {
   return lazyChunks.test(href) || listSources(href).some((file) => file.endsWith('/gossip/gossip.ts'));
 }
 
-for (const { locale, joined, reload, cluster, failure, leave } of [
+for (const { locale, joined, reload, menu, failure, leave } of [
   {
     locale: 'en',
     joined: 'You have joined.',
     reload: 'reload this tab',
-    cluster: 'Cluster',
+    menu: 'Menu',
     failure: 'This node stopped',
     leave: 'Leave',
   },
@@ -35,7 +35,7 @@ for (const { locale, joined, reload, cluster, failure, leave } of [
     locale: 'ko',
     joined: '방에 들어왔습니다.',
     reload: '이 탭을 새로고침하세요',
-    cluster: '클러스터',
+    menu: '메뉴',
     failure: '이 노드가 멈췄습니다',
     leave: '나가기',
   },
@@ -86,7 +86,6 @@ for (const { locale, joined, reload, cluster, failure, leave } of [
       await expect(page.getByRole('button', { name: leave, exact: true })).toBeVisible();
       await page.unroute(isLazy);
       await page.reload();
-      await page.getByRole('button', { name: cluster, exact: true }).click();
-      await expect(page.getByRole('heading', { name: cluster, exact: true })).toBeVisible();
+      await expect(page.getByLabel(menu, { exact: true })).toBeVisible();
     });
   });

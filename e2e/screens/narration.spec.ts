@@ -1,5 +1,11 @@
 import { expect, test } from '@playwright/test';
-import { chooseScenario, getResumeButton, openScenarios } from '../support/screens/cluster-view.js';
+import {
+  chooseFromNodeMenu,
+  crashLeader,
+  getResumeButton,
+  partitionLeader,
+} from '../support/screens/cluster-view.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -8,7 +14,7 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await open(page, 'slow=10&commands=0');
   const narration = page.getByRole('region', { name: 'Narration' });
   const headline = narration.getByRole('heading');
-  await chooseScenario(page, 'Crash the leader');
+  await crashLeader(page);
   await expect(headline).toHaveText('The leader, Ada, has crashed.');
   await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
   const leads = await headline.innerText();
@@ -17,18 +23,15 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await page.keyboard.press('b');
   await expect(headline).toHaveText('The leader, Ada, has crashed.');
   // The past is shown without a leader and is read-only. The run is paused in the meantime.
-  await expect(page.locator('.disc.leader')).toHaveCount(0);
-  await openScenarios(page);
-  await expect(page.getByRole('button', { name: /^Crash the leader/ })).toHaveAttribute(
-    'aria-disabled',
-    'true',
-  );
+  await expect(page.locator('tr[data-look=leader]')).toHaveCount(0);
+  await expect((await chooseFromNodeMenu(page, 'Jun')).getByRole('button')).toHaveText(['Inspect']);
+  await page.keyboard.press('Escape');
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
-  await narration.getByRole('button', { name: 'Back to now' }).click();
+  await page.getByRole('button', { name: 'Back to now' }).click();
   await expect(headline).toHaveText(leads);
-  await expect(page.locator('.disc.leader')).toHaveCount(1);
+  await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
-  await narration.getByRole('button', { name: 'Replay slowly' }).click();
+  await page.getByRole('button', { name: 'Replay slowly' }).click();
   await expect(headline).toHaveText('The leader, Ada, has crashed.');
   await expect(headline).toHaveText(leads);
 });
@@ -37,7 +40,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   page,
 }) => {
   await open(page, 'slow=5&commands=0&tabs=9&voters=5');
-  await chooseScenario(page, 'Partition the leader into a minority');
+  await partitionLeader(page);
   const partitions = page.locator('.partition');
   await expect(partitions).toHaveCount(2);
   await expect(partitions.filter({ hasText: /2 of 5(: )?no quorum/ })).toContainText('+ 1 client');
@@ -59,7 +62,7 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await submitValue(4, 'bulgogi');
   await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/);
   await expect(branches).toHaveCount(2);
-  await page.getByRole('button', { name: 'Heal all' }).click();
+  await chooseFromTopBarMenu(page, 'Heal all');
   await expect(partitions).toHaveCount(0);
   await expect(branches).toHaveCount(0);
 });

@@ -13,7 +13,13 @@ import { startFirefox } from '../support/firefox.js';
 import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
-import { chooseScenario, selectPanel } from '../support/screens/cluster-view.js';
+import {
+  chooseFromNodeMenu,
+  crashLeader,
+  openNodeInspector,
+  typeCommand,
+} from '../support/screens/cluster-view.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { locateOwnRow } from '../support/screens/labs.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
@@ -90,7 +96,7 @@ test('a lesson opens its run in the playground in a sandboxed iframe @full', asy
     );
     const frame = page.frameLocator('iframe');
     await frame.getByRole('button', { name: 'Try it yourself' }).click();
-    await expect(frame.getByRole('combobox', { name: 'Your node' })).toBeVisible();
+    await expect(frame.getByRole('region', { name: 'Actions' })).toBeVisible();
   } finally {
     await web.close();
   }
@@ -187,7 +193,7 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${file}?tabs=3`);
   await page.getByRole('button', { name: 'Start Raft' }).click();
-  await chooseScenario(page, 'Crash the leader');
+  await crashLeader(page);
   await expect(
     page.getByRole('heading', { name: /has crashed|became (a candidate|candidates)|^Split vote/ }),
   ).toBeVisible();
@@ -198,11 +204,12 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   const continueButton = page.getByRole('button', { name: 'Branch from here' });
   await expect(continueButton).toBeEnabled();
   await continueButton.click();
-  await expect(page.getByRole('button', { name: 'New branch' })).toHaveAttribute('aria-current', 'true');
+  await expect(page.locator('.notices')).toHaveText('New branch');
   await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
   await expect(continueButton).toBeHidden();
   await page.reload();
   await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  await chooseFromTopBarMenu(page, 'Branches');
   await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
 });
 
@@ -213,12 +220,11 @@ test('the playground submits from any node, undoes that, and replays its link in
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(`${file}?tabs=5`);
-  await page.getByLabel('Jun is a voter').uncheck();
+  await page.getByLabel('Ada is a voter').uncheck();
   await page.getByRole('button', { name: 'Start Raft' }).click();
-  await page.getByRole('combobox', { name: 'Your node' }).selectOption('Jun');
-  await page.getByLabel('Submit a command via Jun').fill('pizza');
-  await page.getByRole('button', { name: 'Submit', exact: true }).click();
-  const committed = { name: /Jun’s “pizza” is committed/ };
+  await chooseFromNodeMenu(page, 'Jun', 'Act as Jun');
+  await typeCommand(page, 'pizza');
+  const committed = { name: /“pizza” is committed/ };
   await expect(page.getByRole('heading', committed)).toBeVisible({ timeout: 60_000 });
   const before = page.url();
   await expect(page).not.toHaveURL(before);
@@ -228,11 +234,10 @@ test('the playground submits from any node, undoes that, and replays its link in
   await expect(other.getByRole('heading', committed)).toBeVisible();
   await other.close();
 
-  await page.getByText('Undo…').click();
-  await page.getByRole('button', { name: 'Undo last action' }).click();
-  await expect(page.getByRole('button', { name: 'New branch' })).toHaveAttribute('aria-current', 'true');
-  await expect(page.getByLabel('Submit a command via Jun')).toBeVisible();
-  await expect(page.getByText('pizza').filter({ visible: true })).toHaveCount(0);
+  await chooseFromTopBarMenu(page, 'Undo…', 'Undo last action');
+  await expect(page.locator('.notices')).toHaveText('New branch');
+  await expect(page.getByRole('row', { name: /^Jun .*you/ })).toBeAttached();
+  await expect(page.locator('.cluster-scene').getByText('pizza')).toHaveCount(0);
   expect(errors).toEqual([]);
 });
 
@@ -280,14 +285,13 @@ test('the page can save a recorded trace and open it again @full', async ({ page
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(`${file}?protocol=raft&nodes=3&seed=1&steps=300&faults=`);
   // A recording is read-only, so the inspector has no actions.
-  await page.locator('.disc .fill').first().click();
+  await openNodeInspector(page, 'node1');
   await expect(page.getByRole('heading', { name: /^Pending at/ })).toBeVisible();
   await expect(page.locator('.inspector .button')).toHaveCount(0);
   await page.keyboard.press('Escape');
 
-  await selectPanel(page, 'Events');
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save recording' }).click();
+  await chooseFromTopBarMenu(page, 'Save this run', 'Save recording');
   const saved = await readFile(await (await saving).path(), 'utf8');
   const open = (source: string): Promise<void> =>
     page

@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
+import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { getCodeEditor, pasteCode } from '../support/screens/editor.js';
 
 const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
@@ -26,16 +27,16 @@ for (const isOffline of [false, true])
     await expect(page.getByText('has no syntax errors')).toBeVisible();
     await pasteCode(page, readExample('paxos.ts'));
     await press('Play');
-    await press('Submit');
+    for (const name of ['Send a request…', 'Submit', 'Close']) await press(name);
     await page.evaluate('quorate.advance(10_000)');
     const decisions = page.locator('.program-output', { hasText: 'pizza' });
     await expect(decisions).toHaveCount(5);
     await expect(page.locator('.legend').getByText('message', { exact: true })).toBeVisible();
-    await page.getByText('Undo…').click();
-    await press('Undo last action');
+    await chooseFromTopBarMenu(page, 'Undo…', 'Undo last action');
     await expect(page.getByText('No output yet')).toHaveCount(5);
     await page.reload();
     await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+    await chooseFromTopBarMenu(page);
     await page.getByRole('link', { name: 'Edit code' }).click();
     await expect(getCodeEditor(page)).toContainText('type Message');
   });

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { selectPanel } from '../support/screens/cluster-view.js';
+import { openPanel } from '../support/screens/cluster-view.js';
 import { findObscuredText, findSmallText } from '../support/screens/legibility.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
@@ -14,11 +14,10 @@ test('the projector shows each panel that the host selects, in large type and wi
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => window.quorate.resume());
   for (const [label, text] of [
-    ['Membership', 'Voters (5)'],
     ['Events', 'Events'],
     ['Safety', /invariants hold/],
   ] as const) {
-    await selectPanel(page, label);
+    await openPanel(page, label);
     await page.keyboard.press('w');
     await expect(page.locator('.projector .results-pane')).toContainText(text);
     await expect(page.locator('.projector .results-pane button:visible')).toHaveCount(0);
@@ -35,7 +34,6 @@ test('a projector on another machine follows the host’s panel, and ignores an 
   await page.locator('body[data-fixture=ready]').waitFor();
   const pane = page.locator('.projector .results-pane');
   for (const [name, text] of [
-    ['membership', 'Voters (5)'],
     ['events', 'became the leader'],
     ['no-such-panel', 'Replicated log'],
   ] as const) {

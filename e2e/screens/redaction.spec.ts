@@ -1,7 +1,7 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
 import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
 import { openDemoCase, representativeCases, type ViewerRole } from '../support/cases.js';
-import { getPanelSelect } from '../support/screens/cluster-view.js';
+import { openPanel, showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { closeSettings, openSettings } from '../support/screens/lobby.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 import { fullOrSweep } from '../support/tags.js';
@@ -65,9 +65,10 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
 
 /** Shows every panel, in the cluster view and in the projector view. Calls `onProjector` for the latter. */
 async function visitAllPanels(page: Page, onProjector?: () => Promise<void>): Promise<void> {
-  const select = getPanelSelect(page);
-  for (const label of await select.locator('option').allTextContents()) {
-    const [name] = await select.selectOption({ label });
+  for (const name of ['logs', 'messages', 'store', 'safety']) {
+    await openPanel(page, name);
+    await waitForRender(page);
+    await page.keyboard.press('Escape');
     await waitForRender(page);
     await page.keyboard.press('w');
     // A student's choice does not reach the projector.
@@ -85,7 +86,9 @@ async function visitAllPanels(page: Page, onProjector?: () => Promise<void>): Pr
  * Visits every screen and panel, including the projector view and earlier moments on the timeline.
  */
 async function visitAllScreens(page: Page): Promise<void> {
-  for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
+  await showRoom(page);
+  await showCluster(page);
+  for (const key of ['b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
     await page.keyboard.press(key);
     await waitForRender(page);
   }
@@ -123,13 +126,13 @@ test('the host can hide a word and show it again, with the pointer or the keyboa
   await expect(word).toBeVisible();
   // A hidden word that is no longer on screen must still be restorable.
   await word.click();
-  await page.keyboard.press('1');
+  await showRoom(page);
   await openSettings(page);
   await page.getByRole('button', { name: 'Preset words…' }).click();
   await page.getByRole('button', { name: 'Unhide: bulgogi' }).click();
   await expect(page.getByRole('button', { name: /^Unhide/ })).toHaveCount(0);
   await closeSettings(page);
-  await page.keyboard.press('2');
+  await showCluster(page);
   await expect(word).toBeVisible();
 });
 

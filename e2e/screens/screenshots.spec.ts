@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { type ViewerRole, viewerRoles } from '../support/cases.js';
-import { getPanelSelect } from '../support/screens/cluster-view.js';
+import { getPanelTabs } from '../support/screens/cluster-view.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 /* Compares the screens with the pictures in `screenshots/`. CONTRIBUTING.md explains how to update them. */
@@ -37,10 +37,10 @@ const screenshots: readonly Screenshot[] = [
   { fixture: 'healed', role: 'client', language: 'ko' },
   { fixture: 'three-partitions', role: 'host', language: 'ko' },
   { fixture: 'one-way', role: 'host', panel: 'Safety' },
-  { fixture: 'seven-voters', role: 'host', panel: 'Logs by node' },
+  { fixture: 'seven-voters', role: 'host', panel: 'Logs' },
   { fixture: 'long-timeline', role: 'host', theme: 'dark' },
   { fixture: 'long-names', role: 'host' },
-  { fixture: 'pbft', role: 'host', panel: 'Logs by node' },
+  { fixture: 'pbft', role: 'host', panel: 'Logs' },
   { fixture: 'pbft', role: 'voter', language: 'ko' },
   { fixture: 'zab', role: 'projector', language: 'ko' },
   { fixture: 'multi-paxos', role: 'host', language: 'ko', theme: 'dark' },
@@ -90,7 +90,8 @@ for (const screenshot of screenshots) {
         // The root font size changes first, and the diagram is laid out again afterwards.
         await advanceClock(page);
       }
-      if (panel !== undefined) await getPanelSelect(page).selectOption({ label: panel }, { force: true });
+      if (panel !== undefined)
+        await getPanelTabs(page).getByRole('button', { name: panel }).dispatchEvent('click');
       await advanceClock(page);
       await expect(page).toHaveScreenshot(`${name}.png`, { fullPage: true });
     });

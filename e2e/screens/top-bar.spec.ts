@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { chooseFromTopBarMenu, listVisibleControls } from '../support/screens/controls.js';
+import { getActionBar } from '../support/screens/cluster-view.js';
+import { listVisibleControls } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -9,19 +10,42 @@ test('during a run, the top bar has five controls, and a menu that works by keyb
   await page.locator('body[data-fixture=ready]').waitFor();
   const bar = page.getByRole('banner');
   await expect.poll(() => listVisibleControls(bar)).toHaveLength(5);
-  await chooseFromTopBarMenu(page, 'My node');
-  await expect(page.locator('html')).toHaveAttribute('data-screen', 'my-node');
 
   await page.setViewportSize({ width: 320, height: 568 });
-  await expect(bar.getByRole('navigation').getByRole('button')).toHaveCount(3);
   expect((await bar.boundingBox())?.height).toBeLessThan(60);
   const menu = bar.getByLabel('Menu', { exact: true });
   const speed = bar.getByRole('slider', { name: 'Speed' });
   await menu.press('Enter');
-  await expect(bar.locator('.menu > .panel')).toBeInViewport({ ratio: 1 });
+  await expect(bar.locator('.menu[open] > .panel')).toBeInViewport({ ratio: 1 });
   await speed.click();
   await expect(speed).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(speed).toBeHidden();
   await expect(menu).toBeFocused();
+});
+
+test('the protocol changes in two taps, or after a warning if that erases work', async ({ page }) => {
+  await open(page, 'slow=5&commands=0');
+  await page.getByLabel('Protocol: Raft').click();
+  await page.getByRole('button', { name: 'PBFT' }).click();
+  await page.getByLabel('Protocol: PBFT').waitFor();
+  await getActionBar(page).getByRole('button', { name: 'tea' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('is committed');
+  await page.getByLabel('Protocol: PBFT').click();
+  await page.getByRole('button', { name: 'Gossip' }).click();
+  await expect(page.getByRole('alert')).toContainText('erases');
+  await page.getByRole('button', { name: 'Erase and start Gossip' }).click();
+  await expect(page.getByLabel('Protocol: Gossip')).toBeVisible();
+});
+
+test('a notice names who started a new run, and moves nothing', async ({ page }) => {
+  await open(page, 'host=0&slow=20&commands=0');
+  const before = await page.locator('.cluster-view').boundingBox();
+  await page.evaluate(async () => {
+    const { quorate } = window.dev.sim.host;
+    await quorate.stop();
+    await quorate.start({ protocol: 'zab' });
+  });
+  await expect(page.getByText('Ada started a new run of ZAB.')).toBeVisible();
+  expect(await page.locator('.cluster-view').boundingBox()).toEqual(before);
 });

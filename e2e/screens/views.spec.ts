@@ -3,15 +3,18 @@ import { byzantineStrategies } from '@quorate/shared/faults';
 import { byzantineStateText } from '../../client/src/screens/text.js';
 import { byzantineState as koreanByzantineState } from '../../client/src/screens/text.ko.js';
 import {
-  chooseScenario,
-  getPanelSelect,
+  chooseFromNodeMenu,
+  crashLeader,
+  getActionBar,
+  getPanelTabs,
   getResumeButton,
   openNodeInspector,
-  selectPanel,
+  openPanel,
+  showRoom,
+  typeCommand,
 } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { setVoter } from '../support/screens/lobby.js';
-import { expandRow } from '../support/screens/my-node.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -29,16 +32,16 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await open(page, 'slow=10');
   const table = page.getByRole('table', { name: 'Cluster as a table' });
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
-  await chooseScenario(page, 'Crash the leader');
+  await crashLeader(page);
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
   const [name, , term] = await next.locator('th, td').allInnerTexts();
-  await selectPanel(page, 'Events');
+  await openPanel(page, 'Messages');
   await expect(
     page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
   ).toBeVisible();
-  await page.getByRole('button', { name: 'Heal all' }).click();
+  await chooseFromTopBarMenu(page, 'Heal all');
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
@@ -52,7 +55,7 @@ test('the gossip view shows the overlay network and how a broadcast spreads thro
     .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
     .getByRole('definition');
   for (const name of ['Ada', 'Jun']) {
-    await page.getByRole('button', { name: new RegExp(`^${name}, `) }).press('Enter');
+    await openNodeInspector(page, name);
     await expect(legend.getByText(`${name}’s passive view`)).toBeVisible();
     // Retry, because the passive view changes from time to time.
     await expect(async () => {
@@ -60,7 +63,7 @@ test('the gossip view shows the overlay network and how a broadcast spreads thro
       expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
     }).toPass();
   }
-  await selectPanel(page, 'Deliveries');
+  await openPanel(page, 'Logs');
   const spread = await page.getByText(/“good morning”: 9 nodes, .* copies; redundancy/).innerText();
   const [, copies, redundancy] = /(\d+) copies; redundancy (.+)/.exec(spread) ?? [];
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
@@ -70,8 +73,8 @@ test('isolating a node adds an entry to the fault list, which counts the affecte
   page,
 }) => {
   await open(page, 'slow=5');
+  await chooseFromNodeMenu(page, 'Ada', /^Cut/);
   await openNodeInspector(page, 'Ada');
-  await page.getByRole('button', { name: 'Isolate', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeVisible();
   await expect(page.getByText(/\d+ messages affected/)).toBeVisible();
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
@@ -79,13 +82,12 @@ test('isolating a node adds an entry to the fault list, which counts the affecte
 });
 
 test('the command box submits a command and explains a syntax error', async ({ page }) => {
-  await open(page, 'slow=5');
+  await open(page, 'slow=5&commands=0');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/put \/class\/a 42.*entry \d+/)).toBeVisible();
-  await page.keyboard.type('put /class/a');
-  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/42.* is committed/);
+  await typeCommand(page, 'put /class/a');
   await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
 });
 
@@ -95,13 +97,13 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
   await expect(getResumeButton(page)).toBeVisible();
-  await page.locator('.disc[aria-label^="Ada, "] .fill').click();
+  await openNodeInspector(page, 'Ada');
   await page.keyboard.press('ArrowRight');
   await expect(
     page.getByRole('complementary').getByRole('heading', { name: 'Jun', exact: true }),
   ).toBeVisible();
   await page.keyboard.press('l');
-  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: '클러스터', exact: true })).toBeVisible();
   const before = await page.locator('html').getAttribute('data-theme');
   await page.keyboard.press('t');
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', before ?? '');
@@ -117,7 +119,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   expect(await isUnhandled('l', true)).toBe(true);
   // macOS reports this character for the same key when Korean input is active.
   expect(await isUnhandled('ㅣ', false)).toBe(false);
-  await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
 test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it @full', async ({
@@ -127,7 +129,7 @@ test('the Space key pauses the run, unless a text field or a keyboard-focused bu
   await open(page, 'slow=10');
   const pause = page.getByRole('button', { name: /Pause/ });
   const resume = getResumeButton(page);
-  await chooseScenario(page, 'Crash the leader');
+  await crashLeader(page);
   await page.keyboard.press(' ');
   await expect(resume).toBeVisible();
   await page.keyboard.press(' ');
@@ -138,28 +140,30 @@ test('the Space key pauses the run, unless a text field or a keyboard-focused bu
     page.evaluate(() => window.quorate.room().tabs.filter(({ nodeState }) => nodeState === 'crashed').length);
   await expect.poll(crashed).toBe(1);
 
-  const jun = page.getByRole('button', { name: /^Jun, / });
-  await page.locator('.disc[aria-label^="Ada, "] .fill').click();
+  const jun = page.getByRole('complementary').getByRole('heading', { name: 'Jun', exact: true });
+  await openNodeInspector(page, 'Ada');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press(' ');
   await expect(pause).toBeVisible();
-  await expect(jun).toHaveAttribute('aria-pressed', 'true');
+  await expect(jun).toBeVisible();
 
   // Closing a dialog returns the focus to the button that opened it.
-  await chooseFromTopBarMenu(page, 'Show the code');
+  await page.getByRole('button', { name: 'Invite' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   // Press both keys at once, so that the page may not have handled the dialog's close event yet.
   await Promise.all([page.keyboard.press('Escape'), page.keyboard.press(' ')]);
   await expect(resume).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
 
-  await page.getByRole('button', { name: 'Room', exact: true }).click();
+  await showRoom(page);
   await page.keyboard.press('Tab');
-  await page.keyboard.press(' ');
+  await page.getByRole('button', { name: '← Cluster' }).press(' ');
+  await getActionBar(page).getByRole('button', { name: 'Restart' }).click();
+  await expect(page.getByRole('button', { name: 'Type your own…' })).toBeEnabled();
   await expect(jun).toBeVisible();
   await page.keyboard.press('c');
   await page.keyboard.type('put /a b');
-  await expect(page.getByLabel(/^Submit a command/)).toHaveValue('put /a b');
+  await expect(page.locator('#command')).toHaveValue('put /a b');
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
 });
 
@@ -185,11 +189,13 @@ test('a held key triggers its shortcut only once, except for the arrow keys @ful
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
   expect(await countPauses(page)).toBe(1);
   await hold('ArrowRight');
-  await expect(page.getByRole('button', { name: /^Lea, / })).toHaveAttribute('aria-pressed', 'true');
+  await expect(
+    page.getByRole('complementary').getByRole('heading', { name: 'Lea', exact: true }),
+  ).toBeVisible();
   await page.getByRole('banner').getByLabel('Menu').click();
   await page.getByRole('button', { name: '한국어' }).focus();
   await hold('Enter');
-  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: '클러스터', exact: true })).toBeVisible();
   await hold('c');
   await expect(page.locator('#command')).toBeFocused();
   await expect(page.locator('#command')).toHaveValue('');
@@ -203,74 +209,22 @@ test('shortcuts are disabled while a dialog is open, except for the one that clo
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('heading', { name: 'Keyboard shortcuts' }).click();
   const theme = await page.locator('html').getAttribute('data-theme');
-  for (const key of [' ', 't', 'l', 'q', 'c', '1']) await page.keyboard.press(key);
+  for (const key of [' ', 't', 'l', 'q', 'c']) await page.keyboard.press(key);
   await expect(dialog.getByRole('heading', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('?');
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toHaveAttribute(
-    'aria-current',
-    'page',
-  );
   await expect(page.locator('html')).toHaveAttribute('data-theme', theme ?? '');
   expect(await countPauses(page)).toBe(0);
 });
 
-test('a guest sees why buttons are disabled and can crash their own node', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('a guest can only inspect another node', async ({ page }) => {
   await open(page, 'host=0&slow=5');
-  await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await openNodeInspector(page, '민지 Minji');
-  await expect(page.getByText('Only Ada, the host, can do this.').last()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Isolate' })).toHaveAttribute('aria-disabled', 'true');
-  await page.getByRole('button', { name: 'My node', exact: true }).click();
-  await page.getByRole('button', { name: 'Crash my node' }).click();
-  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
-  await page.getByRole('button', { name: 'Restart my node' }).click();
-  await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
-});
-
-test('the command box and the buttons do not move while messages are in flight @full', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, 'slow=5');
-  await page.keyboard.press('c');
-  await page.locator('#command').blur();
-  await openNodeInspector(page, 'Ada');
-  const box = page.getByLabel(/^Submit a command/);
-  const cutOff = page.getByRole('button', { name: 'Isolate', exact: true });
-  const tops = () =>
-    page.evaluate(
-      async (selectors) => {
-        const seen = selectors.map(() => new Set<number>());
-        const untilMs = performance.now() + 1500;
-        while (performance.now() < untilMs) {
-          await new Promise(requestAnimationFrame);
-          for (const [i, selector] of selectors.entries())
-            seen[i]?.add(Math.round(document.querySelector(selector)?.getBoundingClientRect().top ?? -1));
-        }
-        return seen.map((each) => each.size);
-      },
-      ['#command', '.faults button'],
-    );
-  await expect(box).toBeInViewport();
-  expect(await tops()).toEqual([1, 1]);
-  for (const name of ['Jun', '민지 Minji', 'Tomás']) {
-    await page.keyboard.press('ArrowRight');
-    await expect(page.getByRole('complementary').getByRole('heading', { name, exact: true })).toBeVisible();
-    await cutOff.click();
-  }
-  await box.fill('put /class/a');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('alert')).toBeInViewport();
-  await box.fill('put /class/a 1');
-  await page.keyboard.press('Enter');
-  await expect(
-    page.locator('.results').getByRole('listitem').filter({ hasText: 'put /class/a 1' }),
-  ).toBeInViewport({ ratio: 1 });
+  await expect((await chooseFromNodeMenu(page, 'Ada')).getByRole('button')).toHaveText(['Inspect']);
 });
 
 test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
+  await chooseFromTopBarMenu(page);
   const clearFaultsButton = page.getByRole('button', { name: 'Heal all' });
   await expect(clearFaultsButton).toHaveAttribute('title', /Offline: Tomás, Lea/);
   await openNodeInspector(page, 'Ada');
@@ -279,8 +233,9 @@ test('the button that clears faults lists the closed tabs that it cannot restart
 
 test('one button replaces a voter whose tab has closed @full', async ({ page }) => {
   await open(page, 'tabs=5&voters=3&closed=1&slow=5&commands=0');
-  await selectPanel(page, 'Membership');
+  await chooseFromNodeMenu(page, '민지 Minji', 'Membership');
   await page.getByRole('button', { name: /^Replace .* with Tomás$/ }).click();
+  await chooseFromNodeMenu(page, 'Tomás', 'Membership');
   await expect(page.getByRole('button', { name: 'Remove voter Tomás' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
@@ -296,19 +251,13 @@ test("guests see a notice when the room's host has left @full", async ({ page })
 test('the buttons for delay and link faults toggle their fault @full', async ({ page }) => {
   await open(page, 'slow=5');
   await openNodeInspector(page, 'Ada');
-  const slow = page.getByRole('button', { name: 'Delay 120 ms' });
-  await slow.click();
-  await expect(slow).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(1);
-  await expect(page.locator('.fault-mark')).toHaveCount(4);
-  await slow.click();
-  await expect(slow).toHaveAttribute('aria-pressed', 'false');
-  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Cut a link…' }).click();
-  const link = page.getByRole('group', { name: 'Link to' }).getByRole('button', { name: 'Jun' });
-  await link.click();
-  await expect(link).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.locator('.fault-mark')).toHaveCount(1);
+  for (const count of [1, 0]) {
+    await chooseFromNodeMenu(page, 'Ada', 'Network', 'Delay 120 ms');
+    await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(count);
+  }
+  const menu = await chooseFromNodeMenu(page, 'Ada', 'Network', 'Jun');
+  await expect(menu.getByRole('button', { pressed: true })).toHaveText('Jun');
+  await expect(page.getByText('Cut: Ada ↔ Jun')).toBeVisible();
 });
 
 test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({
@@ -339,37 +288,18 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
   }
 });
 
-for (const [width, height] of [
-  [390, 844],
-  [1440, 900],
-] as const) {
-  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height} @full`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, 'slow=5#my-node');
-    // Wait for the first log entry, which makes the log above the list grow.
-    await expect(page.getByRole('region', { name: 'My log' }).getByRole('listitem').first()).toBeVisible();
-    await expandRow(page, 'Other faults');
-    await page.getByRole('button', { name: /^Make Byzantine…/ }).click();
-    await expect(page.getByRole('button', { name: 'Reveal' })).toBeInViewport({ ratio: 1 });
-  });
-}
-
-test('no panel moves or covers the command input, and the selected panel survives a reload @full', async ({
+test('no panel moves or covers the action bar, and the selected panel survives a reload @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
-  const input = page.locator('#command');
-  const places = () => Promise.all([page.locator('.ring').boundingBox(), input.boundingBox()]);
+  const input = page.getByRole('button', { name: 'Type your own…' });
+  const places = () => Promise.all([page.locator('.nodes-picture').boundingBox(), input.boundingBox()]);
   await expect(page.getByText('8 invariants hold')).toBeVisible();
-  // The legend grows as new kinds of message appear, which would also resize the diagram.
   await page.evaluate(() => window.quorate.pause());
-  await expect(page.locator('.cluster .playback-indicator.paused')).toBeVisible();
   const before = await places();
-  for (const label of ['Logs by node', 'Messages', 'Events', 'Membership', 'Safety']) {
-    await selectPanel(page, label);
+  for (const label of ['Logs', 'Messages', 'Store', 'Safety']) {
+    await openPanel(page, label);
     await input.click({ trial: true });
     expect(await places(), label).toEqual(before);
   }
@@ -381,23 +311,6 @@ test('no panel moves or covers the command input, and the selected panel survive
   await expect(invariants).toHaveCount(8);
   await page.reload();
   await expect(invariants).toHaveCount(8);
-});
-
-test('selecting a log entry by its index shows the command that this tab submitted @full', async ({
-  page,
-}) => {
-  await open(page, 'slow=5&commands=0');
-  await page.keyboard.press('c');
-  await page.keyboard.type('put /class/a 42');
-  await page.keyboard.press('Enter');
-  const done = page.getByText(/put \/class\/a 42.*entry \d+/);
-  await expect(done).toBeVisible();
-  const index = /entry (\d+)/.exec((await done.textContent()) ?? '')?.[1] ?? '';
-  await selectPanel(page, 'Logs by node');
-  await page.getByRole('button', { name: `Follow entry ${index}`, exact: true }).click();
-  await expect(page.getByRole('status').filter({ hasText: `Entry ${index}` })).toContainText(
-    'put /class/a 42',
-  );
 });
 
 test('each arrow key press moves the speed slider to the next preset speed @full', async ({ page }) => {
@@ -423,7 +336,7 @@ test('the lobby starts the selected protocol with the selected voters', async ({
   await expect(page.getByText('Two voters tolerate no crashes', { exact: false }).last()).toBeVisible();
   await setVoter(page, 'Lea', true);
   await page.getByRole('button', { name: 'Start Raft' }).click();
-  await expect(page.getByText('Raft 3 voters')).toBeVisible();
+  await expect(page.locator('tr[data-look]')).toHaveCount(3);
   expect(await readOptions(page)).toMatchObject({ preVote: false, checkQuorum: false });
 });
 
@@ -451,13 +364,6 @@ test('the home page asks for a room code and then for a name, and accepts an inv
   await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
 });
 
-test('"Find my node" highlights the tab\'s own node in the cluster view @full', async ({ page }) => {
-  await open(page, 'host=0&slow=5#my-node');
-  await page.getByRole('button', { name: 'Find my node' }).click();
-  await page.keyboard.press('2');
-  await expect(page.getByRole('button', { name: /^민지 Minji, / }).locator('.flash')).toBeAttached();
-});
-
 for (const [width, height] of [
   [390, 844],
   [1280, 720],
@@ -465,14 +371,7 @@ for (const [width, height] of [
 ] as const) {
   test(`no screen scrolls sideways at ${width} by ${height} @full`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    for (const query of [
-      'page=home',
-      'page=lobby&tabs=12',
-      'slow=40',
-      'slow=40#my-node',
-      'watch=1',
-      'page=error',
-    ]) {
+    for (const query of ['page=home', 'page=lobby&tabs=12', 'slow=40', 'watch=1', 'page=error']) {
       await open(page, query);
       await expect(page.locator('main')).toBeVisible();
       await expectNoSidewaysScroll(page);
@@ -483,7 +382,7 @@ for (const [width, height] of [
 test('the cluster view fits a laptop screen without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=40&tabs=9');
-  await expect(getPanelSelect(page)).toBeInViewport({ ratio: 1 });
+  await expect(getPanelTabs(page)).toBeInViewport({ ratio: 1 });
   expect(
     await page.evaluate(() => document.documentElement.scrollHeight - window.innerHeight),
   ).toBeLessThanOrEqual(0);

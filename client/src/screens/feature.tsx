@@ -39,7 +39,6 @@ type SlotProps = {
 
   /** Controls beside the sentence of the cluster screen. */
   headlineControls: NoProps;
-  belowTimeline: NoProps;
   /** Extra buttons in the action bar while an earlier time is shown. */
   pastActions: NoProps;
   /** Replaces the content of the dialog in which the user types a command. */

@@ -1,41 +1,108 @@
-import type { Locator, Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { chooseFromMenu, chooseFromTopBarMenu } from './controls.js';
 
-/** Returns the drop-down that selects the panel beside the cluster diagram. */
-export function getPanelSelect(page: Page): Locator {
-  return page.getByRole('combobox', { name: /^(Panel|패널)$/ });
+/** Goes to the lobby, unless it is already shown. */
+export async function showRoom(page: Page): Promise<void> {
+  const bar = page.getByRole('banner');
+  await page.locator('.top-bar').waitFor();
+  // The button moves from the menu to the bar when a run stops.
+  await expect(async () => {
+    if (await page.locator('.cluster-view').isHidden()) return;
+    const button = bar.getByRole('button', { name: 'Room', exact: true });
+    if (await button.isHidden()) await bar.getByLabel('Menu', { exact: true }).click();
+    await button.click({ timeout: 5_000 });
+  }).toPass();
 }
 
-/** Selects a panel of the cluster view by its label. It first closes the inspector, which takes the panel's place. */
-export async function selectPanel(page: Page, label: string): Promise<void> {
+/** Goes to the cluster screen, unless it is already shown. */
+export async function showCluster(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: '← Cluster' });
+  await button.or(page.locator('.cluster-view')).waitFor();
+  if (await button.isVisible()) await button.click();
+}
+
+export function getPanelTabs(page: Page): Locator {
+  return page.getByRole('navigation', { name: /^(Panel|패널)$/ });
+}
+
+/** Shows a panel of the cluster screen. It closes the inspector and, on a phone, opens the panels' dialog. */
+export async function openPanel(page: Page, name: string): Promise<void> {
+  await showCluster(page);
   const inspector = page.getByRole('complementary');
   if (await inspector.isVisible())
     await inspector.getByRole('button', { name: 'Close', exact: true }).click();
-  await getPanelSelect(page).selectOption({ label });
+  if (await getPanelTabs(page).isHidden()) await chooseFromTopBarMenu(page, 'Messages, store');
+  await getPanelTabs(page).getByRole('button', { name }).click();
 }
 
-/** Switches to the cluster view and selects one of its panels. */
-export async function openPanel(page: Page, label: string): Promise<void> {
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await selectPanel(page, label);
+export function getNode(page: Page, name: string): Locator {
+  return page.locator('.nodes-picture').getByRole('button', { name: new RegExp(`^${name}(,|$)`) });
 }
 
-/** Opens the inspector of the node with this name. */
+/** Opens a node's menu, presses these buttons in turn, and returns the menu. */
+export async function chooseFromNodeMenu(
+  page: Page,
+  name: string,
+  ...path: (string | RegExp)[]
+): Promise<Locator> {
+  // Use the keyboard, because a passing message may cover the node.
+  await getNode(page, name).press('Enter');
+  const menu = page.getByRole('dialog', { name });
+  await chooseFromMenu(menu, path);
+  return menu;
+}
+
 export async function openNodeInspector(page: Page, name: string): Promise<void> {
-  const disc = page.getByRole('button', { name: new RegExp(`^${name}, `) });
-  // Use the keyboard, because a node may be small and covered by its label.
-  await disc.press('Enter');
+  await chooseFromNodeMenu(page, name, 'Inspect');
   await page.getByRole('complementary').getByRole('heading', { name, exact: true }).waitFor();
 }
 
-/** Opens the Scenarios menu of the cluster view. */
-export async function openScenarios(page: Page): Promise<void> {
-  await page.getByText('Scenarios', { exact: true }).click();
+/** Waits for a node in this state, and returns its name. */
+async function findNodeName(page: Page, look: 'leader' | 'running'): Promise<string> {
+  return (await page.locator(`tr[data-look=${look}] th`).first().textContent()) ?? '';
 }
 
-/** Presses a button in the Scenarios menu. */
-export async function chooseScenario(page: Page, name: string): Promise<void> {
-  await openScenarios(page);
-  await page.getByRole('button', { name }).click();
+export async function crashLeader(page: Page): Promise<void> {
+  await chooseFromNodeMenu(page, await findNodeName(page, 'leader'), /^Crash$/);
+}
+
+/** Pauses the run, and partitions the leader and one follower from the others. */
+export async function partitionLeader(page: Page): Promise<void> {
+  const leader = await findNodeName(page, 'leader');
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  const menu = await chooseFromNodeMenu(page, leader, 'Network');
+  await menu.getByRole('group', { name: 'Partition together' }).getByRole('button').first().click();
+  await chooseFromMenu(menu, ['Partition']);
+}
+
+/** Makes the leader of Multi-Paxos read pizza after its successor has written tea. */
+export async function causeStaleRead(page: Page): Promise<void> {
+  const [leader, writer] = [await findNodeName(page, 'leader'), await findNodeName(page, 'running')];
+  const put = async (value: string): Promise<void> => {
+    await chooseFromNodeMenu(page, writer, 'Submit via', new RegExp(`^put .*${value}`));
+    await expect(page.locator('.panel-content')).toContainText(value, { timeout: 60_000 });
+  };
+  await openPanel(page, 'Store');
+  await put('pizza');
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await chooseFromNodeMenu(page, leader, 'Clock', 'Almost stopped');
+  await chooseFromNodeMenu(page, leader, /^Cut/);
+  await getResumeButton(page).click();
+  await put('tea');
+  // The checker allows for clock errors, so it ignores an immediate read.
+  await page.waitForTimeout(2_000);
+  await chooseFromNodeMenu(page, leader, 'Submit via', 'get /lunch');
+}
+
+export function getActionBar(page: Page): Locator {
+  return page.getByRole('region', { name: /^(Actions|동작)$/ });
+}
+
+/** Submits a typed value or command from the action bar. */
+export async function typeCommand(page: Page, line: string): Promise<void> {
+  await page.getByRole('button', { name: 'Type your own…' }).click();
+  await page.locator('#command').fill(line);
+  await page.keyboard.press('Enter');
 }
 
 /** Returns the top bar's Resume button. */

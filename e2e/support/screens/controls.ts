@@ -15,15 +15,22 @@ export function listVisibleControls(scope: Page | Locator, except = ':not(*)'): 
     .evaluateAll((all) => all.map((each) => each.getAttribute('aria-label') ?? each.textContent.trim()));
 }
 
-/** Opens the top bar's menu and presses one of its buttons. */
-export async function chooseFromTopBarMenu(page: Page, name: string | RegExp): Promise<void> {
+/** Presses a button in an open menu. Any earlier names lead to it. */
+export async function chooseFromMenu(menu: Locator, path: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of path) await menu.getByRole('button', { name }).first().click();
+}
+
+/** Opens the top bar's menu, presses these buttons in turn, and returns the menu. */
+export async function chooseFromTopBarMenu(page: Page, ...path: (string | RegExp)[]): Promise<Locator> {
   const bar = page.getByRole('banner');
-  await bar.locator('summary').click();
-  await bar.getByRole('button', { name }).click();
+  await bar.locator('summary', { hasText: '⋯' }).click();
+  const menu = bar.locator('.menu[open] > .panel');
+  await chooseFromMenu(menu, path);
+  return menu;
 }
 
 /** Returns the text of the file that an action downloads. */
-export async function readDownload(page: Page, action: () => Promise<void>): Promise<string> {
+export async function readDownload(page: Page, action: () => Promise<unknown>): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), action()]);
   return readFile(await download.path(), 'utf8');
 }

@@ -15,12 +15,6 @@ export const raftExtensions: Feature = {
   slots: {
     startOptions: (stores) =>
       getLobbyProtocol(stores) === 'raft' && canControl(stores.cluster) && <ExtensionsSwitch />,
-    belowEventLog: ({ cluster }) =>
-      v.is(ExtendedRaftSchema, cluster.status.value.options) && (
-        <p class="hint">
-          {raftExtensionsText.value.isOn} {raftExtensionsText.value.explanation}
-        </p>
-      ),
   },
 };
 

@@ -5,5 +5,4 @@ export const raftExtensionsText = defineText('raftExtensions', {
   label: 'PreVote and CheckQuorum',
   explanation:
     'A node raises its term only if it could win (PreVote), and a leader without a quorum steps down (CheckQuorum).',
-  isOn: 'PreVote and CheckQuorum are on.',
 });

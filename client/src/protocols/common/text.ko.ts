@@ -10,8 +10,6 @@ function shortNames(names: readonly string[]): string {
 export const wording: typeof wordingText.value = {
   leader: '리더',
   staleLeader: '이전 리더',
-  crashLeader: '리더 다운시키기',
-  isolateLeader: '리더 고립시키기',
   noLeaderNow: '지금은 리더가 없습니다.',
   epoch: '에포크',
   epochLabel: (epoch) => `에포크 ${epoch}`,
@@ -28,7 +26,6 @@ export const wording: typeof wordingText.value = {
   leaderSilent: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
   groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
   groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
-  partitionMinority: '리더를 소수 파티션에 두기',
 
   committedSoFar: '지금까지 커밋된 명령',
   uncommitted: '커밋 미확인',

@@ -12,8 +12,6 @@ function shortNames(names: readonly string[]): string {
 export const wordingText = defineText('wording', {
   leader: 'leader',
   staleLeader: 'stale leader',
-  crashLeader: 'Crash the leader',
-  isolateLeader: 'Isolate the leader',
   noLeaderNow: 'There is no leader.',
   epoch: 'epoch',
   epochLabel: (epoch: number) => `epoch ${epoch}`,
@@ -30,7 +28,6 @@ export const wordingText = defineText('wording', {
   leaderSilent: (node: string) => `The leader, ${node}, is not responding.`,
   groupLeader: (name: string, epoch: string) => `Leader ${name}, ${epoch}`,
   groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
-  partitionMinority: 'Partition the leader into a minority',
 
   committedSoFar: 'Committed so far',
   /** The label for log entries that are not known to be committed. */

@@ -40,9 +40,6 @@ export const paxos: typeof paxosText.value = {
   wording: {
     leader: '제안자',
     staleLeader: '이전 제안자',
-    crashLeader: '제안자 다운시키기',
-    isolateLeader: '제안자 고립시키기',
-    partitionMinority: '제안자를 소수 파티션에 두기',
     noLeaderNow: '지금은 2단계에 있는 제안자가 없습니다.',
     epoch: '제안 번호',
     pauseAtVote: '제안자가 응답을 받을 때',

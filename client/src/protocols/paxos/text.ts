@@ -43,9 +43,6 @@ export const paxosText = defineText('paxos', {
   wording: {
     leader: 'proposer',
     staleLeader: 'earlier proposer',
-    crashLeader: 'Crash the proposer',
-    isolateLeader: 'Isolate the proposer',
-    partitionMinority: 'Partition the proposer into a minority',
     noLeaderNow: 'No proposer is in phase 2.',
     epoch: 'ballot',
     pauseAtVote: 'a proposer receives a reply',

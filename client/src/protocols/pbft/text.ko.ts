@@ -62,8 +62,6 @@ export const pbft: typeof pbftText.value = {
   wording: {
     leader: '프라이머리',
     staleLeader: '이전 프라이머리',
-    crashLeader: '프라이머리 다운시키기',
-    isolateLeader: '프라이머리 고립시키기',
     noLeaderNow: '지금은 프라이머리가 없습니다.',
     epoch: '뷰',
     pauseAtVote: 'VIEW-CHANGE가 집계될 때',
@@ -82,7 +80,6 @@ export const pbft: typeof pbftText.value = {
     leaderSilent: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
-    partitionMinority: '프라이머리를 소수 파티션에 두기',
     pauseAtLead: '새 뷰가 시작될 때',
     committedWhy: (_holders, of, needed) =>
       `정족수(${of}개 중 ${needed}개)를 채워 커밋되었습니다. 3f + 1개 중 비잔틴 노드 f개까지 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`,

@@ -71,8 +71,6 @@ export const pbftText = defineText('pbft', {
   wording: {
     leader: 'primary',
     staleLeader: 'stale primary',
-    crashLeader: 'Crash the primary',
-    isolateLeader: 'Isolate the primary',
     noLeaderNow: 'There is no primary.',
     epoch: 'view',
     pauseAtVote: 'a VIEW-CHANGE is counted',
@@ -90,7 +88,6 @@ export const pbftText = defineText('pbft', {
     leaderSilent: (node) => `The primary, ${node}, is not responding.`,
     groupLeader: (name, view) => `Primary ${name}, ${view}`,
     groupNoLeader: (view) => `No primary, ${view}`,
-    partitionMinority: 'Partition the primary into a minority',
     pauseAtLead: 'a new view starts',
     committedWhy: (_holders, of, needed) =>
       `A quorum (${needed} of ${of}) committed it. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`,

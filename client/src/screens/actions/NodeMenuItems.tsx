@@ -3,7 +3,7 @@ import { canControl, getProtocolKind, requireControl } from '../../cluster/clust
 import type { ClockFaultPreset } from '../../model/faults/node-faults.js';
 import type { Member } from '../../model/membership/member.js';
 import { useStores } from '../../stores/index.js';
-import { canActAsAnyNode, getPresets, getTabs, requireRoom } from '../../stores/room.js';
+import { canActAsAnyNode, getPresets } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import {
@@ -40,7 +40,7 @@ export function NodeMenuItems({ member }: Props) {
     <>
       <ActionButton action={crashOrRestart(member)} />
       <ActionButton action={cutOrRestoreLinks(member)} />
-      <ActionButton action={member.isSelf ? showOnProjector : actAs(member)} />
+      {!member.isSelf && <ActionButton action={actAs(member)} />}
       <hr />
       {isUp && canSubmit && <SubmitMenu member={member} />}
       {canControl(cluster) && <NetworkMenu member={member} />}
@@ -50,12 +50,6 @@ export function NodeMenuItems({ member }: Props) {
     </>
   );
 }
-
-const showOnProjector: Action = {
-  label: () => actionText.value.find,
-  isAvailable: ({ room }) => getTabs(room).some(({ watching }) => watching),
-  perform: ({ room }) => requireRoom(room).flash(),
-};
 
 function actAs({ id, name }: Member): Action {
   return {
@@ -99,14 +93,14 @@ function NetworkMenu({ member }: Props) {
       <ActionButton action={dropNodeMessages(member)} />
       <ActionButton action={delayNodeMessages(member)} />
       <hr />
-      <h3>{text.cutLink}</h3>
+      <h2>{text.cutLink}</h2>
       <fieldset class="buttons keeps-menu-open" aria-label={text.cutLink}>
         {others.map((id) => (
           <ActionButton key={id} action={cutLink(member, id)} />
         ))}
       </fieldset>
       <hr />
-      <h3>{text.partitionWith}</h3>
+      <h2>{text.partitionWith}</h2>
       <fieldset class="buttons keeps-menu-open" aria-label={text.partitionWith}>
         {others.map((id) => (
           <Button key={id} pressed={side.includes(id)} onClick={() => toggle(id)}>

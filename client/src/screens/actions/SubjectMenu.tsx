@@ -1,3 +1,4 @@
+import { messageText } from '../cluster/inspector/text.js';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
@@ -35,7 +36,7 @@ function NodeMenu({ node, anchor, close }: MenuProps & { readonly node: string }
     cluster.control !== null && isRunActive(cluster) && commands.historyDisabledReason() === null;
   return (
     <ContextMenu label={roster.nameOf(node)} anchor={anchor} onClose={close}>
-      <h3 class="clip">{roster.nameOf(node)}</h3>
+      <h2 class="clip">{roster.nameOf(node)}</h2>
       {isLive && member !== undefined && <NodeMenuItems member={member} />}
       <Button onClick={() => selection.inspect({ node })}>{actionText.value.inspect}</Button>
     </ContextMenu>
@@ -63,8 +64,8 @@ function MessageMenu({ message, anchor, close }: MenuProps & { readonly message:
           commands.act(() => requireControl(cluster).resume(getRunId(cluster)));
       }}
     >
-      <h3>{label}</h3>
-      {inFlight !== undefined && <MessageStepButtons message={inFlight} />}
+      <h2>{label}</h2>
+      {inFlight === undefined ? <p class="hint">{messageText.value.status.untracked}</p> : <MessageStepButtons message={inFlight} />}
       {canAct && message.from !== message.to && (
         <Submenu title={actionText.value.link}>
           <LinkFaultButtons message={message} />

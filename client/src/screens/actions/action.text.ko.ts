@@ -11,7 +11,6 @@ export const action: typeof actionText.value = {
   cut: '링크 모두 끊기',
   client: '내 노드는 클라이언트입니다. 투표 없이 명령만 보냅니다.',
   inspect: '자세히 보기',
-  find: '프로젝터에서 찾기',
   via: (name) => `${name} 노드에서 보내기`,
   actAs: (name) => `${name} 노드를 내 노드로`,
   network: '네트워크',

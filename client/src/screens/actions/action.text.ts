@@ -12,7 +12,6 @@ export const actionText = defineText('action', {
   cut: 'Cut its links',
   client: 'You are a client: you submit, but don’t vote.',
   inspect: 'Inspect',
-  find: 'Show on the projector',
   via: (name: string) => `Submit via ${name}`,
   actAs: (name: string) => `Act as ${name}`,
   network: 'Network',

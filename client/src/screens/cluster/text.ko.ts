@@ -6,8 +6,6 @@ export const runControls: typeof runControlsText.value = {
   projectorTitle:
     '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
   voters: (n) => `투표 노드 ${n}개`,
-  nodes: (n) => `노드 ${n}개`,
-  clients: (n) => `클라이언트 ${n}개`,
   realTime: '실시간',
   slower: (times) => `${formatNumber(times)}배 느리게`,
   speed: '속도',

@@ -7,8 +7,6 @@ export const runControlsText = defineText('runControls', {
   projectorTitle:
     'Opens the projector view: the headline, polls and the room code, without controls. Or press w here',
   voters: (n: number) => formatCount(n, 'voter'),
-  nodes: (n: number) => formatCount(n, 'node'),
-  clients: (n: number) => formatCount(n, 'client'),
   realTime: 'real time',
   slower: (times: number) => `${formatNumber(times)}× slower`,
   speed: 'Speed',

@@ -1,6 +1,7 @@
 import { requireConnection } from '../../stores/connection.js';
 import { useStores } from '../../stores/index.js';
 import { isHost } from '../../stores/room.js';
+import { Notice } from '../../ui/Notice.js';
 import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { nodeFailureText } from './text.js';
 import './node-failure.css';
@@ -25,8 +26,8 @@ export function NodeFailureNotice() {
   const { kind, reason } = failure;
   const isDiskUnreadable = kind === 'unreadable-disk';
   return (
-    <section class="prompt">
-      <div role="alert">
+    <Notice role="alert">
+      <div>
         <p class="error">
           {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
           {isDiskUnreadable && isHost(room) && text.hostWarning}
@@ -39,6 +40,6 @@ export function NodeFailureNotice() {
         <ActionButton action={restartOwnNode} />
         {isDiskUnreadable && <ActionButton action={joinAsNewNode} />}
       </div>
-    </section>
+    </Notice>
   );
 }

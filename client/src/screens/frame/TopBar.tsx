@@ -8,7 +8,8 @@ import {
   isTeacher,
   showsLessonOrLab,
 } from '../../stores/room.js';
-import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
+import { Button } from '../../ui/Button.js';
+import { useIsLarge, useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { Menu } from '../../ui/Menu.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton } from '../actions/action.js';
@@ -27,6 +28,7 @@ import { Slot, useIsPageReplaced } from '../feature.js';
 import { getInvitation } from '../lobby/invite/invite.js';
 import { openMembersDialog } from '../lobby/members/MembersDialog.js';
 import { lobbyText } from '../lobby/text.js';
+import { KeepScreenOnHint } from '../lobby/WaitingPanel.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdates.js';
 import { ContentsLink, EditorLink } from './ContentsLink.js';
 import { ProtocolMenu } from './ProtocolMenu.js';
@@ -83,6 +85,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         <ActionButton action={switchLanguage} />
         <ActionButton action={switchTheme} />
         {!isNarrow && <ActionButton action={toggleShortcutHelp} />}
+        {showsRun && room !== null && <KeepScreenOnHint />}
       </Menu>
     </header>
   );
@@ -121,11 +124,8 @@ const showCluster: Action = {
 /** Opens the panels on a screen that is too small to show them beside the picture. */
 export function PanelsButton() {
   const { navigation } = useStores();
-  return (
-    <button type="button" class="button open-panels" onClick={() => navigation.toggleOverlay('panels')}>
-      {actionText.value.panels}
-    </button>
-  );
+  if (useIsLarge()) return null;
+  return <Button onClick={() => navigation.toggleOverlay('panels')}>{actionText.value.panels}</Button>;
 }
 
 /** Shows the speed, or that the run is paused, to a user who cannot change either. */

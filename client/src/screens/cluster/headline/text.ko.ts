@@ -10,8 +10,6 @@ function shortNames(names: readonly string[]): string {
 export const narration: typeof narrationText.value = {
   title: '해설',
   time: '타임라인',
-  recap: '지금까지의 진행',
-  gotIt: '확인',
   history: '복제 로그',
   commandCount: (count) => `명령 ${formatNumber(count)}개`,
   nothingCommitted: '아직 명령이 없습니다.',

@@ -14,8 +14,6 @@ function shortNames(names: readonly string[]): string {
 export const narrationText = defineText('narration', {
   title: 'Narration',
   time: 'Timeline',
-  recap: 'What has happened so far',
-  gotIt: 'Got it',
   history: 'Replicated log',
   commandCount: (count: number) => formatCount(count, 'command'),
   nothingCommitted: 'No commands yet.',

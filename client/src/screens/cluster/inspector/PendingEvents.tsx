@@ -35,16 +35,16 @@ export function PendingEventsSection(props: { readonly node: string; readonly na
         <h3>{text.waiting(props.name)}</h3>
         {inbox.length > messagesShown && <p class="hint">{text.count(inbox.length)}</p>}
       </div>
-      <PendingEventsList node={props.node} hasInspector />
+      <PendingEventsList node={props.node} />
     </div>
   );
 }
 
 /**
- * Lists a node's timers and its queued messages in order of delivery, at a fixed height. If the screen has an
- * inspector, a click on a message opens it.
+ * Lists a node's timers and its queued messages in order of delivery, at a fixed height. A click
+ * on a message opens it.
  */
-export function PendingEventsList(props: { readonly node: string; readonly hasInspector?: boolean }) {
+function PendingEventsList(props: { readonly node: string }) {
   const { cluster, viewStore } = useStores();
   const view = viewStore.panels.value;
   const inbox = getInboxMessages(view, props.node);
@@ -55,20 +55,14 @@ export function PendingEventsList(props: { readonly node: string; readonly hasIn
     <ul class={`pending-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
       {shown.map((flight) => (
-        <QueuedMessage key={flight.id} flight={flight} hasInspector={props.hasInspector === true} />
+        <QueuedMessage key={flight.id} flight={flight} />
       ))}
       {isEmpty && <li class="hint">{inspectorText.value.nothingPending}</li>}
     </ul>
   );
 }
 
-function QueuedMessage({
-  flight,
-  hasInspector,
-}: {
-  readonly flight: TrackedMessage;
-  readonly hasInspector: boolean;
-}) {
+function QueuedMessage({ flight }: { readonly flight: TrackedMessage }) {
   const stores = useStores();
   const { info } = flight;
   const sender = stores.roster.nameOf(flight.from);
@@ -88,18 +82,14 @@ function QueuedMessage({
   const inspect = inspectMessage(flight);
   return (
     <li class="pending-row">
-      {hasInspector ? (
-        <button
-          type="button"
-          class="pending-item"
-          title={inspect.label(stores)}
-          onClick={() => performAction(inspect, stores)}
-        >
-          {content}
-        </button>
-      ) : (
-        <span class="pending-item">{content}</span>
-      )}
+      <button
+        type="button"
+        class="pending-item"
+        title={inspect.label(stores)}
+        onClick={() => performAction(inspect, stores)}
+      >
+        {content}
+      </button>
       <ActionButton action={stepMessage('deliver', flight)} />
     </li>
   );

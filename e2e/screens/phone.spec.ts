@@ -1,14 +1,13 @@
 import { expect, type Page, test } from '@playwright/test';
-import { listVisibleControls } from '../support/screens/controls.js';
-import { expandRow } from '../support/screens/my-node.js';
+import { getActionBar } from '../support/screens/cluster-view.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
-test.use({ viewport: { width: 390, height: 844 } });
+test.use({ viewport: { width: 390, height: 664 } });
 
 /** Opens a student's phone and starts PBFT on four tabs, with the phone's node in the given role. */
 async function startPbft(page: Page, role: 'primary' | 'backup'): Promise<void> {
-  await open(page, 'host=0&page=lobby&tabs=4#my-node');
+  await open(page, 'host=0&page=lobby&tabs=4');
   await page.evaluate(async (isPrimary) => {
     const { host, tabs } = window.dev.sim;
     const self = window.quorate.nodeId() ?? '';
@@ -16,7 +15,7 @@ async function startPbft(page: Page, role: 'primary' | 'backup'): Promise<void> 
     await host.quorate.start({ protocol: 'pbft', voters: isPrimary ? [self, ...others] : [...others, self] });
     await host.quorate.speed.set(1);
   }, role === 'primary');
-  await expect(page.getByRole('heading', { name: new RegExp(`^You are .* ${role}$`) })).toBeVisible();
+  await expect(page).toHaveTitle(`민지 Minji · ${role}`);
 }
 
 const listOwnStrategies = (page: Page) =>
@@ -81,43 +80,50 @@ test('a phone shows its secretly assigned Byzantine behaviour once it is reveale
   await expect(page.getByRole('button', { name: 'Follow protocol' })).toBeHidden();
 });
 
-test('a student can crash and restart their PBFT replica @full', async ({ page }) => {
+test('no button of the action bar moves when a student crashes, restarts, cuts and restores', async ({
+  page,
+}) => {
   await startPbft(page, 'backup');
-  await expandRow(page, 'Other faults');
-  await page.getByRole('button', { name: 'Crash my node' }).click();
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Restart my node' }).click();
-  await expect(page.getByRole('heading', { name: 'You are a backup' })).toBeVisible();
-});
-
-test('a tab shows a crash notice when its node has crashed @full', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, 'slow=5#my-node');
-  await page.getByRole('button', { name: 'Crash my node' }).click();
-  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
-  await expect(page.getByText('its disk is intact', { exact: false })).toBeVisible();
-  await expect(page.getByText('5 voters')).toBeVisible();
-  await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
+  const bar = getActionBar(page);
+  const buttons = bar.locator('.button:visible');
+  const measure = () =>
+    buttons.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+  for (const names of [
+    ['Crash', 'Restart', 'Cut my links', 'Restore links'],
+    ['다운시키기', '재시작', '내 링크 끊기', '링크 복구'],
+  ]) {
+    await expect(bar).toContainText(names[0] ?? '');
+    await page.evaluate(() => document.fonts.ready);
+    const before = await measure();
+    for (const name of names) {
+      await bar.getByRole('button', { name, exact: true }).click();
+      expect(await measure()).toEqual(before);
+    }
+    expect(before.map(({ height }) => height)).toEqual(Array(6).fill(44));
+    await page.keyboard.press('l');
+  }
+  for (const [width, height, barHeight] of [
+    [360, 640, 96],
+    [844, 390, 44],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(bar).toBeInViewport({ ratio: 1 });
+    expect((await bar.boundingBox())?.height).toBe(barHeight);
+  }
 });
 
 test("a non-voter's phone shows the voters, submits a value with one tap and shows the result", async ({
   page,
 }) => {
-  await open(page, 'host=0&page=lobby&tabs=6#my-node');
+  await open(page, 'host=0&page=lobby&tabs=6');
   await page.evaluate(async () => {
     const { host, tabs } = window.dev.sim;
     const others = tabs.flatMap(({ id }) => (id === window.quorate.nodeId() ? [] : [id]));
     await host.quorate.start({ protocol: 'raft', voters: others.slice(0, 3) });
   });
-  await expect(page.getByRole('heading', { name: 'You are a client' })).toBeVisible();
-  await expect(page.getByRole('img', { name: /leader/ })).toBeVisible();
-  await page.getByRole('button', { name: 'bulgogi' }).click();
-  await expect(
-    page.getByRole('status').filter({ hasText: 'Your command bulgogi is committed.' }),
-  ).toBeInViewport();
-  await expandRow(page, 'Latest choices');
-  await expect(page.getByRole('region', { name: 'Latest choices' })).toContainText('bulgogi 1');
-  await page.keyboard.press('Escape');
+  await expect(getActionBar(page)).toContainText('You are a client');
+  await getActionBar(page).getByRole('button', { name: 'tea' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/tea.* is committed/);
   await page.evaluate(async () => {
     const [alone = '', ...others] = window.quorate.status().voters;
     const cuts = others.flatMap((other) =>
@@ -126,27 +132,10 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
     const back = others.map((from) => ({ kind: 'cut', from, to: alone }) as const);
     await window.dev.sim.host.quorate.faults.set([...cuts, ...back]);
   });
-  await expect(page.getByText(/^You are in .*: 1 of 3 nodes\. Without a quorum/)).toBeVisible();
+  await getActionBar(page).getByRole('button', { name: 'soup' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('can’t reach a quorum');
   await page.evaluate(() => window.dev.sim.host.quorate.stop());
-  await expect(page.getByRole('heading', { name: 'Nothing is running' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
-});
-
-test('a voter’s phone shows the cluster without scrolling, and one button besides the commands @full', async ({
-  page,
-}) => {
-  await open(page, 'host=0#my-node');
-  await expect(page.getByRole('button', { name: 'Crash my node' })).toBeInViewport();
-  expect(await listVisibleControls(page.getByRole('main'), '.message-section *, [inert] *')).toEqual([
-    'Crash my node',
-  ]);
-  for (const size of [
-    { width: 360, height: 640 },
-    { width: 844, height: 390 },
-  ]) {
-    await page.setViewportSize(size);
-    await expect(page.getByRole('region', { name: 'Voters' })).toBeInViewport({ ratio: 1 });
-  }
+  await expect(getActionBar(page)).toBeHidden();
 });
 
 for (const [strategy, position, notice] of [
