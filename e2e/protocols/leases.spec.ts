@@ -13,7 +13,9 @@ test('Multi-Paxos: a leader with a slow clock serves a stale read, which the UI 
   const { page } = getHostTab(tabs);
   await showCluster(page);
   await causeStaleRead(page);
-  await expect(page.getByRole('region', { name: 'Narration' })).toContainText('A stale read occurred.', { timeout: 60_000 });
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText('A stale read occurred.', {
+    timeout: 60_000,
+  });
   expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'pizza' });
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });

@@ -1,4 +1,3 @@
-import { messageText } from '../cluster/inspector/text.js';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
@@ -7,6 +6,7 @@ import { Button } from '../../ui/Button.js';
 import { ContextMenu, Submenu } from '../../ui/Menu.js';
 import { LinkFaultButtons, MessageStepButtons } from '../cluster/inspector/MessageInspector.js';
 import { getMessageName } from '../cluster/inspector/node-actions.js';
+import { messageText } from '../cluster/inspector/text.js';
 import { useClusterMembers } from '../members.js';
 import { actionText } from './action.text.js';
 import { NodeMenuItems } from './NodeMenuItems.js';
@@ -65,7 +65,11 @@ function MessageMenu({ message, anchor, close }: MenuProps & { readonly message:
       }}
     >
       <h2>{label}</h2>
-      {inFlight === undefined ? <p class="hint">{messageText.value.status.untracked}</p> : <MessageStepButtons message={inFlight} />}
+      {inFlight === undefined ? (
+        <p class="hint">{messageText.value.status.untracked}</p>
+      ) : (
+        <MessageStepButtons message={inFlight} />
+      )}
       {canAct && message.from !== message.to && (
         <Submenu title={actionText.value.link}>
           <LinkFaultButtons message={message} />
