@@ -79,9 +79,9 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   const student = getItemOrThrow(getOtherTabs(tabs, primary), 5);
   const correct = tabs.filter((tab) => tab !== primary && tab !== student);
   const [byzantineNode, { epoch }] = [await student.id(), await primary.status()];
-  await student.page.getByRole('button', { name: 'Choose…' }).click();
+  await student.page.locator('summary', { hasText: 'Byzantine' }).click();
   await student.page.getByRole('button', { name: /^Equivocate/ }).click();
-  await expect(student.page.getByText('Equivocate. This is still secret.')).toBeVisible();
+  await expect(student.page.getByText('You are Byzantine')).toBeVisible();
   await primary.close();
 
   await put(room.host, 'bulgogi');
