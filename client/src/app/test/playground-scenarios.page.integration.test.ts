@@ -1,7 +1,7 @@
 import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';
 import { Stage } from '../../activities/stage/stage.js';
 import type { Json } from '../../api/types.js';
@@ -80,7 +80,8 @@ test.each([
     await stage.sleep(2_000);
     stores.commands.sendMessage('tea');
     for (let frame = 0; frame < 30; frame += 1) {
-      await stage.sleep(100);
+      await stage.sleep(200);
+      await drawFrames();
       for (const label of readLabels(stores)) seen.add(label);
     }
     expect([...seen]).toEqual(expect.arrayContaining(expected));
