@@ -46,17 +46,25 @@ export function describeBackground({ info }: TrackedMessage): MessageDescription
 
 /** Returns whether a message was sent just after its sender received one that matches from its receiver. */
 export function isReplyTo(
-  { from, to, sentMs }: TrackedMessage,
+  { from, to, sentMs, info }: TrackedMessage,
   { state }: DrawnRun,
   matches: (request: TrackedMessage['info']) => boolean,
 ): boolean {
-  return state.completed.some(
+  const isOnLink = (each: TrackedMessage, [a, b] = [from, to]): boolean => each.from === a && each.to === b;
+  const request = state.completed.findLast(
     (each) =>
+      each.sentMs <= sentMs &&
       Math.abs(sentMs - (each.endMs ?? 0)) < slowMotionTransitMs / 2 &&
-      each.to === from &&
-      each.from === to &&
+      isOnLink(each, [to, from]) &&
       matches(each.info),
   );
+  // Only the first of several equal responses answers the request. The others answer heartbeats.
+  const isRepeated = (each: TrackedMessage): boolean =>
+    each.sentMs < sentMs &&
+    each.sentMs >= (request?.endMs ?? 0) &&
+    isOnLink(each) &&
+    JSON.stringify(each.info) === JSON.stringify(info);
+  return request !== undefined && !state.completed.some(isRepeated);
 }
 
 /** Returns whether a numeric field is higher than in the previous message on the same link that had it. */

@@ -126,9 +126,10 @@ function omitRepeatedLossLabels(arrows: readonly Arrow[]): readonly Arrow[] {
   );
 }
 
-/** Orders the messages on one link: a fault matters most, and then a value. */
-function rank({ tone }: Arrow): number {
-  return tone === 'fault' ? 2 : Number(typeof tone === 'number');
+/** Orders the messages on one link: a fault matters most, then a value, and a request more than a response. */
+function rank({ tone, tracked }: Arrow): number {
+  if (tone === 'fault') return 4;
+  return 2 * Number(typeof tone === 'number') + Number(tracked?.info.answer === undefined);
 }
 
 /** Returns the last arrow on each link, in a fixed order of links so that the labels keep their places. */
