@@ -4,7 +4,10 @@ import { broadcast, getDeliveredMessages } from '../support/broadcasts.js';
 import { closeConnectionBetween, getDtlsFingerprints, recordConnections } from '../support/connections.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import {
+  chooseBehaviour,
   chooseFromNodeMenu,
+  getByzantineNodes,
+  getHeadline,
   openNodeInspector,
   openPanel,
   showCluster,
@@ -123,8 +126,8 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
   );
   expect(visibleData).not.toContain('equivocating');
   for (const tab of tabs) {
-    await expect(tab.page.locator('.ring .disc')).not.toHaveCount(0);
-    await expect(tab.page.locator('.byzantine, .byzantine-ring')).toHaveCount(0);
+    await expect(tab.page.locator('tr[data-look]')).not.toHaveCount(0);
+    await expect(getByzantineNodes(tab.page)).toHaveCount(0);
     expect(await tab.page.locator('body').innerText()).not.toContain('Equivocate');
   }
 
@@ -142,13 +145,13 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
   await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
   for (const tab of tabs)
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', true]]);
-  for (const tab of tabs) await expect(tab.page.locator('.ring .disc.byzantine')).toHaveCount(1);
+  for (const tab of tabs) await expect(getByzantineNodes(tab.page)).toHaveCount(1);
   await getHostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node), jun);
   for (const tab of tabs) {
     await expect
       .poll(async () => (await tab.room()).byzantineNodes)
       .toMatchObject([{ node: jun, ended: true }]);
-    await expect(tab.page.locator('.ring .disc.byzantine')).toHaveCount(0);
+    await expect(getByzantineNodes(tab.page)).toHaveCount(0);
   }
   await commit(tabs, 'correct again');
 
@@ -225,26 +228,23 @@ test("with the host's permission, a student can make only their own node Byzanti
   expect(ada).not.toBe(jun);
 });
 
-test("a student can start, reveal and stop their own node's Byzantine behaviour in the UI @full", async ({
+test("a student can start and stop their own node's Byzantine behaviour in the UI @full", async ({
   browser,
   server,
 }) => {
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
   await start(voters);
   const { page } = getItemOrThrow(tabs, 1);
-  await page.getByRole('button', { name: 'Choose…' }).click();
-  await page.getByRole('button', { name: /^Equivocate/ }).click();
-  await expect(page.getByText('Equivocate. This is still secret.')).toBeVisible();
-  await page.getByRole('button', { name: 'Reveal' }).click();
-  await expect(page.getByText('This is visible to everyone.')).toBeVisible();
-  await page.getByRole('button', { name: 'Follow protocol' }).click();
-  const disc = getHostTab(tabs).page.getByRole('button', {
-    name: /^jun, was Byzantine · .*was Byzantine: Equivocate/,
-  });
-  await expect(disc).toBeVisible();
-  await page.getByRole('button', { name: 'Make my node Byzantine' }).click();
-  await expect(page.getByText('Stay silent. This is still secret.')).toBeVisible();
-  await expect(disc).toBeVisible();
+  const host = getHostTab(tabs).page;
+  await chooseBehaviour(page, 'Stay silent');
+  await expect(getByzantineNodes(host)).toHaveText([/^jun/]);
+  await page.getByRole('button', { name: 'tea', exact: true }).click();
+  await expect(getHeadline(page)).toContainText('You sent nothing about “tea”');
+  await expect(getHeadline(host)).toContainText('jun sent nothing about “tea”');
+  await chooseBehaviour(page, 'Follow protocol');
+  await expect(getByzantineNodes(host)).toHaveCount(0);
+  await page.close();
+  await expect(getHeadline(host)).toHaveText('jun has crashed.');
 });
 
 test('a secretly Byzantine node stays Byzantine when the primary is isolated from the UI @full', async ({
@@ -298,7 +298,7 @@ test('a Byzantine node that withholds its messages keeps doing so after a restar
   await expect.poll(() => count('delivered')).toBeGreaterThan(10);
   expect(await count('sent')).toBe(0);
   expect(await byzantineNodesKnownTo(watcher)).toEqual([]);
-  await expect(watcher.page.locator('.byzantine, .byzantine-ring, .byzantine-controls')).toHaveCount(0);
+  await expect(getByzantineNodes(watcher.page)).toHaveCount(0);
   expect(await getHostTab(tabs).errorCodeOf(`quorate.clearFaults()`)).toBe('ok');
   await expect.poll(() => count('sent')).toBeGreaterThan(0);
   await commit(tabs, 'with it');

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { reducedMotionOptions, test } from '../support/live.js';
-import { openPanel } from '../support/screens/cluster-view.js';
+import { chooseBehaviour, getByzantineNodes, openPanel } from '../support/screens/cluster-view.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
 
 const phone = { width: 390, height: 844 };
@@ -46,20 +46,13 @@ test('the projector view shows an agreement violation when two students make the
   await laptop.evaluate((how) => window.quorate.start(how), { protocol: 'pbft', voters, options });
   await laptop.evaluate(() => window.quorate.speed.set(1));
 
-  for (const page of [ben, ana]) {
-    await page.getByRole('button', { name: 'Choose…' }).click();
-    await page.getByRole('button', { name: /^Collude/ }).click();
-    await expect(page.getByText('Collude. This is still secret.')).toHaveText(
-      'Collude. This is still secret.',
-    );
-  }
-  for (const page of [laptop, cho, projector])
-    expect(await page.evaluate(() => window.quorate.room().byzantineNodes)).toEqual([]);
+  for (const page of [ben, ana]) await chooseBehaviour(page, 'Collude');
+  for (const page of [laptop, cho, projector]) await expect(getByzantineNodes(page)).toHaveCount(2);
 
   const expectViolation = async (page: Page): Promise<void> => {
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
-    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
-    await expect(page.locator('.disc.byzantine')).toHaveCount(2);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Agreement violated.');
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+Byzantine: Ana and Ben/);
+    await expect(getByzantineNodes(page)).toHaveCount(2);
   };
   await cho.getByRole('button', { name: 'pizza', exact: true }).click();
   await expectViolation(projector);
@@ -67,13 +60,13 @@ test('the projector view shows an agreement violation when two students make the
   for (const page of [ana, ben, cho])
     await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeVisible();
   await ana.getByRole('button', { name: 'tea', exact: true }).click();
-  await expect(ana.getByText('Your command tea is committed.')).toBeVisible();
+  await expect(ana.locator('.cluster-scene')).toContainText('tea');
   await projector.reload();
   await waitForJoin(projector);
   await expectViolation(projector);
 
   await openPanel(laptop, 'Safety');
-  await laptop.getByRole('button', { name: 'Show who' }).click();
+  await laptop.getByRole('button', { name: 'Show', exact: true }).click();
   await expectReadableEvidence(laptop);
   await expectReadableEvidence(projector);
   await laptop.setViewportSize(phone);

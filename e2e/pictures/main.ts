@@ -83,7 +83,7 @@ async function recordElection(): Promise<void> {
     await take(film.everyMs);
     const headlineText = await headline.innerText();
     const isCrashHeadline = /^The leader, .+, has crashed\.$/.test(headlineText);
-    if (hasCrashed && / is the leader\.$/.test(headlineText)) break;
+    if (hasCrashed && / (is|are) the leader\.$/.test(headlineText)) break;
     hasCrashed ||= isCrashHeadline;
   }
   await take(4_000);

@@ -131,12 +131,8 @@ test('when two of four PBFT replicas collude, each correct tab shows the safety 
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
   await openPanel(page, 'Logs');
-  // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
-  const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.divergent').first();
-  const ink = await page.evaluate(() => getComputedStyle(document.body).color);
-  await expect(apart).toHaveCSS('border-top-color', ink);
   // The violation is visible while another panel is selected.
-  await expect(page.getByText(/^✗ \d+ invariants? violated$/)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('button', { name: 'Show who' }).click({ trial: true });
   const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show on/ });

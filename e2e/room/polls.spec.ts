@@ -13,7 +13,7 @@ const phone = { width: 390, height: 844 };
  * a second election in slow motion.
  */
 const expectLeaderHeadline = async (page: Page): Promise<void> =>
-  expect(headingOf(page)).toHaveText(/ is the leader\.$/, { timeout: 60_000 });
+  expect(headingOf(page)).toHaveText(/ (is|are) the leader\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
 async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
@@ -46,7 +46,9 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   const { page } = host;
   await press(page, 'Start Raft');
   await expectLeaderHeadline(page);
-  const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
+  // The host's own screen may say "You".
+  await expectLeaderHeadline(projector.page);
+  const oldLeader = (await headingOf(projector.page).innerText()).replace(/ is the leader\.$/, '');
 
   await chooseFromTopBarMenu(page, 'New poll…');
   await page.getByLabel('Your question').fill('Who is the next leader?');

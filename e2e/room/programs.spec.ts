@@ -301,7 +301,7 @@ test('a student without a program is shown a link to the editor while the other 
     /assignment=election/,
   );
   expect((await host.status()).voters.toSorted()).toEqual(ids.slice(1).sort());
-  await expect(host.page.getByRole('heading', { name: /is the leader/ })).toBeVisible(slowly);
+  await expect(host.page.getByRole('heading', { name: /(is|are) the leader/ })).toBeVisible(slowly);
   await student.page.keyboard.press('Escape');
   await saveDraft(student, 'election', source);
   await student.page.getByRole('button', { name: 'Restart', exact: true }).click();

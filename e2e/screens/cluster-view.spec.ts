@@ -115,7 +115,7 @@ test('on a phone, the playground keeps the keyboard focus, and the inspector lea
 test('a violated invariant is reported until the user dismisses it @full', async ({ page }) => {
   await open(page, 'page=lobby&tabs=3');
   await page.evaluate(() => window.quorate.start({ protocol: 'multi-paxos' }));
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/(is|are) the leader\.$/);
   await causeStaleRead(page);
   const alert = page.getByRole('region', { name: 'Narration' });
   await expect(alert).toContainText('A stale read occurred.');

@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import {
   chooseFromNodeMenu,
   crashLeader,
+  getHeadline,
   getResumeButton,
   partitionLeader,
 } from '../support/screens/cluster-view.js';
@@ -36,15 +37,9 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await expect(headline).toHaveText(leads);
 });
 
-test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes @full', async ({
-  page,
-}) => {
+test('during a partition, the headline says which side can commit @full', async ({ page }) => {
   await open(page, 'slow=5&commands=0&tabs=9&voters=5');
   await partitionLeader(page);
-  const partitions = page.locator('.partition');
-  await expect(partitions).toHaveCount(2);
-  await expect(partitions.filter({ hasText: /2 of 5(: )?no quorum/ })).toContainText('+ 1 client');
-  await expect(partitions.filter({ hasText: /3 of 5(: )?has quorum/ })).toContainText('+ 3 clients');
   const submitValue = (tab: number, value: string) =>
     page.evaluate(
       ([at, word]) => {
@@ -57,14 +52,12 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   const resume = getResumeButton(page);
   await submitValue(0, 'pizza');
   await resume.click();
-  const branches = page.locator('.branches > li');
-  await expect(branches.filter({ hasText: 'pizza' })).toContainText('commit unconfirmed on Ada');
+  const headline = getHeadline(page);
+  await expect(headline).toHaveText(/has appended “pizza”, and needs 1 more copy/);
   await submitValue(4, 'bulgogi');
-  await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/);
-  await expect(branches).toHaveCount(2);
+  await expect(headline).toHaveText(/“bulgogi” is committed/);
   await chooseFromTopBarMenu(page, 'Heal all');
-  await expect(partitions).toHaveCount(0);
-  await expect(branches).toHaveCount(0);
+  await expect(headline).toHaveText(/“pizza” is overwritten/);
 });
 
 test('the projector view shows the status headline without controls, and the host can toggle that view with a key @full', async ({

@@ -205,10 +205,10 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   await expect(continueButton).toBeEnabled();
   await continueButton.click();
   await expect(page.locator('.notices')).toHaveText('New branch');
-  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /(is|are) the leader\.$/ })).toBeVisible();
   await expect(continueButton).toBeHidden();
   await page.reload();
-  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /(is|are) the leader\.$/ })).toBeVisible();
   await chooseFromTopBarMenu(page, 'Branches');
   await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
 });
@@ -255,7 +255,7 @@ test('the playground shows the progress of a long replay, which the user can sto
   await page.goto(`${file}?tabs=5#cluster~${anHour}`, { waitUntil: 'commit' });
   await expect(page.getByRole('progressbar')).toBeVisible();
   await page.getByRole('button', { name: 'Stop here' }).click();
-  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /(is|are) the leader\.$/ })).toBeVisible();
 });
 
 test('a playground link in an older format shows a notice and an empty playground @full', async ({

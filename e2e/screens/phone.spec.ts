@@ -1,5 +1,10 @@
 import { expect, type Page, test } from '@playwright/test';
-import { getActionBar } from '../support/screens/cluster-view.js';
+import {
+  chooseBehaviour,
+  getActionBar,
+  getByzantineNodes,
+  getHeadline,
+} from '../support/screens/cluster-view.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -19,36 +24,36 @@ async function startPbft(page: Page, role: 'primary' | 'backup'): Promise<void> 
 }
 
 const listOwnStrategies = (page: Page) =>
-  page.evaluate(() => window.quorate.room().byzantineNodes.map(({ strategy }) => strategy));
+  page.evaluate(() =>
+    window.quorate.room().byzantineNodes.flatMap(({ strategy, ended }) => (ended ? [] : strategy)),
+  );
 
 test('a student makes their PBFT primary Byzantine without scrolling, and sees agreement violated after colluding', async ({
   page,
 }) => {
   await startPbft(page, 'primary');
-  const makeByzantine = page.getByRole('button', { name: 'Make my node Byzantine' });
-  const pizza = page.getByRole('button', { name: 'pizza' });
-  for (const part of [pizza, page.getByRole('region', { name: 'My sequence numbers' }), makeByzantine])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('main').locator('[aria-disabled=true]')).toHaveCount(0);
-
-  await makeByzantine.click();
-  await expect(page.getByRole('heading', { name: 'Your node is Byzantine' })).toBeInViewport();
-  expect(await listOwnStrategies(page)).toEqual(['equivocating']);
-  await page.getByRole('button', { name: /^Collude/ }).click();
-  await expect.poll(() => listOwnStrategies(page)).toEqual(['colluding']);
+  const headline = getHeadline(page);
+  await chooseBehaviour(page, 'Collude');
+  await expect(headline).toContainText('needs 1 more node');
   await page.evaluate(() => {
     const { id, quorate } = window.dev.sim.tab(1);
     return quorate.byzantine.add(id, 'colluding');
   });
-  await pizza.click();
-  await expect(page.getByRole('alert').filter({ hasText: 'Agreement violated.' })).toBeInViewport();
-
-  await page.getByRole('button', { name: 'Follow protocol' }).click();
-  await expect(makeByzantine).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeVisible();
+  await getActionBar(page).getByRole('button', { name: 'pizza' }).click();
+  await expect(headline).toContainText('Agreement violated.');
+  await expect(headline).toBeInViewport({ ratio: 1 });
+  await chooseBehaviour(page, 'Stay silent');
+  await expect.poll(() => listOwnStrategies(page)).toEqual(['silent']);
+  await chooseBehaviour(page, 'Follow protocol');
+  await expect.poll(() => listOwnStrategies(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Details' }).click();
+  await expect(page.getByRole('dialog')).toContainText('(violated)');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(headline).not.toContainText('violated');
 });
 
-test('tapping "Make my node Byzantine" does not reveal that the host has already done so in secret @full', async ({
+test('a phone shows the behaviour that the host has assigned only once it is revealed @full', async ({
   page,
 }) => {
   await startPbft(page, 'backup');
@@ -56,28 +61,16 @@ test('tapping "Make my node Byzantine" does not reveal that the host has already
     window.dev.sim.host.quorate.byzantine.add(window.quorate.nodeId() ?? '', 'silent'),
   );
   await page.waitForFunction(() => window.dev.room.info.value?.byzantineNodes.length === 1);
-  const makeByzantine = page.getByRole('button', { name: 'Make my node Byzantine' });
-  await makeByzantine.click();
-  await expect(page.getByRole('heading', { name: 'Your node is Byzantine' })).toBeVisible();
-  await expect(page.getByText('The host or a co-host made')).toBeHidden();
-  await page.getByRole('button', { name: 'Hide', exact: true }).click();
-  await expect(makeByzantine).toBeVisible();
-});
-
-test('a phone shows its secretly assigned Byzantine behaviour once it is revealed @full', async ({
-  page,
-}) => {
-  await startPbft(page, 'backup');
-  await page.evaluate(() =>
-    window.dev.sim.host.quorate.byzantine.add(window.quorate.nodeId() ?? '', 'silent'),
-  );
-  await page.waitForFunction(() => window.dev.room.info.value?.byzantineNodes.length === 1);
-  await expect(page.getByRole('main')).not.toContainText('Stay silent');
-  await expect(page.getByRole('button', { name: 'Make my node Byzantine' })).toBeVisible();
+  const marked = getActionBar(page).locator('[aria-pressed=true], [aria-disabled=true]');
+  await chooseBehaviour(page, 'Equivocate');
+  await expect(page.getByText('not available right now')).toBeVisible();
+  await expect(marked).toHaveCount(0);
+  await expect(getByzantineNodes(page)).toHaveCount(0);
 
   await page.evaluate(() => window.dev.sim.host.quorate.reveal(window.quorate.nodeId() ?? ''));
-  await expect(page.getByRole('heading', { name: 'Your node is Byzantine' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Follow protocol' })).toBeHidden();
+  await expect(getHeadline(page)).toContainText('You are Byzantine (Stay silent)');
+  await expect(getByzantineNodes(page)).toHaveCount(1);
+  await expect(marked.filter({ hasText: 'Follow protocol' })).toHaveCount(1);
 });
 
 test('no button of the action bar moves when a student crashes, restarts, cuts and restores', async ({
@@ -138,16 +131,27 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   await expect(getActionBar(page)).toBeHidden();
 });
 
-for (const [strategy, position, notice] of [
-  ['equivocating', 0, /voted for a different request/],
-  ['silent', 1, /No vote from/],
-] as const)
-  test(`a phone shows the effect of another replica that is ${strategy} @full`, async ({ page }) => {
-    await startPbft(page, 'backup');
-    await page.evaluate(
-      ([name, i]) => window.dev.sim.host.quorate.byzantine.add(window.quorate.status().voters[i] ?? '', name),
-      [strategy, position] as const,
-    );
-    await page.getByRole('button', { name: 'pizza' }).click();
-    await expect(page.getByText(notice)).toBeInViewport();
-  });
+test('the sentence about a Byzantine replica fits in both languages, even with long commands @full', async ({
+  page,
+}) => {
+  await startPbft(page, 'backup');
+  const submit = (word: string) => page.evaluate((text) => window.quorate.broadcast(text), word.repeat(8));
+  await submit('불고기 피자');
+  await chooseBehaviour(page, 'Equivocate');
+  await expect(getHeadline(page)).toContainText('You are Byzantine');
+  await submit('김치 볶음밥');
+  const box = page.locator('.headline-text');
+  for (const words of ['You sent a vote for', '표를 보냈습니다']) {
+    await expect(box).toContainText(words);
+    for (const [width, height, expected] of [
+      [360, 640, 48],
+      [844, 390, 32],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await expect
+        .poll(() => box.evaluate((each) => [each.clientHeight, each.scrollHeight]))
+        .toEqual([expected, expected]);
+    }
+    await page.keyboard.press('l');
+  }
+});

@@ -1,7 +1,7 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
 import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
 import { openDemoCase, representativeCases, type ViewerRole } from '../support/cases.js';
-import { openPanel, showCluster, showRoom } from '../support/screens/cluster-view.js';
+import { getByzantineNodes, openPanel, showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { closeSettings, openSettings } from '../support/screens/lobby.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 import { fullOrSweep } from '../support/tags.js';
@@ -159,7 +159,7 @@ test('no panel on the projector reveals a node that the host has secretly made B
   await page.waitForFunction(() => window.dev.cluster.byzantineNodes.value.length === 1);
   await visitAllPanels(page, async () => {
     await expect(page.locator('.projector .disc')).toHaveCount(4);
-    await expect(page.locator('.byzantine, .byzantine-ring')).toHaveCount(0);
+    await expect(getByzantineNodes(page)).toHaveCount(0);
     await expect(page.locator('.projector')).not.toContainText(/silent|secret/i);
   });
 });

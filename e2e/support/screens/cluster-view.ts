@@ -109,3 +109,19 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
 export function getResumeButton(page: Page): Locator {
   return page.getByRole('banner').getByRole('button', { name: /^Resume/ });
 }
+
+export function getHeadline(page: Page): Locator {
+  return page.locator('.headline h1');
+}
+
+/** Returns the nodes that the screen marks as Byzantine. */
+export function getByzantineNodes(page: Page): Locator {
+  return page.locator('tr[data-look]').filter({ hasText: /(?<!was )Byzantine/ });
+}
+
+/** Presses an item of the action bar's Byzantine menu. */
+export async function chooseBehaviour(page: Page, name: string): Promise<void> {
+  const bar = getActionBar(page);
+  await bar.locator('.byzantine-title').click();
+  await bar.getByRole('button', { name: new RegExp(`^${name}`) }).click();
+}

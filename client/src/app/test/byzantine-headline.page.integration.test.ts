@@ -9,8 +9,8 @@ import { getClusterMembers } from '../../screens/members.js';
 beforeEach(() => stubBrowser());
 
 test.each([
-  ['leader', 'equivocating', /sent .*“tea” to .*, both as number \d/],
-  ['student', 'equivocating', /sent a vote for .+ to .+, and for .+ to /],
+  ['leader', 'equivocating', /sent (?=.*“pizza” to).*“tea” to .*, both as number 2/],
+  ['student', 'equivocating', /sent a vote (?=.*for “pizza” to).*for “tea” to /],
   ['student', 'forge-votes', /sent “tea” in other nodes’ names/],
   ['student', 'silent', /sent nothing about “tea”, but the others committed it/],
   ['leader', 'silent', /sent nothing about “tea”\./],

@@ -1,4 +1,3 @@
-import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';
@@ -10,6 +9,7 @@ import { startElection } from '../../course/raft/elections.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
+import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';

@@ -1,4 +1,3 @@
-import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { beforeEach, expect, test } from 'vitest';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
@@ -7,8 +6,8 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
+import { getPicture } from '../../screens/cluster/picture/use-picture.js';
 import { getChosenOptions, getLobbyText } from '../../screens/lobby/protocol-choice.js';
-import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 
 beforeEach(() => stubBrowser());

@@ -32,6 +32,13 @@ export function adoptStrategy(id: string, strategy: ByzantineStrategy, isSecret 
     isPressed: (stores) => listBehaviours(stores, id).some((each) => each.strategy === strategy),
     disabledReason: (stores) => findDisabledReason(stores, id),
     perform: controlRun(async (control, run, stores) => {
+      // The room's own error would say that the host has secretly made this node Byzantine.
+      if (
+        stores.cluster.byzantineNodes.value.some(
+          ({ node, ended, canEnd }) => node === id && !ended && !canEnd,
+        )
+      )
+        throw new Error(byzantineText.value.unavailable);
       const before = listBehaviours(stores, id).map((each) => each.strategy);
       // Add first, so that the node is not correct in between.
       await control.byzantine.add(id, strategy, { run });

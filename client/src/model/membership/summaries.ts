@@ -1,6 +1,4 @@
-import { getEpochAtIndex, type Index } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
-import { hasLogEntry } from '../narration/command-entry.js';
 
 /** The latest status summary that each node has sent to all tabs, keyed by node id. */
 type Summaries = { readonly [node: string]: NodeSummary };
@@ -20,17 +18,6 @@ export function getLatestMessageCounts(
   const reporter =
     ranked.find((node) => committed(node) === committed(ranked[0]) && isRunning(node)) ?? ranked[0];
   return reporter === undefined ? null : { reporter, tally: nodes[reporter]?.tally ?? [] };
-}
-
-/** Counts the voters that are known to store the entry committed at `index`. */
-export function countVotersWithEntry(nodes: Summaries, voters: readonly string[], index: Index): number {
-  const newest = nodes[byCommitIndex(nodes)[0] ?? '']?.observation;
-  if (newest === undefined || newest.commitIndex < index) return 0;
-  const epoch = getEpochAtIndex(newest, index);
-  return voters.filter((voter) => {
-    const seen = nodes[voter]?.observation;
-    return seen !== undefined && (seen.commitIndex >= index || hasLogEntry(seen, { index, epoch }) === true);
-  }).length;
 }
 
 function byCommitIndex(nodes: Summaries): readonly string[] {

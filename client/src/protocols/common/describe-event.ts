@@ -88,9 +88,9 @@ function describeOutage(
 ): string {
   const text = eventText.value;
   const only = nodes.length === 1 ? nodes[0] : undefined;
-  if (only === run.self) return text.own.crashed;
   if (only === leader && findLeaders(run.state.narration).length === 0)
     return describeLostLeader(run, { node: only, atMs });
+  if (only === run.self) return text.own.crashed;
   const names = nodes.map((node) => markUpNodeName(run.nameOf(node)));
   return nodes.some((node) => run.wasSilent(node, atMs)) ? text.silent(names) : text.crashed(names);
 }

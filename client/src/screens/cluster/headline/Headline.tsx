@@ -12,7 +12,7 @@ import { narrationText } from './text.js';
 import './headline.css';
 
 /** The headline's layouts, from the one that needs the most space to the one that needs the least. */
-const fits = ['explained', 'sentence', 'small'] as const;
+const fits = ['explained', 'sentence', 'small', 'abridged'] as const;
 
 /** Shows one sentence about what has just happened. A large screen adds its explanation. */
 export function Headline() {
