@@ -313,9 +313,7 @@ function reasonOf(
   }
 }
 
-/**
- * Jumps to a reported event: highlights it in the event log and centres the space-time diagram on it.
- */
+/** Shows the messages and events that led up to a reported event. */
 function jump(
   { viewStore, navigation, timeline }: Stores<'viewStore' | 'navigation' | 'timeline'>,
   event: TraceViolation['sides'][number]['event'],
