@@ -120,7 +120,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     .toBeGreaterThanOrEqual(2);
   expect(await correct.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   // The event after the invalid ones was rendered, and new events still are.
-  await expect(correct.page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible();
+  await expect(correct.page.getByRole('region', { name: 'Events', exact: true })).toBeVisible();
   await expect.poll(() => appliedOf(correct)).toBeGreaterThan(0);
 });
 

@@ -14,7 +14,7 @@ test('the projector shows each panel that the host selects, in large type and wi
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => window.quorate.resume());
   for (const [label, text] of [
-    ['Events', 'Events'],
+    ['Messages', /Append|stored/],
     ['Safety', /invariants hold/],
   ] as const) {
     await openPanel(page, label);
@@ -34,7 +34,7 @@ test('a projector on another machine follows the host’s panel, and ignores an 
   await page.locator('body[data-fixture=ready]').waitFor();
   const pane = page.locator('.projector .results-pane');
   for (const [name, text] of [
-    ['events', 'became the leader'],
+    ['messages', /Append|stored/],
     ['no-such-panel', 'Replicated log'],
   ] as const) {
     await page.evaluate((panel) => window.dev.sim.host.room.projector.setProjectorPanel(panel), {

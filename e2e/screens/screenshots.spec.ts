@@ -30,7 +30,7 @@ const screenshots: readonly Screenshot[] = [
   { fixture: 'leader-elected', role: 'host', panel: 'Messages' },
   { fixture: 'leader-elected', role: 'voter' },
   { fixture: 'quota-exceeded', role: 'host' },
-  { fixture: 'leader-crashed', role: 'host', panel: 'Events' },
+  { fixture: 'leader-crashed', role: 'host', panel: 'Messages' },
   { fixture: 'all-crashed', role: 'voter', theme: 'dark' },
   { fixture: 'two-leaders', role: 'host' },
   { fixture: 'two-leaders', role: 'projector', theme: 'dark' },

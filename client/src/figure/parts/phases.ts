@@ -11,7 +11,7 @@ import {
   truncate,
 } from '../shapes.js';
 import { type Actor, listCaptionLines } from './actor.js';
-import { type Arrow } from './arrow.js';
+import type { Arrow } from './arrow.js';
 import { drawDetail } from './details.js';
 import { drawEvent, drawLifeline, drawMessage, type LocalEvent } from './lanes.js';
 

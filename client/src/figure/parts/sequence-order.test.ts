@@ -33,6 +33,15 @@ it('does not draw one of two crossing messages as the reply to the other', () =>
   expect(arrange([send('ab', 'tea', 0), send('ba', 'soup', 5)])).toEqual(['(ab)', 'ba', 'ab']);
 });
 
+it('does not slant a request past the reply to an earlier one', () => {
+  const rows = arrange([
+    send('ab', 'Prepare 1', 0),
+    send('cb', 'Prepare 2', 15),
+    send('ba', 'Promise 1', 25),
+  ]);
+  expect(rows).toEqual(['ab', 'cb', 'ba']);
+});
+
 it('slants only the slow copy of a broadcast', () => {
   const rows = arrange([send('ab', 'Append', 0), send('ac', 'Append', 0, 300), send('ba', 'stored', 25)]);
   expect(rows).toEqual(['ab (ac)', 'ba', 'ac']);

@@ -9,14 +9,14 @@ export type TimedEvent = LocalEvent & { readonly atMs: number };
 
 /** Equal things that happened at about the same time, and so share a row. */
 type Group = {
-  readonly key: string;
+  readonly key: `${'sent' | 'arrived' | 'event'} ${string}`;
   readonly atMs: number;
   readonly arrows: TimedArrow[];
-  readonly events: LocalEvent[];
+  readonly events: TimedEvent[];
   /** The messages that were sent in this row, and that arrive in a later one. */
   readonly departed: TimedArrow[];
-  /** When each node first sent, received or did something in this row. */
-  readonly actedMs: Map<string, number>;
+  /** The nodes that send, receive or do something in this row. */
+  readonly nodes: Set<string>;
 };
 
 /** Smaller differences in time do not count as overtaking. */
@@ -28,17 +28,22 @@ export function arrangeRows(arrows: readonly TimedArrow[], events: readonly Time
   const sentIn = new Map<TimedArrow, Group>();
 
   /** Returns a recent group that does not precede anything that the node has done, or else a new one. */
-  const join = (key: string, node: string, atMs: number, conflicts: (group: Group) => boolean): Group => {
+  const join = (
+    key: Group['key'],
+    node: string,
+    atMs: number,
+    conflicts: (group: Group) => boolean,
+  ): Group => {
     const earliest = Math.max(
       0,
-      groups.findLastIndex(({ actedMs }) => actedMs.has(node)),
+      groups.findLastIndex(({ nodes }) => nodes.has(node)),
     );
     const found = groups
       .slice(earliest)
       .findLast((each) => each.key === key && atMs - each.atMs < slowMotionTransitMs && !conflicts(each));
-    const group = found ?? { key, atMs, arrows: [], events: [], departed: [], actedMs: new Map() };
+    const group = found ?? { key, atMs, arrows: [], events: [], departed: [], nodes: new Set() };
     if (found === undefined) groups.push(group);
-    recordAction(group, node, atMs);
+    group.nodes.add(node);
     return group;
   };
   const send = (arrow: TimedArrow): void => {
@@ -58,11 +63,11 @@ export function arrangeRows(arrows: readonly TimedArrow[], events: readonly Time
       origin.departed.push(...origin.arrows.splice(origin.arrows.indexOf(arrow), 1));
       const isAbove = (each: Group) => groups.indexOf(each) < groups.indexOf(origin);
       join(`arrived ${label}`, to, endMs, isAbove).arrows.push(arrow);
-    } else recordAction(origin, to, endMs);
+    } else origin.nodes.add(to);
   };
   const happen = (event: TimedEvent): void => {
     const { at, text, atMs } = event;
-    join(`event ${text}`, at, atMs, (each) => each.actedMs.has(at)).events.push(event);
+    join(`event ${text}`, at, atMs, (each) => each.nodes.has(at)).events.push(event);
   };
 
   // At one instant, a node receives, changes its state, and then sends.
@@ -81,18 +86,26 @@ export function arrangeRows(arrows: readonly TimedArrow[], events: readonly Time
   ]);
 }
 
-function recordAction({ actedMs }: Group, node: string, atMs: number): void {
-  if (!actedMs.has(node)) actedMs.set(node, atMs);
-}
-
 function isSameLink(a: Arrow, b: Arrow): boolean {
   return a.from === b.from && a.to === b.to;
 }
 
-/** Returns whether a message arrives after any of the rows that follow its departure. */
-function isDelayed({ to, sentMs, endMs }: TimedArrow, later: readonly Group[]): boolean {
+/**
+ * Returns whether a message must arrive below the rows that follow its departure: it is slow, another has overtaken
+ * or crossed it, or its receiver has had an event. Slanting it past other concurrent messages would only add clutter.
+ */
+function isDelayed({ from, to, sentMs, endMs }: TimedArrow, later: readonly Group[]): boolean {
   if (endMs - sentMs > 2 * slowMotionTransitMs) return later.length > 0;
-  return later.some(({ actedMs }) => (actedMs.get(to) ?? endMs) < endMs - jitterMs);
+  const isEarlier = (ms: number): boolean => ms < endMs - jitterMs;
+  const overtakes = (other: TimedArrow) =>
+    other.to === to && other.fate === 'delivered' && isEarlier(other.endMs);
+  const crosses = (other: TimedArrow) => other.from === to && other.to === from && isEarlier(other.sentMs);
+  return later.some(
+    ({ key, arrows, events }) =>
+      arrows.some(overtakes) ||
+      (key.startsWith('sent ') && arrows.some(crosses)) ||
+      events.some(({ at, atMs }) => at === to && isEarlier(atMs)),
+  );
 }
 
 /** Removes the labels of a broadcast's lost copies, unless all are lost. They would only repeat the others'. */

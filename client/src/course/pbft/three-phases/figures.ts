@@ -1,6 +1,6 @@
 import { byzantineFaultsTolerated, byzantineQuorumSize } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
-import { type LocalEvent } from '../../../figure/parts/lanes.js';
+import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import { network } from '../../../figure/parts/network.js';
 import { phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';

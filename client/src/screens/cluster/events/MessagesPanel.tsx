@@ -14,7 +14,8 @@ import { messagesText } from './text.js';
 import './events.css';
 
 const maxLanes = 9;
-const maxNameWidth = 72;
+/** The width that the lanes' names share. */
+const namesWidth = 410;
 const preferredSize = { width: 480, height: 420 };
 
 /** Shows the recent messages as a sequence diagram, and the latest events as sentences below it. */
@@ -39,7 +40,7 @@ export function MessagesPanel() {
       .filter(({ id }) => nodes.includes(id))
       .map((actor) => {
         const others = actors.flatMap(({ id, name }) => (id === actor.id ? [] : name));
-        const name = fitName(actor.name, others, maxNameWidth);
+        const name = fitName(actor.name, others, namesWidth / nodes.length);
         return {
           ...actor,
           caption: [{ text: name, tone: 'plain', isBold: true, isBadge: actor.isSelf ?? false }] as const,
