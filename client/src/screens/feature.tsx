@@ -46,7 +46,6 @@ type SlotProps = {
   /** Replaces the menu items that deliver or drop a message. */
   messageButtons: { readonly message: TrackedMessage };
   aboveInvariants: NoProps;
-  belowEventLog: NoProps;
   /** Extra items or submenus in a node's menu. */
   nodeFaults: { readonly member: Member };
 

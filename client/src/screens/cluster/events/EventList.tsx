@@ -5,7 +5,6 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import type { EventSentenceFormatters } from '../../../ui/text/event-sentences.js';
 import { formatNumber, markUpNodeName } from '../../../ui/text/sentence.js';
-import { Slot } from '../../feature.js';
 import { getRunProtocolText } from '../../run-protocol.js';
 import { eventLogText } from './text.js';
 import './events.css';
@@ -40,7 +39,6 @@ export function EventList() {
           </li>
         ))}
       </ol>
-      <Slot name="belowEventLog" />
     </section>
   );
 }
