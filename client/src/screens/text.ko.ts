@@ -4,7 +4,6 @@ import type { byzantineStateText, membershipStatusText, offlineText } from './te
 
 export const offline: typeof offlineText.value = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
-  state: '오프라인',
   youVoted:
     '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',
   host: (name) =>
@@ -44,7 +43,5 @@ export const byzantineState: typeof byzantineStateText.value = {
     random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
   },
   byzantine: '비잔틴',
-  state: (how) => `비잔틴: ${how}`,
   was: (how) => `비잔틴이었음: ${how}`,
-  wasByzantine: '비잔틴이었음',
 };

@@ -7,8 +7,6 @@ import { summarizeNames } from '../ui/text/names.en.js';
  */
 export const offlineText = defineText('offline', {
   translated: 'Browser translation stops this page from updating. Turn it off and reload this tab.',
-  /** Status label of a node whose tab is closed or whose phone is locked. */
-  state: 'offline',
   youVoted:
     'A voter with your name is offline. If that was you, this browser did not store your node, as in a private window. The host can make you a voter again.',
   host: (name: string) =>
@@ -50,7 +48,5 @@ export const byzantineStateText = defineText('byzantineState', {
     random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
   },
   byzantine: 'Byzantine',
-  state: (how: string) => `Byzantine: ${how}`,
   was: (how: string) => `was Byzantine: ${how}`,
-  wasByzantine: 'was Byzantine',
 });

@@ -10,7 +10,6 @@ function shortNames(names: readonly string[]): string {
 export const wording: typeof wordingText.value = {
   leader: '리더',
   staleLeader: '이전 리더',
-  noLeaderNow: '지금은 리더가 없습니다.',
   epoch: '에포크',
   epochLabel: (epoch) => `에포크 ${epoch}`,
   electedLabel: (node) => `${node} 리더`,
@@ -28,9 +27,6 @@ export const wording: typeof wordingText.value = {
   groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
 
   committedSoFar: '지금까지 커밋된 명령',
-  uncommitted: '커밋 미확인',
-  uncommittedCount: (count) => `커밋 미확인 엔트리 ${formatNumber(count)}개`,
-  committedLabel: '커밋됨',
   allDownWhy: (words) =>
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
   notCommitted: (author, word) =>
@@ -53,12 +49,6 @@ export const wording: typeof wordingText.value = {
     `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 추가했고, 커밋하려면 복제본이 ${missing}개 더 필요합니다.`,
   replicated: (leader, word) =>
     `${appendKoreanParticle(`“${word}”`, '이/가')} 정족수만큼 복제되었고, ${appendKoreanParticle(leader ?? '내 노드', '이/가')} 응답을 기다립니다.`,
-  matchIndex: '일치 인덱스',
-  nextIndex: '다음 인덱스',
-  solidEntry: '실선: 커밋됨',
-  dashedEntry: '점선: 커밋 미확인',
-  committedEntry: '커밋됨',
-  uncommittedEntry: '커밋 미확인',
 
   pauseAtCandidacy: '선거가 시작될 때',
   pauseAtLead: '리더가 선출될 때',

@@ -12,7 +12,6 @@ function shortNames(names: readonly string[]): string {
 export const wordingText = defineText('wording', {
   leader: 'leader',
   staleLeader: 'stale leader',
-  noLeaderNow: 'There is no leader.',
   epoch: 'epoch',
   epochLabel: (epoch: number) => `epoch ${epoch}`,
   electedLabel: (node: string) => `${node} leads`,
@@ -30,10 +29,6 @@ export const wordingText = defineText('wording', {
   groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
 
   committedSoFar: 'Committed so far',
-  /** The label for log entries that are not known to be committed. */
-  uncommitted: 'commit unconfirmed',
-  uncommittedCount: (count: number) => `${formatNumber(count)} not known to be committed`,
-  committedLabel: 'committed',
   allDownWhy: (words: number) =>
     words === 0
       ? ''
@@ -57,12 +52,6 @@ export const wordingText = defineText('wording', {
     `${leader ?? 'Your node'} has appended “${word}”, and needs ${formatCount(missing, 'more copy', 'more copies')} to commit it.`,
   replicated: (leader: string | null, word: string) =>
     `A quorum has “${word}”, and ${leader ?? 'your node'} is waiting for the replies.`,
-  matchIndex: 'match index',
-  nextIndex: 'next index',
-  solidEntry: 'solid: committed',
-  dashedEntry: 'dashed: not known to be committed',
-  committedEntry: 'committed',
-  uncommittedEntry: 'not known to be committed',
 
   pauseAtCandidacy: 'an election starts',
   pauseAtLead: 'a leader is elected',

@@ -18,9 +18,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
     pauseAtVote: '제안자가 약속을 받을 때',
     epochLabel: (epoch) => (epoch === 0 ? '' : `제안 번호 ${epoch}`),
     committedSoFar: '지금까지 선택된 명령',
-    uncommitted: '수락됨',
-    uncommittedCount: (count) => `선택 확인 전 ${formatNumber(count)}개`,
-    committedLabel: '선택됨',
     allDownWhy: (count) =>
       count === 0 ? '' : `선택된 명령 ${formatNumber(count)}개는 디스크에 남아 있습니다.`,
     notCommitted: (author, command) =>
@@ -38,10 +35,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     appended: (leader, command, missing) =>
       `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${command}”`, '을/를')} 제안했고, 수락이 ${missing}개 더 필요합니다.`,
-    solidEntry: '실선: 선택됨',
-    dashedEntry: '점선: 수락됨',
-    committedEntry: '선택됨',
-    uncommittedEntry: '수락됨',
     pauseAtCommit: '명령이 선택될 때',
   },
   electedWhy: (_, epoch) =>

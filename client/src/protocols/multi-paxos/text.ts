@@ -22,9 +22,6 @@ export const multiPaxosText = defineText('multiPaxos', {
     pauseAtVote: 'a proposer receives a promise',
     epochLabel: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
     committedSoFar: 'Chosen so far',
-    uncommitted: 'accepted',
-    uncommittedCount: (count) => `${formatNumber(count)} not known to be chosen`,
-    committedLabel: 'chosen',
     allDownWhy: (count) =>
       count === 0 ? '' : `${formatCount(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
     notCommitted: (author, command) => `Phase 2: ${author}’s “${command}” is proposed.`,
@@ -41,10 +38,6 @@ export const multiPaxosText = defineText('multiPaxos', {
     ownCommitted: (command) => `Your “${command}” is chosen.`,
     appended: (leader, command, missing) =>
       `${leader ?? 'Your node'} has proposed “${command}”, and needs ${formatCount(missing, 'more acceptor')} to accept it.`,
-    solidEntry: 'solid: chosen',
-    dashedEntry: 'dashed: accepted',
-    committedEntry: 'chosen',
-    uncommittedEntry: 'accepted',
     pauseAtCommit: 'a command is chosen',
   },
   electedWhy: (_: string, epoch: number) =>

@@ -40,7 +40,6 @@ export const paxos: typeof paxosText.value = {
   wording: {
     leader: '제안자',
     staleLeader: '이전 제안자',
-    noLeaderNow: '지금은 2단계에 있는 제안자가 없습니다.',
     epoch: '제안 번호',
     pauseAtVote: '제안자가 응답을 받을 때',
     epochLabel: (epoch) => (epoch === 0 ? '' : `제안 번호 ${epoch}`),
@@ -62,19 +61,6 @@ export const paxos: typeof paxosText.value = {
 
 export const paxosBallots: typeof ballotsText.value = {
   roleCounts: (proposers, acceptors) => `제안자 ${proposers}개 · 수락자 ${acceptors}개`,
-  promised: '약속',
-  accepted: '수락',
-  chosen: '학습한 값',
-  state: (promised, accepted) =>
-    accepted === null
-      ? `${formatNumber(promised)}번 약속`
-      : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
-  promises: (yes, needed) => `약속 ${needed}개 중 ${yes}개`,
-  acceptances: (yes, needed) => `수락 ${needed}개 중 ${yes}개`,
-  wants: (value) => `${value} 제안 중`,
-  learned: (value) => `${value} 학습`,
-  nothingChosen: '아직 선택된 값 없음',
-  notLearnedYet: '선택됨, 아직 학습 전',
   nothing: '아직 수락된 값이 없습니다.',
   progress: (value, votes, quorum, ballot) =>
     `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 필요한 ${quorum}표 중 ${votes}표를 얻었습니다.`,
@@ -85,7 +71,6 @@ export const paxosBallots: typeof ballotsText.value = {
   isChosen: (value, by, known, all) =>
     `${appendKoreanParticle(by, '이/가')} 제안한 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다. 동작 중인 ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
   conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
-  of: (value, by) => `“${value}”, ${by}의 제안`,
   headline: {
     nothing: '아직 선택된 값이 없습니다.',
     nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',

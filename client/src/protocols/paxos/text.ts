@@ -43,7 +43,6 @@ export const paxosText = defineText('paxos', {
   wording: {
     leader: 'proposer',
     staleLeader: 'earlier proposer',
-    noLeaderNow: 'No proposer is in phase 2.',
     epoch: 'ballot',
     pauseAtVote: 'a proposer receives a reply',
     epochLabel: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
@@ -67,23 +66,6 @@ export const paxosText = defineText('paxos', {
 export const ballotsText = defineText('paxosBallots', {
   roleCounts: (proposers: number, acceptors: number) =>
     `${formatCount(proposers, 'proposer')} · ${formatCount(acceptors, 'acceptor')}`,
-  promised: 'promised',
-  accepted: 'accepted',
-  chosen: 'learned',
-  /**
-   * Formats the label under a node in the cluster diagram: the ballot that it has promised and the value that
-   * it has accepted.
-   */
-  state: (promised: number, accepted: string | null) =>
-    accepted === null
-      ? `promised ${formatNumber(promised)}`
-      : `accepted ${accepted} · promised ${formatNumber(promised)}`,
-  promises: (yes: number, needed: number) => `${yes} of ${needed} promises`,
-  acceptances: (yes: number, needed: number) => `${yes} of ${needed} accepted`,
-  wants: (value: string) => `wants ${value}`,
-  learned: (value: string) => `learned ${value}`,
-  nothingChosen: 'Nothing chosen yet',
-  notLearnedYet: 'Chosen, but not learned yet',
   nothing: 'No value has been accepted yet.',
   progress: (value: string, votes: number, quorum: number, ballot: number) =>
     `“${value}” has ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
@@ -95,7 +77,6 @@ export const ballotsText = defineText('paxosBallots', {
     `${by}’s “${value}” is chosen. ${known === all ? 'Every running node has' : `${known} of ${all} running nodes ${pluralize(known, 'has', 'have')}`} learned it.`,
   conflict: (one: string, other: string) =>
     `Nodes have learned two different values: “${one}” and “${other}”.`,
-  of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
   headline: {
     nothing: 'No value is chosen yet.',
     nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',

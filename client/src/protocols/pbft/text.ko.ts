@@ -62,7 +62,6 @@ export const pbft: typeof pbftText.value = {
   wording: {
     leader: '프라이머리',
     staleLeader: '이전 프라이머리',
-    noLeaderNow: '지금은 프라이머리가 없습니다.',
     epoch: '뷰',
     pauseAtVote: 'VIEW-CHANGE가 집계될 때',
     epochLabel: (epoch) => `뷰 ${epoch}`,
@@ -160,40 +159,11 @@ export const pbft: typeof pbftText.value = {
 };
 
 export const pbftSequences: typeof sequencesText.value = {
-  bars: (quorum) => `PREPARE / COMMIT, 정족수 ${quorum}`,
-  solid: '실선: 커밋됨',
-  executed: '실행됨',
-  tentative: '잠정 실행',
-  empty: '아직 요청이 없습니다.',
-  checkpoints: (low, high) => `안정 체크포인트 ${formatNumber(low)}, 상한 워터마크 ${formatNumber(high)}`,
-  checkpointHere: (low) => `하한 워터마크: 순번 ${formatNumber(low)}의 체크포인트가 안정 상태입니다`,
-  windowEnds: (high) => `상한 워터마크: ${formatNumber(high)}보다 큰 순번은 받지 않습니다`,
-  isNull: 'null',
-  session: '세션',
-  stable: '안정 체크포인트 안',
-  outside: '상한 워터마크 위',
-  unreported: '제안됨',
-  fold: (first, last) => `순번 ${formatNumber(first)}–${formatNumber(last)} 접힘`,
-  cell: (sequence, phase, view, digest) =>
-    `순번 ${formatNumber(sequence)}: 뷰 ${formatNumber(view)}에서 ${phase}, ${digest}`,
-  nullRequest: '빈 요청(null)',
-  counts: (prepares, commits, quorum) => `PREPARE ${prepares} / ${quorum}, COMMIT ${commits} / ${quorum}`,
-  digest: (digest) => `다이제스트 ${digest}`,
-  agree: (agree, needed) => `정족수 ${needed} 중 ${agree}`,
   agreeWhy: (agree, needed) =>
     agree < needed
       ? `prepare 단계: ${agree}개가 일치합니다. 비잔틴 노드가 있을 수 있어 정족수는 ${needed}개입니다.`
       : `commit 단계: 정족수인 ${needed}개가 prepare를 마쳐 COMMIT을 주고받습니다.`,
-  batch: (sequence, who) => `순번 ${formatNumber(sequence)}에서 ${summarizeNames(who)}의 요청이 다릅니다.`,
-  diverged: (sequence) => `순번 ${formatNumber(sequence)}에서 레플리카들의 요청이 서로 다릅니다.`,
-  batchHere: '여기서 다른 레플리카와 다름',
-  lacks: (who, sequence) =>
-    `${appendKoreanParticle(who, '은/는')} 순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다른 레플리카에 요청하고 있습니다.`,
-  youLack: (sequence) =>
-    `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다른 레플리카에 요청하고 있습니다.`,
   loneViewChange: (who) =>
     `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 홀로 뷰 변경을 시작해, 프라이머리가 바뀔 때까지 투표하지 못합니다.`,
   loneViewChangeWhy: '한번 떠난 뷰로는 돌아갈 수 없지만, 다른 노드가 커밋한 요청은 계속 실행합니다.',
-  lacksShort: (sequence) => `${formatNumber(sequence)}번 대기 중`,
-  conflictShort: '다른 요청을 받음',
 };

@@ -71,7 +71,6 @@ export const pbftText = defineText('pbft', {
   wording: {
     leader: 'primary',
     staleLeader: 'stale primary',
-    noLeaderNow: 'There is no primary.',
     epoch: 'view',
     pauseAtVote: 'a VIEW-CHANGE is counted',
     epochLabel: (epoch) => `view ${epoch}`,
@@ -161,50 +160,12 @@ export const pbftText = defineText('pbft', {
 
 /** Text about the progress of sequence numbers, and about replicas that wait to rejoin the others. */
 export const sequencesText = defineText('pbftSequences', {
-  bars: (quorum: number) => `PREPAREs / COMMITs, quorum ${quorum}`,
-  solid: 'solid: committed',
-  executed: 'executed',
-  tentative: 'tentative',
-  empty: 'No requests yet.',
-  checkpoints: (low: number, high: number) =>
-    `stable checkpoint ${formatNumber(low)}, high watermark ${formatNumber(high)}`,
-  checkpointHere: (low: number) => `low watermark: the checkpoint at ${formatNumber(low)} is stable`,
-  windowEnds: (high: number) => `high watermark: sequence numbers above ${formatNumber(high)} are rejected`,
-  isNull: 'null',
-  session: 'session',
-  stable: 'in the stable checkpoint',
-  outside: 'above the high watermark',
-  unreported: 'proposed',
-  fold: (first: number, last: number) =>
-    `sequence numbers ${formatNumber(first)} to ${formatNumber(last)} collapsed`,
-  cell: (sequence: number, phase: string, view: number, digest: string) =>
-    `sequence number ${formatNumber(sequence)}: ${phase} in view ${formatNumber(view)}, ${digest}`,
-  nullRequest: 'null request',
-  counts: (prepares: number, commits: number, quorum: number) =>
-    `PREPAREs ${prepares} / ${quorum}, COMMITs ${commits} / ${quorum}`,
-  digest: (digest: string) => `digest ${digest}`,
-  /**
-   * Formats the number of PBFT replicas that have sent matching messages, compared with the quorum size: `2
-   * of 3 needed`.
-   */
-  agree: (agree: number, needed: number) => `${agree} of ${needed} needed`,
   agreeWhy: (agree: number, needed: number) =>
     agree < needed
       ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.`
       : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
-  batch: (sequence: number, who: readonly string[]) =>
-    `At sequence number ${formatNumber(sequence)}, ${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} a different request.`,
-  diverged: (sequence: number) => `Replicas differ at sequence number ${formatNumber(sequence)}.`,
-  batchHere: 'differs from other replicas here',
-  lacks: (who: string, sequence: number) =>
-    `${who} is missing sequence number ${formatNumber(sequence)} and is asking the other replicas for it.`,
-  youLack: (sequence: number) =>
-    `You are missing sequence number ${formatNumber(sequence)} and are asking the other replicas for it.`,
   loneViewChange: (who: readonly string[] | null) =>
     `${who === null ? 'You' : summarizeNames(who)} started a view change alone, and can’t vote until the primary changes.`,
   loneViewChangeWhy:
     'A replica never returns to a view that it has left, but it still executes what the others commit.',
-  lacksShort: (sequence: number) => `waiting for no. ${formatNumber(sequence)}`,
-  /** Labels a replica to which an equivocating primary sent another batch than to the rest. */
-  conflictShort: 'got another request',
 });

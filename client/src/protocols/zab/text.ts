@@ -45,8 +45,6 @@ export const zabText = defineText('zab', {
   wording: {
     pauseAtVote: 'a prospective leader receives a vote or acknowledgement',
     epochLabel: (epoch) => (epoch === 0 ? '' : `epoch ${epoch}`),
-    matchIndex: 'last ACK',
-    nextIndex: 'next to send',
     overwrittenLabel: (word) => `${word} truncated`,
     overwritten: (node, word) => `“${word}” is truncated from ${node}’s history.`,
     overwrittenWhy: 'That transaction was uncommitted, and the new leader’s history does not contain it.',

@@ -53,46 +53,4 @@ export const log: typeof logText.value = {
         ? `${appendKoreanParticle(`“${word}”`, '이/가')} 제안되었고, PREPARE가 ${missing}개 더 필요합니다.`
         : `“${word}”의 prepare가 끝나 COMMIT을 주고받습니다.`,
   },
-  contents: { 'no-op': 'no-op', session: '세션', configuration: '구성', internal: '기타', duplicate: '중복' },
-  contentDescriptions: {
-    'no-op': '명령이 없는 엔트리입니다. 새 리더가 밀린 명령이 적용되게 하려고 씁니다.',
-    session: '클라이언트의 세션을 엽니다. 세션은 중복된 명령을 걸러 냅니다.',
-    configuration: '클러스터 구성, 즉 투표 노드 목록을 바꿉니다.',
-    internal: '워치, 락, 세션 갱신이거나, 너무 빨리 들어와서 표시하지 않은 명령입니다.',
-    duplicate: '이미 로그에 있는 명령의 재시도입니다. 다시 실행하지 않습니다.',
-  },
-  merged: {
-    continues: '이어짐',
-    at: (names) => names.join(', '),
-    onDisk: (names) => `디스크에만: ${names.join(', ')}`,
-    catchingUp: (names) => `따라잡는 중: ${names.join(', ')}`,
-    indexes: (first, last) =>
-      `인덱스 ${formatNumber(first)}${last === first ? '' : `–${formatNumber(last)}`}`,
-    noCommands: '보여 줄 명령이 없습니다.',
-    history: '복제 로그',
-  },
-  table: {
-    promised: (ballot) => `≥ ${formatNumber(ballot)}`,
-    promisedLong: (ballot) => `${formatNumber(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
-    promises: '≥ 약속한 제안 번호',
-    applied: '적용됨',
-    own: '내 명령',
-    entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
-    held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,
-    command: (command) => `${command}(내 명령)`,
-    conflict: (index, entries) => `인덱스 ${formatNumber(index)} 충돌: ${entries.join(' · ')}`,
-    conflictingEntry: (content, epoch, state, logs) =>
-      `로그 ${formatNumber(logs)}개에 ${content}(${epoch}, ${state})`,
-    missing: '없음',
-    ballot: (ballot) => `제안 ${formatNumber(ballot)}`,
-    choose: '인덱스를 누르면 그 엔트리를 추적합니다.',
-    follow: (index) => `${formatNumber(index)}번 엔트리 추적`,
-    empty: '아직 엔트리가 없습니다.',
-    fold: (first, last) => `${formatEntryRange(first, last)} 접힘`,
-    compacted: '스냅샷에 있음',
-    cell: (index, epoch, state) => `${index}번 엔트리, ${epoch}, ${state}`,
-    storeDiffers: (index, who) =>
-      `${formatNumber(index)}번 엔트리부터 ${summarizeNames(who)}의 저장소가 다릅니다.`,
-    storeDiffersHere: '이 엔트리를 적용한 저장소가 다수와 다름',
-  },
 };

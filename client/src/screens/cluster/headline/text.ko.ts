@@ -10,9 +10,6 @@ function shortNames(names: readonly string[]): string {
 export const narration: typeof narrationText.value = {
   title: '해설',
   time: '타임라인',
-  history: '복제 로그',
-  commandCount: (count) => `명령 ${formatNumber(count)}개`,
-  nothingCommitted: '아직 명령이 없습니다.',
   joinedCount: (count) => `${formatNumber(count)}명 참여`,
   now: '현재',
   past: '과거',
@@ -55,7 +52,6 @@ export const narration: typeof narrationText.value = {
   leaderInMinorityWhy: (needed, of) =>
     `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,
   stopped: { text: '실행이 중지되었습니다.', why: '다음 실행을 시작할 때까지 이벤트는 타임라인에 남습니다.' },
-  phase: '단계',
   toEnd: '끝으로',
   end: '끝',
 };

@@ -14,9 +14,6 @@ function shortNames(names: readonly string[]): string {
 export const narrationText = defineText('narration', {
   title: 'Narration',
   time: 'Timeline',
-  history: 'Replicated log',
-  commandCount: (count: number) => formatCount(count, 'command'),
-  nothingCommitted: 'No commands yet.',
   joinedCount: (count: number) => `${formatNumber(count)} joined`,
   now: 'now',
   past: 'past',
@@ -63,7 +60,6 @@ export const narrationText = defineText('narration', {
   leaderInMinorityWhy: (needed: number, of: number) =>
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
-  phase: 'Phase',
   toEnd: 'Skip to end',
   end: 'End',
 });
