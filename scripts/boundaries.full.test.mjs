@@ -14,17 +14,16 @@ const files = {
   'shared/src/protocols/zab/index.ts': "import '../common/index.js';",
   // Forbidden imports.
   'client/src/ui/Button.tsx':
-    "export const Button = () => <a onClick={() => import('../screens/home.js')} />;",
-  'client/src/screens/home.ts': "import './missing.js';",
-  'client/src/model/a.ts': "import type { B } from './b.js'; export type A = B[];",
-  'client/src/model/b.ts': "import type { A } from './a.js'; export type B = { a: A };",
-  'client/src/features/polls/poll.ts': "import '../groups/group.js';",
-  'client/src/features/groups/group.ts': "import './test/fixture.js';",
-  'client/src/features/groups/test/fixture.ts': '',
+    "export const Button = () => <a onClick={() => import('../workbench/home.js')} />;",
+  'client/src/workbench/home.ts': "import './missing.js';",
+  'client/src/cluster/a.ts': "import type { B } from './b.js'; export type A = B[];",
+  'client/src/cluster/b.ts': "import type { A } from './a.js'; export type B = { a: A };",
+  'client/src/editor/groups/group.ts': "import './test/fixture.js';",
+  'client/src/editor/groups/test/fixture.ts': '',
   'client/src/activities/lab/driver.ts': "import '../../course/raft/unit.js';",
   'client/src/course/raft/unit.ts': "import '../pbft/unit.js';",
   'client/src/course/pbft/unit.ts': '',
-  'client/src/misc/helper.ts': "import '../model/a.js';",
+  'client/src/misc/helper.ts': "import '../cluster/a.js';",
   'shared/src/protocols/raft/index.ts': "import '../zab/index.js'; import '../../core/ids.js';",
 };
 
@@ -36,16 +35,15 @@ it('reports an example of each kind of forbidden import, and no allowed import',
     writeFileSync(path.join(root, file), content);
   }
   expect(await findImportViolations(root, ['client', 'shared'])).toEqual([
-    'folder-has-no-layer: client/src/misc/helper.ts -> client/src/model/a.ts',
-    'independent-features: client/src/features/polls/poll.ts -> client/src/features/groups/group.ts',
+    'folder-has-no-layer: client/src/misc/helper.ts -> client/src/cluster/a.ts',
     'independent-protocols: shared/src/protocols/raft/index.ts -> shared/src/protocols/zab/index.ts',
     'layers: client/src/activities/lab/driver.ts -> client/src/course/raft/unit.ts',
     'layers: client/src/course/raft/unit.ts -> client/src/course/pbft/unit.ts',
-    'layers: client/src/ui/Button.tsx -> client/src/screens/home.ts',
-    'no-cycles: client/src/model/a.ts -> client/src/model/b.ts',
-    'no-cycles: client/src/model/b.ts -> client/src/model/a.ts',
-    'no-test-code-in-src: client/src/features/groups/group.ts -> client/src/features/groups/test/fixture.ts',
-    'no-unresolved-imports: client/src/screens/home.ts -> ./missing.js',
+    'layers: client/src/ui/Button.tsx -> client/src/workbench/home.ts',
+    'no-cycles: client/src/cluster/a.ts -> client/src/cluster/b.ts',
+    'no-cycles: client/src/cluster/b.ts -> client/src/cluster/a.ts',
+    'no-test-code-in-src: client/src/editor/groups/group.ts -> client/src/editor/groups/test/fixture.ts',
+    'no-unresolved-imports: client/src/workbench/home.ts -> ./missing.js',
     'shared-modules-only-through-index: shared/src/protocols/raft/index.ts -> shared/src/core/ids.ts',
   ]);
 });

@@ -7,7 +7,7 @@ import {
   Tester,
 } from '@quorate/shared/assignments';
 import type { ProgramErrorKind } from '@quorate/shared/sdk';
-import type { WorkerMessage } from '../../client/src/features/editor/runner/messages.js';
+import type { WorkerMessage } from '../../client/src/editor/runner/messages.js';
 import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
 import { loadEngine, readExample } from '../../shared/testing/programs.js';
 import { startFirefox } from '../support/firefox.js';

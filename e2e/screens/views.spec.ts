@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { byzantineStrategies } from '@quorate/shared/faults';
-import { byzantineStateText } from '../../client/src/screens/text.js';
-import { byzantineState as koreanByzantineState } from '../../client/src/screens/text.ko.js';
+import { byzantineStateText } from '../../client/src/workbench/text.js';
+import { byzantineState as koreanByzantineState } from '../../client/src/workbench/text.ko.js';
 import {
   chooseFromNodeMenu,
   crashLeader,

@@ -1,10 +1,11 @@
+import { commonText } from '../ui/text/common.text.js';
 import type { FunctionComponent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ActionButton } from '../screens/actions/action.js';
-import { HomePage, InvitationPage } from '../screens/home/HomePage.js';
-import { homeText } from '../screens/home/text.js';
-import { requireConnection } from '../stores/connection.js';
-import { useConnection } from '../stores/index.js';
+import { ActionButton } from '../workbench/actions/action.js';
+import { HomePage, InvitationPage } from '../classroom/home/HomePage.js';
+import { homeText } from '../classroom/home/text.js';
+import { requireConnection } from '../workbench/stores/connection.js';
+import { useConnection } from '../workbench/stores/index.js';
 import { completeTranslations } from '../ui/text/language.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
@@ -54,7 +55,7 @@ function Lazy({
   if (isQuiet) return null;
   return (
     <p class="muted" role="status">
-      {loaded === null ? homeText.value.working : homeText.value.notLoaded}
+      {loaded === null ? commonText.value.working : homeText.value.notLoaded}
     </p>
   );
 }

@@ -1,19 +1,20 @@
+import { commonText } from '../ui/text/common.text.js';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { canControl } from '../cluster/cluster.js';
-import type { Action } from '../screens/actions/action.js';
-import { ActionButton } from '../screens/actions/action.js';
-import { leaveRoom } from '../screens/actions/page-actions.js';
-import { didFeaturesFail, features, LoadingMessage, Slot } from '../screens/feature.js';
-import { NodeFailureNotice } from '../screens/frame/NodeFailureNotice.js';
-import { Overlay } from '../screens/frame/Overlay.js';
-import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
-import { topBarText } from '../screens/frame/text.js';
-import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
-import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
-import { useConnection, useStores } from '../stores/index.js';
-import { isSpectator, showsLessonOrLab } from '../stores/room.js';
-import { errorsText, noticesText } from '../stores/text.js';
+import type { Action } from '../workbench/actions/action.js';
+import { ActionButton } from '../workbench/actions/action.js';
+import { leaveRoom } from '../workbench/actions/page-actions.js';
+import { didFeaturesFail, features, LoadingMessage, Slot } from '../workbench/feature.js';
+import { NodeFailureNotice } from '../workbench/frame/NodeFailureNotice.js';
+import { Overlay } from '../workbench/frame/Overlay.js';
+import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
+import { topBarText } from '../workbench/frame/text.js';
+import { errorPageText, joiningText } from '../classroom/home/text.js';
+import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
+import { useConnection, useStores } from '../workbench/stores/index.js';
+import { isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
+import { errorsText, noticesText } from '../workbench/stores/text.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { Notice } from '../ui/Notice.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
@@ -159,7 +160,7 @@ function Joining() {
     <main class="home">
       <h1>{waiting?.title ?? text.title}</h1>
       <p class="intro" role="status">
-        {waiting?.text ?? progress.value ?? homeText.value.working}
+        {waiting?.text ?? progress.value ?? commonText.value.working}
       </p>
       <div>
         <ActionButton action={leaveRoom}>{text.leave}</ActionButton>

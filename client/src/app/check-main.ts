@@ -1,4 +1,4 @@
-import { mountNetworkCheck } from '../features/network-check/views/mount.js';
+import { mountNetworkCheck } from '../classroom/network-check/views/mount.js';
 import { parseRoute, setCurrentFolder } from '../ui/platform/routes.js';
 import { openNetworkCheck } from './open-network-check.js';
 

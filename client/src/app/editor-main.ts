@@ -1,4 +1,4 @@
-import { mountEditor } from '../features/editor/mount.js';
+import { mountEditor } from '../editor/mount.js';
 import { parseRoute, setCurrentFolder } from '../ui/platform/routes.js';
 
 const root = document.getElementById('app');

@@ -1,6 +1,6 @@
 import type { RoomSignals } from '../room/index.js';
-import { didFeaturesFail, features } from '../screens/feature.js';
-import { loadedReducers } from '../stores/view-store.js';
+import { didFeaturesFail, features } from '../workbench/feature.js';
+import { loadedReducers } from '../workbench/stores/view-store.js';
 import { completeTranslations, loadTranslations } from '../ui/text/language.js';
 
 /**

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
-import { RecordedPage, type RecordingLoader } from '../features/recordings/RecordedPage.js';
-import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
-import { getPageActions } from '../screens/actions/page-actions.js';
+import { RecordedPage, type RecordingLoader } from '../workbench/recordings/RecordedPage.js';
+import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
+import { getPageActions } from '../workbench/actions/page-actions.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { enableRedaction } from '../ui/redaction/redact.js';
 import { loadRunScreens } from './load-run-screens.js';

@@ -1,4 +1,4 @@
-import { createStores, type Stores } from '../stores/index.js';
+import { createStores, type Stores } from '../workbench/stores/index.js';
 import { deferTranslations } from '../ui/text/language.js';
 import { Home } from './Home.js';
 import { mountCluster } from './mount.js';

@@ -1,10 +1,10 @@
 import { type ComponentChildren, render } from 'preact';
-import { PlaygroundContext, type PlaygroundState } from '../features/playground/context.js';
-import type { Action } from '../screens/actions/action.js';
-import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
-import { getPageActions } from '../screens/actions/page-actions.js';
-import { findReplacementActions } from '../screens/feature.js';
-import { type Stores, StoresProvider } from '../stores/index.js';
+import { PlaygroundContext, type PlaygroundState } from './playground/context.js';
+import type { Action } from '../workbench/actions/action.js';
+import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
+import { getPageActions } from '../workbench/actions/page-actions.js';
+import { findReplacementActions } from '../workbench/feature.js';
+import { type Stores, StoresProvider } from '../workbench/stores/index.js';
 import { mountPage } from '../ui/mount-page.js';
 import { type CustomPage, Root } from './Root.js';
 

@@ -3,12 +3,12 @@ import { normaliseRoomCode, type RoomPolicy } from '@quorate/shared/wire';
 import {
   type NetworkCheckAddresses,
   resolveNetworkCheckAddresses,
-} from '../features/network-check/addresses.js';
-import type { NetworkCheckResults } from '../features/network-check/findings.js';
-import { HostNetworkCheck } from '../features/network-check/host-check.js';
-import { networkCheckMemberNames } from '../features/network-check/members.js';
-import { PhoneNetworkCheck } from '../features/network-check/phone-check.js';
-import type { NetworkCheckPage } from '../features/network-check/views/mount.js';
+} from '../classroom/network-check/addresses.js';
+import type { NetworkCheckResults } from '../classroom/network-check/findings.js';
+import { HostNetworkCheck } from '../classroom/network-check/host-check.js';
+import { networkCheckMemberNames } from '../classroom/network-check/members.js';
+import { PhoneNetworkCheck } from '../classroom/network-check/phone-check.js';
+import type { NetworkCheckPage } from '../classroom/network-check/views/mount.js';
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';

@@ -1,16 +1,16 @@
+import { commonText } from '../ui/text/common.text.js';
 import { type AnyProtocol, quorateVersion } from '@quorate/shared/core';
 import { h } from 'preact';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { findLab, findLesson, findQuiz } from '../course/curriculum.js';
-import { Playground } from '../features/playground/playground.js';
-import { hasRunSavedFromClass, hasUnsupportedRun } from '../features/playground/playground-url.js';
-import { createReplayProgressBar } from '../features/playground/replay-progress.js';
-import { branchesText } from '../features/playground/text.js';
-import { homeText } from '../screens/home/text.js';
-import { chooseOptions, chooseProtocol } from '../screens/lobby/protocol-choice.js';
-import { startRunAndShowCluster } from '../screens/lobby/StartPanel.js';
+import { Playground } from './playground/playground.js';
+import { hasRunSavedFromClass, hasUnsupportedRun } from '../workbench/setup/playground-url.js';
+import { createReplayProgressBar } from './playground/replay-progress.js';
+import { branchesText } from './playground/text.js';
+import { chooseOptions, chooseProtocol } from '../workbench/setup/protocol-choice.js';
+import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import {
@@ -56,7 +56,7 @@ async function startPlayground(
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
   // Show a notice first, because replaying a long run takes a while.
-  const textContent = homeText.peek().working;
+  const textContent = commonText.peek().working;
   element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   let customProtocol: AnyProtocol | undefined;
   if (assignment !== null) {
@@ -86,7 +86,7 @@ async function startPlayground(
 
 /** Loads the user's draft of an assignment, and selects it for the playground's next run. */
 async function chooseDraft(assignment: string, script: string) {
-  const { loadDraftProtocol } = await import('../features/playground/draft-protocol.js');
+  const { loadDraftProtocol } = await import('./playground/draft-protocol.js');
   chooseProtocol('custom');
   chooseOptions('custom', { assignment });
   return loadDraftProtocol(assignment, script);
@@ -127,7 +127,7 @@ async function showRecorded(element: Element): Promise<void> {
  * does not need it.
  */
 async function recordedRuns() {
-  const { LocalRecordingLoader } = await import('../features/recordings/recording-loader.js');
+  const { LocalRecordingLoader } = await import('../workbench/recordings/recording-loader.js');
   return new LocalRecordingLoader();
 }
 
@@ -167,7 +167,7 @@ function handleDroppedFiles(element: Element): void {
 async function show(route: Route, element: Element): Promise<void> {
   // In other builds, the editor is a page of its own, and the bundler removes this branch.
   if (import.meta.env.MODE === 'file' && route.page === 'editor')
-    return (await import('../features/editor/mount.js')).mountEditor(route, element);
+    return (await import('../editor/mount.js')).mountEditor(route, element);
   if (route.page === 'figure') return showFigure(route, element);
   await restoreLanguage();
   const text = branchesText.peek();

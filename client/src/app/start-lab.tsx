@@ -5,7 +5,7 @@ import { LabPage } from '../activities/lab/views/LabPage.js';
 import { markCompleted } from '../activities/progress.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
-import { createStores } from '../stores/index.js';
+import { createStores } from '../workbench/stores/index.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';

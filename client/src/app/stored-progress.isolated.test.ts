@@ -10,7 +10,7 @@ vi.stubGlobal('localStorage', {
 // The modules subscribe when they load.
 vi.resetModules();
 const { listBookmarks, listCompleted, markCompleted } = await import('../activities/progress.js');
-const { countShownHints, hasPassed, showNextHint } = await import('../features/editor/progress.js');
+const { countShownHints, hasPassed, showNextHint } = await import('../editor/progress.js');
 
 function emitStorageEvent(key: string | null): void {
   page.dispatchEvent(Object.assign(new Event('storage'), { key }));

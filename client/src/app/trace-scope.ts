@@ -1,7 +1,7 @@
 import { computed, effect } from '@preact/signals';
 import type { TraceScope } from '../api/types.js';
-import type { Stores } from '../stores/index.js';
-import { showsLessonOrLab } from '../stores/room.js';
+import type { Stores } from '../workbench/stores/index.js';
+import { showsLessonOrLab } from '../workbench/stores/room.js';
 
 type ScopeStores = Stores<'room' | 'navigation'>;
 

@@ -3,9 +3,9 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
-import { idleStatus } from '../monitor/observed-run.js';
-import { ObservedRuns } from '../monitor/observed-runs.js';
-import { type MonitoredRun, SafetyMonitor } from '../monitor/safety-monitor.js';
+import { idleStatus } from '../room/monitor/observed-run.js';
+import { ObservedRuns } from '../room/monitor/observed-runs.js';
+import { type MonitoredRun, SafetyMonitor } from '../room/monitor/safety-monitor.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
 

@@ -1,4 +1,4 @@
-import type { InspectorSubject } from '../stores/selection.js';
+import type { InspectorSubject } from './shapes.js';
 import { getEpochColourCssVar } from '../ui/theme.js';
 import type { Shape, Tone } from './shapes.js';
 import './figure.css';

@@ -1,5 +1,5 @@
+import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 import { splitGraphemes } from '@quorate/shared/core';
-import type { InspectorSubject } from '../stores/selection.js';
 import { redact } from '../ui/redaction/redact.js';
 
 /* The drawing primitives of figures. Lengths are in figure units, which are CSS pixels on a phone. */
@@ -32,6 +32,11 @@ export type TextStyle = {
 };
 
 export type TextShape = Point & TextStyle & { readonly type: 'text'; readonly text: string };
+
+/** What the user can select: a node or a message. */
+export type InspectorSubject =
+  | { readonly node: string; readonly message?: never }
+  | { readonly message: TrackedMessage; readonly node?: never };
 
 /** An interval of cluster time, in ms. */
 export type Interval = { readonly fromMs: number; readonly untilMs: number };

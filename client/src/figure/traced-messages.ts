@@ -1,7 +1,7 @@
 import { clientInstanceName, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { getContentKey } from '../model/view-state/flights.js';
-import type { TrackedMessage } from '../model/view-state/state.js';
+import { getContentKey } from '../cluster/state/view-state/flights.js';
+import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 
 /**
  * What has become of a message. A `ready` one leaves as soon as the run resumes, whereas a `held` one waits for

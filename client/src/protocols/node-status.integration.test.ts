@@ -6,10 +6,10 @@ import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { isFull } from '@quorate/shared/testing/suite';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
-import { getNodeAppearance, type NodeAppearance } from '../model/layout/node-appearance.js';
-import { findNodesStillAffectedByEvent } from '../model/narration/current-state.js';
-import { applyEventsToViewState } from '../model/view-state/reduce.js';
-import { emptyViewState, findLatestLedEpoch } from '../model/view-state/state.js';
+import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/node-appearance.js';
+import { findNodesStillAffectedByEvent } from '../cluster/state/narration/current-state.js';
+import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
+import { emptyViewState, findLatestLedEpoch } from '../cluster/state/view-state/state.js';
 import { getProtocolView } from './registry.js';
 
 test.each(

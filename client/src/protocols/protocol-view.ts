@@ -1,9 +1,9 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
-import type { QuorumConfig } from '../model/membership/voters.js';
-import type { TraceRules } from '../model/trace-rules.js';
-import type { ViewState } from '../model/view-state/state.js';
+import type { QuorumConfig } from '../cluster/state/membership/voters.js';
+import type { TraceRules } from '../cluster/state/trace-rules.js';
+import type { ViewState } from '../cluster/state/view-state/state.js';
 import type { HeadlineRules } from './common/log/headline.js';
 import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';

@@ -2,7 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { toEventLogItem } from '../model/view-state/event-log.js';
+import { toEventLogItem } from '../cluster/state/view-state/event-log.js';
 import { getProtocolView, protocolViews } from './registry.js';
 
 test('throws a clear error for an unknown protocol', () => {

@@ -3,8 +3,8 @@ import { QuorateError } from '../../src/api/error.js';
 import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { createBidirectionalFaults } from '../../src/model/faults/node-faults.js';
-import { getChosenOptions } from '../../src/screens/lobby/protocol-choice.js';
+import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
+import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
 
 const names = [
   'Maximiliana Wolfeschlegel',

@@ -7,7 +7,7 @@ import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
-import type { RoomConnection, RoomError, StoredIdentity } from '../../src/stores/connection.js';
+import type { RoomConnection, RoomError, StoredIdentity } from '../../src/workbench/stores/connection.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,

@@ -4,7 +4,10 @@ import type { Stage } from '../../src/activities/stage/stage.js';
 import type { PollsApi } from '../../src/api/types.js';
 import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
 import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
-import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
+import {
+  createLinkCutFaults,
+  createPartitionFaults,
+} from '../../src/cluster/state/faults/partition-faults.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal.js';
 import { createRoomStage } from './room-stage.js';

@@ -4,8 +4,8 @@ import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js
 import { findOutcome, getRound, type Intent } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
-import { listKnownPlayers } from '../../src/features/byzantine/manual/ChoiceForm.js';
-import { listOfferedChoices } from '../../src/features/byzantine/manual/slot-messages.js';
+import { listKnownPlayers } from '../../src/workbench/byzantine/manual/ChoiceForm.js';
+import { listOfferedChoices } from '../../src/workbench/byzantine/manual/slot-messages.js';
 import type { LabPlayers, RoundScript } from './solutions.js';
 
 const thinkingMs = 1_000;

@@ -7,14 +7,14 @@ import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.
 import { listSuspects } from '../../src/course/pbft/break-pbft/suspects.js';
 import { startContestedSlot } from '../../src/course/pbft/contested-slot.js';
 import { listExecutedCommands, listViolatedInvariants } from '../../src/course/pbft/queries.js';
-import { releasePhase } from '../../src/features/byzantine/manual/phases.js';
+import { releasePhase } from '../../src/workbench/byzantine/manual/phases.js';
 import {
   findRequest,
   listOfferedChoices,
   readSlotHistory,
   violatesAgreement,
-} from '../../src/features/byzantine/manual/slot-messages.js';
-import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
+} from '../../src/workbench/byzantine/manual/slot-messages.js';
+import { createExampleNodes } from '../../src/workbench/setup/example-nodes.js';
 
 /** Returns every decision that the screen offers to the players, in the order of phases, players and recipients. */
 export function listDecisions(replicas: readonly string[], players: readonly string[]) {

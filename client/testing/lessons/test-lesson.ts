@@ -23,7 +23,7 @@ import type { SafetyReport } from '../../src/api/types.js';
 import { getStepTemplate } from '../../src/classroom/plans/file/step-template.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { findLesson } from '../../src/course/curriculum.js';
-import { createExampleNodes } from '../../src/features/playground/example-nodes.js';
+import { createExampleNodes } from '../../src/workbench/setup/example-nodes.js';
 import { drawFigure, type Figure, minCanvases } from '../../src/figure/figure.js';
 import { estimateWidth } from '../../src/figure/shapes.js';
 import type { TracedRun } from '../../src/figure/traced-run.js';

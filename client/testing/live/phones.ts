@@ -1,10 +1,10 @@
 import { expect, vi } from 'vitest';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
-import { byzantine } from '../../src/features/byzantine/feature.js';
-import { findLeaders } from '../../src/model/narration/current-state.js';
-import { chooseHeadline } from '../../src/screens/cluster/headline/choose-headline.js';
-import { features } from '../../src/screens/feature.js';
-import { getChosenOptions } from '../../src/screens/lobby/protocol-choice.js';
+import { byzantine } from '../../src/workbench/byzantine/feature.js';
+import { findLeaders } from '../../src/cluster/state/narration/current-state.js';
+import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
+import { features } from '../../src/workbench/feature.js';
+import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { createTabStores } from './stores.js';

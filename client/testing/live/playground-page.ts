@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { createSimulationApi } from '../../src/cluster/simulated/script-api.js';
 import type { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { Playground } from '../../src/features/playground/playground.js';
-import { reducers } from '../../src/screens/reducers.js';
-import { loadedReducers } from '../../src/stores/view-store.js';
+import { Playground } from '../../src/app/playground/playground.js';
+import { reducers } from '../../src/workbench/reducers.js';
+import { loadedReducers } from '../../src/workbench/stores/view-store.js';
 import { stubBrowser } from './virtual-browser.js';
 
 /** Gives each test of the calling file a browser with fake timers and a working `history.replaceState`. */

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { followTraceScope } from '../../src/app/trace-scope.js';
-import { reducers } from '../../src/screens/reducers.js';
-import { createStores, type Stores } from '../../src/stores/index.js';
+import { reducers } from '../../src/workbench/reducers.js';
+import { createStores, type Stores } from '../../src/workbench/stores/index.js';
 import type { SimulatedConnection } from '../dev/simulated-connection.js';
 
 /** Creates the UI state of a tab in a simulated room, as the page would. */

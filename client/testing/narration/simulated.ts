@@ -7,11 +7,11 @@ import {
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
-import type { QuorumConfig } from '../../src/model/membership/voters.js';
-import { applyTraceEvent, markNodeCrashed } from '../../src/model/narration/narration.js';
-import type { Narration } from '../../src/model/narration/narration-state.js';
-import { emptyNarration } from '../../src/model/narration/narration-state.js';
-import type { EventTime } from '../../src/model/timeline/timeline-events.js';
+import type { QuorumConfig } from '../../src/cluster/state/membership/voters.js';
+import { applyTraceEvent, markNodeCrashed } from '../../src/cluster/state/narration/narration.js';
+import type { Narration } from '../../src/cluster/state/narration/narration-state.js';
+import { emptyNarration } from '../../src/cluster/state/narration/narration-state.js';
+import type { EventTime } from '../../src/cluster/state/timeline/timeline-events.js';
 import { getProtocolView } from '../../src/protocols/registry.js';
 
 /** The actual state of every simulated node at one time. A node that was down maps to null. */

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { applyEventsToRunViews, type RunViews } from '../../src/model/view-state/reduce-runs.js';
-import type { ViewState } from '../../src/model/view-state/state.js';
+import { applyEventsToRunViews, type RunViews } from '../../src/cluster/state/view-state/reduce-runs.js';
+import type { ViewState } from '../../src/cluster/state/view-state/state.js';
 import { getProtocolView } from '../../src/protocols/registry.js';
 import type { VirtualTab } from './virtual-tab.js';
 

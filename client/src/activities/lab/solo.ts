@@ -3,7 +3,7 @@ import type { GroupAnswer } from '../../api/groups.js';
 
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { createExampleNodes } from '../../features/playground/example-nodes.js';
+import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
 import type { Lab } from './lab.js';
 import { findOutcome, initialProgress } from './progress.js';

@@ -1,4 +1,4 @@
-import type { Action, Shortcut } from '../../screens/actions/action.js';
+import type { Action, Shortcut } from '../../workbench/actions/action.js';
 import { experimentStep } from './lesson.js';
 import type { LessonSession } from './lesson-session.js';
 import { playerText } from './text.js';

@@ -3,7 +3,7 @@ import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { findLesson } from '../../course/curriculum.js';
 import { startZab } from '../../course/zab/set-up.js';
-import { createStores } from '../../stores/index.js';
+import { createStores } from '../../workbench/stores/index.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { Stage } from '../stage/stage.js';

@@ -1,5 +1,5 @@
 import { batch, signal } from '@preact/signals';
-import type { Stores } from '../../stores/index.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { ExperimentTrial } from './experiment-trial.js';
 import type { Experiment, ExperimentResult, ExperimentText, ExperimentValue, Lesson } from './lesson.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { createExampleNodes } from '../../features/playground/example-nodes.js';
+import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
 import type { Experiment, ExperimentResult, ExperimentValue } from './lesson.js';
 import { PlaybackClock } from './playback-clock.js';

@@ -1,5 +1,5 @@
 import type { LessonWording } from '../../api/types.js';
-import type { ExportedFigure } from '../../screens/figure-export/figure-url.js';
+import type { ExportedFigure } from '../../workbench/figure-export/figure-url.js';
 import type { CourseEntry, ExperimentValue } from './lesson.js';
 
 /** Returns the figure of a step, counted from 1. `trial` is the chosen value, if the step is an experiment. */

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { createExampleNodes } from '../../features/playground/example-nodes.js';
-import { formatPlaygroundLink } from '../../features/playground/playground-url.js';
+import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
+import { formatPlaygroundLink } from '../../workbench/setup/playground-url.js';
 import { markCompleted } from '../progress.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
 import type { CourseEntry, Lesson, Scene } from './lesson.js';

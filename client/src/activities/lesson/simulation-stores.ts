@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
-import { createStores, type Stores } from '../../stores/index.js';
+import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { rankTabs } from '../stage/start.js';
 import type { Lesson } from './lesson.js';
 import type { FindNodeName } from './step-text.js';

@@ -1,4 +1,4 @@
-import type { Stores } from '../../stores/index.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { experimentStep, type Lesson, type Scene } from './lesson.js';
 import { getStepFigure } from './step-figure.js';
 import type { FigureSource } from './use-snapshot.js';

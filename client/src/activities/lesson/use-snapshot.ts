@@ -2,8 +2,8 @@ import { effect } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Figure } from '../../figure/figure.js';
 import { TracedRun, type TracedScene } from '../../figure/traced-run.js';
-import type { ViewState } from '../../model/view-state/state.js';
-import type { Stores } from '../../stores/index.js';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { setUpSpeed } from '../stage/start.js';
 
 /** Minimum time between two snapshots of a source, in real ms. CSS animates the messages in between. */

@@ -7,7 +7,7 @@ import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { ClusterStatus, Command, NodeInfo, PauseReason, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
-import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { without } from './nodes.js';
 import { findQuietestNode } from './quietest-node.js';
 

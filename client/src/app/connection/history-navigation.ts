@@ -1,5 +1,5 @@
 import type { RoomSignals } from '../../room/index.js';
-import type { RoomConnection } from '../../stores/connection.js';
+import type { RoomConnection } from '../../workbench/stores/connection.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 
 /**

@@ -1,5 +1,5 @@
-import { LanguageAndThemeButtons } from '../../screens/frame/PreferenceButtons.js';
-import { homeText } from '../../screens/home/text.js';
+import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
+import { homeText } from '../../classroom/home/text.js';
 import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';

@@ -1,5 +1,5 @@
 import type { CourseItem } from '../../activities/progress.js';
-import { topBarText } from '../../screens/frame/text.js';
+import { topBarText } from '../../workbench/frame/text.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { findNextItem } from './course-items.js';
 

@@ -8,7 +8,7 @@ import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
 import { plansText } from '../../classroom/plans/text.js';
 import { course, curriculum, labs, type UnitName, unitNames } from '../../course/curriculum.js';
 import { unitsText } from '../../course/text.js';
-import { topBarText } from '../../screens/frame/text.js';
+import { topBarText } from '../../workbench/frame/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';

@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { browserScheduler } from '../../net/index.js';
-import { ClusterScene } from '../../screens/cluster/ClusterView.js';
-import { Headline } from '../../screens/cluster/headline/Headline.js';
-import { topBarText } from '../../screens/frame/text.js';
-import { reducers } from '../../screens/reducers.js';
-import { createStores, StoresProvider, useCommands } from '../../stores/index.js';
+import { ClusterScene } from '../../workbench/ClusterView.js';
+import { Headline } from '../../workbench/headline/Headline.js';
+import { topBarText } from '../../workbench/frame/text.js';
+import { reducers } from '../../workbench/reducers.js';
+import { createStores, StoresProvider, useCommands } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { useIsVisible } from '../../ui/hooks/useIsVisible.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';

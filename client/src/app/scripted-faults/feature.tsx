@@ -1,5 +1,5 @@
-import { ActionButton } from '../../screens/actions/action.js';
-import type { Feature } from '../../screens/feature.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
 import { ManualPlayDialog, openManualPlay } from './manual-play/ManualPlayDialog.js';
 import { crashWhileBroadcasting } from './mid-broadcast-crash.js';
 

@@ -1,6 +1,6 @@
 import { Stage, StageCancelledError } from '../../activities/stage/stage.js';
 import { getRunId } from '../../cluster/cluster.js';
-import type { Stores } from '../../stores/index.js';
+import type { Stores } from '../../workbench/stores/index.js';
 
 /** Runs a script on the displayed run. Heal all, another script and the end of that run cancel it. */
 export async function runScript(

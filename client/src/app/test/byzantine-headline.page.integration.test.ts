@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { adoptStrategy, followProtocol, listBehaviours } from '../../features/byzantine/actions.js';
-import { performAction } from '../../screens/actions/action.js';
-import { dismissViolation } from '../../screens/cluster/safety/describe-violation.js';
-import { getClusterMembers } from '../../screens/members.js';
+import { adoptStrategy, followProtocol, listBehaviours } from '../../workbench/byzantine/actions.js';
+import { performAction } from '../../workbench/actions/action.js';
+import { dismissViolation } from '../../workbench/safety/describe-violation.js';
+import { getClusterMembers } from '../../workbench/members.js';
 
 beforeEach(() => stubBrowser());
 

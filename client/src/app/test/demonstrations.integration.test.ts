@@ -2,10 +2,10 @@ import { getTextbookOptions } from '@quorate/shared/manifest';
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { applyTraceEvent, markNodeCrashed } from '../../model/narration/narration.js';
-import type { Narration } from '../../model/narration/narration-state.js';
-import { emptyNarration } from '../../model/narration/narration-state.js';
-import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { applyTraceEvent, markNodeCrashed } from '../../cluster/state/narration/narration.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { emptyNarration } from '../../cluster/state/narration/narration-state.js';
+import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import { getProtocolView } from '../../protocols/registry.js';
 
 /*

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { type Action, findActionForKey } from '../../screens/actions/action.js';
-import { getPageActions } from '../../screens/actions/page-actions.js';
-import { features } from '../../screens/feature.js';
-import type { Stores } from '../../stores/index.js';
+import { type Action, findActionForKey } from '../../workbench/actions/action.js';
+import { getPageActions } from '../../workbench/actions/page-actions.js';
+import { features } from '../../workbench/feature.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { allFeatures } from '../features.js';
 
 beforeEach(() => {

@@ -3,9 +3,9 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
-import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
-import { getClusterMembers } from '../../screens/members.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
+import { getClusterMembers } from '../../workbench/members.js';
 
 beforeEach(() => stubBrowser());
 

@@ -3,15 +3,15 @@ import { SimulatedConnection } from '../../../testing/dev/simulated-connection.j
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
-import { findLeaders } from '../../model/narration/current-state.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
-import { performAction } from '../../screens/actions/action.js';
-import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
-import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
-import { getClusterMembers } from '../../screens/members.js';
-import { getNarratedRun } from '../../screens/run-protocol.js';
-import type { Stores } from '../../stores/index.js';
+import { performAction } from '../../workbench/actions/action.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getClusterMembers } from '../../workbench/members.js';
+import { getNarratedRun } from '../../workbench/run-protocol.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 

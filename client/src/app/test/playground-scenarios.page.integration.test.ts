@@ -7,14 +7,14 @@ import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { startElection } from '../../course/raft/elections.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
-import { findLeaders } from '../../model/narration/current-state.js';
-import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
-import { getPicture } from '../../screens/cluster/picture/use-picture.js';
-import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
-import { reducers } from '../../screens/reducers.js';
-import { createStores, type Stores } from '../../stores/index.js';
-import { loadedReducers } from '../../stores/view-store.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
+import { getPicture } from '../../workbench/picture/use-picture.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { reducers } from '../../workbench/reducers.js';
+import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { loadedReducers } from '../../workbench/stores/view-store.js';
 
 beforeEach(() => stubBrowser());
 

@@ -8,12 +8,12 @@ import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtua
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { Stage } from '../../activities/stage/stage.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { findLeaders } from '../../model/narration/current-state.js';
-import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { type Action, isActionAvailable, performAction } from '../../screens/actions/action.js';
-import { replaySlowly } from '../../screens/actions/run-actions.js';
-import { hasSharedWork, switchProtocol } from '../../screens/actions/switch-protocol.js';
-import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import { type Action, isActionAvailable, performAction } from '../../workbench/actions/action.js';
+import { replaySlowly } from '../../workbench/actions/run-actions.js';
+import { hasSharedWork, switchProtocol } from '../../workbench/actions/switch-protocol.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import {
   crashOrRestart,
   cutOrRestoreLinks,
@@ -21,10 +21,10 @@ import {
   partitionNodes,
   skewClock,
   submitCommandVia,
-} from '../../screens/cluster/inspector/node-actions.js';
-import { getChosenOptions } from '../../screens/lobby/protocol-choice.js';
-import { getClusterMembers } from '../../screens/members.js';
-import type { Stores } from '../../stores/index.js';
+} from '../../workbench/inspector/node-actions.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getClusterMembers } from '../../workbench/members.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
 /* Performs the actions of the bar and the menus in a simulated room. */

@@ -2,9 +2,9 @@ import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
-import { controlRun, performAction } from '../../screens/actions/action.js';
-import { reducers } from '../../screens/reducers.js';
-import { createStores, type Stores } from '../../stores/index.js';
+import { controlRun, performAction } from '../../workbench/actions/action.js';
+import { reducers } from '../../workbench/reducers.js';
+import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { followTraceScope } from '../trace-scope.js';
 
 beforeEach(() => {

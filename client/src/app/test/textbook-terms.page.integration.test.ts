@@ -3,11 +3,12 @@ import { SimulatedConnection } from '../../../testing/dev/simulated-connection.j
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
-import { findLeaders } from '../../model/narration/current-state.js';
-import { chooseHeadline } from '../../screens/cluster/headline/choose-headline.js';
-import { getPicture } from '../../screens/cluster/picture/use-picture.js';
-import { getChosenOptions, getLobbyText } from '../../screens/lobby/protocol-choice.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
+import { getPicture } from '../../workbench/picture/use-picture.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getLobbyText } from '../../classroom/lobby/lobby-text.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 
 beforeEach(() => stubBrowser());

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useNavigation } from '../../stores/index.js';
+import { useNavigation } from '../../workbench/stores/index.js';
 import './class-page.css';
 
 type Props = {

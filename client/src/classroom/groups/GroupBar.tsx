@@ -1,8 +1,8 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
-import { ActionButton } from '../../screens/actions/action.js';
-import { useStores } from '../../stores/index.js';
-import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../workbench/stores/room.js';
+import { groupText } from '../../workbench/stores/text.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { confirmEnd, restartCluster, showOverview, toggleAllPaused } from './actions.js';
 import { hasFinished } from './activity.js';

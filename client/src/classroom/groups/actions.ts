@@ -1,11 +1,11 @@
 import { maxGroupMembers } from '../../api/seating.js';
 import type { Group, GroupActivity, GroupWork } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { type Action, controlRoom } from '../../screens/actions/action.js';
-import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
-import type { Stores } from '../../stores/index.js';
-import { canManageRoom, getAssignment, getOwnGroup, isTeacher } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
+import { type Action, controlRoom } from '../../workbench/actions/action.js';
+import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { canManageRoom, getAssignment, getOwnGroup, isTeacher } from '../../workbench/stores/room.js';
+import { groupText } from '../../workbench/stores/text.js';
 import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
 import { listStudents } from './lobby/tables.js';

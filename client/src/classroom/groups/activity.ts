@@ -1,7 +1,7 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { Lab } from '../../activities/lab/lab.js';
 import type { GroupActivity, GroupReport } from '../../api/types.js';
-import { getMinFaultTolerantVoterCount } from '../../model/membership/voters.js';
+import { getMinFaultTolerantVoterCount } from '../../cluster/state/membership/voters.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { language } from '../../ui/text/language.js';
 import { getCurriculum } from '../curriculum.js';

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isRunActive } from '../../cluster/cluster.js';
-import { ActionButton } from '../../screens/actions/action.js';
-import { leaveRoom, toggleProjector, toggleRoomCode } from '../../screens/actions/page-actions.js';
-import type { Feature } from '../../screens/feature.js';
-import { type Stores, useStores } from '../../stores/index.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { leaveRoom, toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import type { Feature } from '../../workbench/feature.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
 import {
   canManageRoom,
   getAssignment,
@@ -12,7 +12,7 @@ import {
   getOwnGroup,
   getRoomInfo,
   isSpectator,
-} from '../../stores/room.js';
+} from '../../workbench/stores/room.js';
 import { confirmEnd, toggleAllPaused } from './actions.js';
 import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';

@@ -1,7 +1,13 @@
 import { computed } from '@preact/signals';
-import type { Stores } from '../../stores/index.js';
-import type { GroupPage } from '../../stores/navigation.js';
-import { getAssignment, getGroups, getRoomInfo, isSpectator, requireRoom } from '../../stores/room.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import type { GroupPage } from '../../workbench/stores/navigation.js';
+import {
+  getAssignment,
+  getGroups,
+  getRoomInfo,
+  isSpectator,
+  requireRoom,
+} from '../../workbench/stores/room.js';
 
 type PageStores = Stores<'room' | 'navigation' | 'selection'>;
 

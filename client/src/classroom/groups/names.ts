@@ -1,5 +1,5 @@
 import type { RoomSignals } from '../../room/index.js';
-import { getTabs } from '../../stores/room.js';
+import { getTabs } from '../../workbench/stores/room.js';
 
 /** Returns the name of a tab in any group, or undefined if `id` is not a tab's id. */
 export function findTabName(room: RoomSignals | null, id: string): string | undefined {

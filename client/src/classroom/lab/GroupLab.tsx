@@ -5,9 +5,9 @@ import { labsText } from '../../activities/lab/text.js';
 import { LabPage } from '../../activities/lab/views/LabPage.js';
 import type { CurrentGroup } from '../../api/groups.js';
 import { browserScheduler } from '../../net/browser/ports.js';
-import { TopBar } from '../../screens/frame/TopBar.js';
-import { createStores, type Stores, useStores } from '../../stores/index.js';
-import { getGroupLabId, getRoomInfo, isStudyGroup, requireRoom } from '../../stores/room.js';
+import { TopBar } from '../../app/TopBar.js';
+import { createStores, type Stores, useStores } from '../../workbench/stores/index.js';
+import { getGroupLabId, getRoomInfo, isStudyGroup, requireRoom } from '../../workbench/stores/room.js';
 import { getCurriculum } from '../curriculum.js';
 import { createGroupStore, identifyGroupWork } from './group-store.js';
 

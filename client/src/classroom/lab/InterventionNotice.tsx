@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { labsText } from '../../activities/lab/text.js';
-import { useStores } from '../../stores/index.js';
-import { getCurrentGroup } from '../../stores/room.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getCurrentGroup } from '../../workbench/stores/room.js';
 import { Notice } from '../../ui/Notice.js';
 
 const shownMs = 8_000;

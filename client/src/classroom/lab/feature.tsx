@@ -1,6 +1,6 @@
-import { toggleProjector, toggleRoomCode } from '../../screens/actions/page-actions.js';
-import type { Feature } from '../../screens/feature.js';
-import { getCurrentGroup, getGroupLabId } from '../../stores/room.js';
+import { toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import type { Feature } from '../../workbench/feature.js';
+import { getCurrentGroup, getGroupLabId } from '../../workbench/stores/room.js';
 import { GroupLab } from './GroupLab.js';
 import { InterventionNotice } from './InterventionNotice.js';
 

@@ -7,7 +7,7 @@ import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot
 import { SceneView } from '../../activities/lesson/views/SceneView.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
 import { isNodeUp } from '../../api/availability.js';
-import { useStores } from '../../stores/index.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { type ClassLesson, getShownLesson, isReviewing } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import { SettingUp } from './SettingUp.js';

@@ -11,11 +11,17 @@ import {
   useStepText,
 } from '../../activities/lesson/views/StepView.js';
 import type { LessonInfo } from '../../api/types.js';
-import { ActionButton } from '../../screens/actions/action.js';
-import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { useStores } from '../../stores/index.js';
-import { getCurrentGroup, getRoomInfo, getRoomLesson, isStudyGroup, isTeacher } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { useStores } from '../../workbench/stores/index.js';
+import {
+  getCurrentGroup,
+  getRoomInfo,
+  getRoomLesson,
+  isStudyGroup,
+  isTeacher,
+} from '../../workbench/stores/room.js';
+import { groupText } from '../../workbench/stores/text.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { languageCodes } from '../../ui/text/language.js';

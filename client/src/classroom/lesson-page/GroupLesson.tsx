@@ -3,7 +3,7 @@ import type { FunctionComponent } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
 import type { GroupLessonProgress, RoomInfo } from '../../api/types.js';
-import { StoresProvider, useStores } from '../../stores/index.js';
+import { StoresProvider, useStores } from '../../workbench/stores/index.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 import { resolveGroupLesson } from '../lesson/group-lesson.js';
 import type { LessonSimulation } from '../lesson/simulation.js';

@@ -1,7 +1,7 @@
 import type { Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { ActionButton } from '../../screens/actions/action.js';
-import { useStores } from '../../stores/index.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { Menu } from '../../ui/Menu.js';
 import {
   chooseLesson,

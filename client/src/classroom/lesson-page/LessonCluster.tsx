@@ -2,8 +2,8 @@ import type { FunctionComponent } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Scene } from '../../activities/lesson/lesson.js';
 import type { LessonInfo } from '../../api/types.js';
-import { type Stores, StoresProvider, useStores } from '../../stores/index.js';
-import { getRoomInfo, getTabs } from '../../stores/room.js';
+import { type Stores, StoresProvider, useStores } from '../../workbench/stores/index.js';
+import { getRoomInfo, getTabs } from '../../workbench/stores/room.js';
 import { type ClassLesson, resolveClassLesson } from '../lesson/class-lesson.js';
 import type { LessonSimulation } from '../lesson/simulation.js';
 

@@ -1,5 +1,5 @@
-import { ActionButton } from '../../screens/actions/action.js';
-import { useCluster } from '../../stores/index.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { useCluster } from '../../workbench/stores/index.js';
 import { listUnits } from '../curriculum.js';
 import { createStartAction } from '../lesson/actions.js';
 import { countMissingTabs } from '../lesson/class-lesson.js';

@@ -2,10 +2,10 @@ import type { ComponentChildren } from 'preact';
 import { waitText } from '../../activities/stage/text.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import { ActionButton } from '../../screens/actions/action.js';
-import { openTabs } from '../../screens/lobby/open-tabs.js';
-import { useStores } from '../../stores/index.js';
-import { canManageRoom, getTabs } from '../../stores/room.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { openTabs } from '../lobby/open-tabs.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom, getTabs } from '../../workbench/stores/room.js';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import {
   createBecomeByzantineAction,

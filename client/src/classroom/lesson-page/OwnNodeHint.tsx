@@ -1,5 +1,5 @@
 import { playerText } from '../../activities/lesson/text.js';
-import { useClusterMembers } from '../../screens/members.js';
+import { useClusterMembers } from '../../workbench/members.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 

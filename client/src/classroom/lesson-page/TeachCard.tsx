@@ -1,7 +1,7 @@
-import { ActionButton } from '../../screens/actions/action.js';
+import { ActionButton } from '../../workbench/actions/action.js';
 import { chooseLesson } from '../lesson/actions.js';
 import { classroomText } from '../lesson/text.js';
-import '../../screens/lobby/start-card.css';
+import '../lobby/start-card.css';
 
 /** The lobby's card that opens the list of lessons. */
 export function TeachCard() {

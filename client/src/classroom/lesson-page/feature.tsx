@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks';
 import { chooseByKey } from '../../activities/lesson/actions.js';
-import { isActionAvailable } from '../../screens/actions/action.js';
-import { toggleProjector, toggleRoomCode } from '../../screens/actions/page-actions.js';
-import type { Feature } from '../../screens/feature.js';
-import { useStores } from '../../stores/index.js';
-import { getRoomInfo, getRoomLesson } from '../../stores/room.js';
+import { isActionAvailable } from '../../workbench/actions/action.js';
+import { toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import type { Feature } from '../../workbench/feature.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
 import {
   chooseLesson,
   createBackAction,

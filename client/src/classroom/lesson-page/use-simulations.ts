@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
 import { type CourseEntry, experimentStep, type Scene } from '../../activities/lesson/lesson.js';
 import type { FigureSource } from '../../activities/lesson/use-snapshot.js';
-import { type Stores, useStores } from '../../stores/index.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 
 /** Plays the published choice in this page's own simulation. Returns null unless the experiment's step is shown. */

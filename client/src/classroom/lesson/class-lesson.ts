@@ -14,8 +14,8 @@ import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { hasRestarted } from '../../model/view-state/restarted.js';
-import type { ViewState } from '../../model/view-state/state.js';
+import { hasRestarted } from '../../cluster/state/view-state/restarted.js';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { getCurriculum } from '../curriculum.js';
 import { getAnonymousName, recordPollResult } from '../polls/poll-results.js';
 

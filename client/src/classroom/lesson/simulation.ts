@@ -6,7 +6,7 @@ import { getStepSource } from '../../activities/lesson/step-source.js';
 import type { FindNodeName } from '../../activities/lesson/step-text.js';
 import type { FigureSource } from '../../activities/lesson/use-snapshot.js';
 import { without } from '../../activities/stage/nodes.js';
-import type { Stores } from '../../stores/index.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import type { ClassLesson } from './class-lesson.js';
 import { ClassStage } from './class-stage.js';
 

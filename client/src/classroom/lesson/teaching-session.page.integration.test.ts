@@ -6,7 +6,7 @@ import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simula
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { closeUpSpeed } from '../../activities/stage/start.js';
 import { findLesson } from '../../course/curriculum.js';
-import { createStores } from '../../stores/index.js';
+import { createStores } from '../../workbench/stores/index.js';
 import { formatPollResults } from '../polls/poll-results.js';
 import { createExperimentControls } from './actions.js';
 import {

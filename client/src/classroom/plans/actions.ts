@@ -2,10 +2,16 @@ import { signal } from '@preact/signals';
 import { playerText } from '../../activities/lesson/text.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupActivity } from '../../api/types.js';
-import type { Action } from '../../screens/actions/action.js';
-import { chosenSpeed } from '../../screens/lobby/speed-choice.js';
-import type { Stores } from '../../stores/index.js';
-import { canManageRoom, getAssignment, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import {
+  canManageRoom,
+  getAssignment,
+  getRoomInfo,
+  getTabs,
+  requireRoom,
+} from '../../workbench/stores/room.js';
 import { getCurriculum } from '../curriculum.js';
 import { defaultGroupSize } from '../groups/actions.js';
 import { withExampleLanguage } from '../groups/activity.js';

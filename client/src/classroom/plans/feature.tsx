@@ -1,7 +1,7 @@
-import { ActionButton, isActionAvailable } from '../../screens/actions/action.js';
-import type { Feature } from '../../screens/feature.js';
-import { type Stores, useStores } from '../../stores/index.js';
-import { getAssignment, getRoomInfo } from '../../stores/room.js';
+import { ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
+import { getAssignment, getRoomInfo } from '../../workbench/stores/room.js';
 import { confirmEnd } from '../groups/actions.js';
 import {
   createItemAction,

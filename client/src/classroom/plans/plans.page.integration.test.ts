@@ -8,7 +8,7 @@ import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-r
 import { playerText } from '../../activities/lesson/text.js';
 import { getRoomWording } from '../../activities/lesson/wording.js';
 import { curriculum, findLesson } from '../../course/curriculum.js';
-import type { Action } from '../../screens/actions/action.js';
+import type { Action } from '../../workbench/actions/action.js';
 import { setCurriculum } from '../curriculum.js';
 import { createRepeatAction, createStartAction, latestTeachingSession } from '../lesson/actions.js';
 import { resolveClassLesson } from '../lesson/class-lesson.js';

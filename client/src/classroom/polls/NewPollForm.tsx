@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { PollInput } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import type { Action } from '../../screens/actions/action.js';
-import { useStores } from '../../stores/index.js';
-import { canManageRoom, getPresets, requireRoom } from '../../stores/room.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom, getPresets, requireRoom } from '../../workbench/stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { getPoll } from './poll-state.js';
 import { getChoiceLetter } from './poll-text.js';

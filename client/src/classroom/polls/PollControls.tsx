@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
-import { useStores } from '../../stores/index.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';

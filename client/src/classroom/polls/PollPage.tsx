@@ -1,9 +1,9 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import { ClusterScene } from '../../screens/cluster/ClusterView.js';
-import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { useStores } from '../../stores/index.js';
-import { canManageRoom } from '../../stores/room.js';
+import { ClusterScene } from '../../workbench/ClusterView.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom } from '../../workbench/stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';

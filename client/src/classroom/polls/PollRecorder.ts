@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
-import { useStores } from '../../stores/index.js';
-import { getRoomInfo } from '../../stores/room.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
 import { getResultKey, recordPollResult } from './poll-results.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';

@@ -1,6 +1,6 @@
-import { ActionButton } from '../../screens/actions/action.js';
-import type { Feature } from '../../screens/feature.js';
-import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../stores/room.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
+import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';

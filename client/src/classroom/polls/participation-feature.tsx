@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
-import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
-import type { Feature } from '../../screens/feature.js';
-import { useRoom } from '../../stores/index.js';
-import { canManageRoom, getRoomInfo, requireRoom } from '../../stores/room.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
+import { useRoom } from '../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, requireRoom } from '../../workbench/stores/room.js';
 import { followParticipation, hasUnsavedParticipation, saveParticipation } from './participation.js';
 import { pollsText } from './text.js';
 import './polls.css';

@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import type { GroupInfo, RoomInfo } from '../../api/types.js';
 import { followPreference, loadPreference, savePreference } from '../../preferences.js';
 import type { RoomSignals } from '../../room/index.js';
-import type { Action } from '../../screens/actions/action.js';
-import { getRoomInfo } from '../../stores/room.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
 import { formatLocalDate, saveCsv } from './poll-results.js';
 import { pollsText } from './text.js';
 

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { PollInfo } from '../../api/types.js';
-import type { Stores } from '../../stores/index.js';
-import { getRoomInfo, getRoomLesson, getTabs } from '../../stores/room.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { getRoomInfo, getRoomLesson, getTabs } from '../../workbench/stores/room.js';
 
 /** The serial number of the last poll whose result the user has dismissed. */
 export const dismissedPoll = signal(0);

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { PollInfo, QuorateApi } from '../../api/types.js';
-import { useStores } from '../../stores/index.js';
-import { requireRoom } from '../../stores/room.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { requireRoom } from '../../workbench/stores/room.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 
 /** How long an answer may stay unconfirmed before the page says that it is delayed, in ms. */

@@ -1,7 +1,7 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
-import { buildFinishedRun } from '../../features/recordings/finished-run.js';
+import { buildFinishedRun } from '../../workbench/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
 import type { RecordedRun } from './recorded-run.js';

@@ -1,6 +1,6 @@
 import { createSeedOptions, formatSeedQuery, runSeedSimulation } from '@quorate/shared/simulator';
 import { describe, expect, it } from 'vitest';
-import { buildFinishedRun } from '../../features/recordings/finished-run.js';
+import { buildFinishedRun } from '../../workbench/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';
 import type { RecordedRun } from './index.js';
 import { runSimulationFromSeed } from './simulated-run.js';

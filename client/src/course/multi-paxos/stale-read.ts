@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { without } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
-import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
-import { createPartitionFaults } from '../../model/faults/partition-faults.js';
+import { createLeaseBreakingClockFault } from '../../cluster/state/faults/node-faults.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 
 /** A key in the store, and the value that it has before and after the leader is partitioned. */
 export type OverwrittenValue = { readonly path: string; readonly before: string; readonly after: string };

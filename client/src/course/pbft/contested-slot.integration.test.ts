@@ -4,7 +4,7 @@ import {
   findRequest,
   readSlotHistory,
   violatesAgreement,
-} from '../../features/byzantine/manual/slot-messages.js';
+} from '../../workbench/byzantine/manual/slot-messages.js';
 import { listSuspects } from './break-pbft/suspects.js';
 import { listViolatedInvariants } from './queries.js';
 

@@ -10,7 +10,7 @@ import { figureText } from '../../figure/text.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../figure/value-tone.js';
-import { summarizeCommand } from '../../model/narration/command-entry.js';
+import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { findSlot } from './queries.js';
 import { pbftFigureText } from './text.js';

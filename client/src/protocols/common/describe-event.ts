@@ -1,6 +1,6 @@
-import { findLeaders } from '../../model/narration/current-state.js';
-import type { ReceivedProposal } from '../../model/narration/proposals.js';
-import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import type { ReceivedProposal } from '../../cluster/state/narration/proposals.js';
+import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';

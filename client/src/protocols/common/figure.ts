@@ -3,7 +3,7 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { type Detail, voteCount } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import type { TrackedMessage } from '../../model/view-state/state.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { DrawnRun, MessageDescription, NodeDescription, ReportedNode } from '../protocol-figure.js';
 import { labelsText } from './figure.text.js';
 

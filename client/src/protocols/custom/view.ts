@@ -1,8 +1,8 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
-import { findLeaders } from '../../model/narration/current-state.js';
-import { withNote } from '../../model/narration/narration.js';
-import type { TraceRules } from '../../model/trace-rules.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { withNote } from '../../cluster/state/narration/narration.js';
+import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import { combineText } from '../protocol-text.js';
 import type { ExplainedSentence, NarratedRun, ProtocolView, Report, StoredTable } from '../protocol-view.js';

@@ -1,5 +1,5 @@
 import type { Detail } from '../../figure/parts/details.js';
-import type { TimeSpan } from '../../model/view-state/lease-spans.js';
+import type { TimeSpan } from '../../cluster/state/view-state/lease-spans.js';
 import {
   countTowardsQuorum,
   countVotes,

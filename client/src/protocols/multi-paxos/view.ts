@@ -1,4 +1,4 @@
-import type { Narration } from '../../model/narration/narration-state.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';

@@ -4,7 +4,7 @@ import { majority, type NodeId } from '@quorate/shared/core';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import { type ActualNodeStates, checkNarrationInSimulations } from '../../../testing/narration/simulated.js';
-import { emptyNarration } from '../../model/narration/narration-state.js';
+import { emptyNarration } from '../../cluster/state/narration/narration-state.js';
 import { getPaxosNodeState, type PaxosNodeState } from './ballots.js';
 import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { QuorumConfig } from '../../model/membership/voters.js';
-import type { Narration } from '../../model/narration/narration-state.js';
+import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import {
   getPaxosNodeState,
   isSamePaxosValue,

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Narration } from '../../model/narration/narration-state.js';
-import { withTimelineEvent } from '../../model/narration/with-timeline-event.js';
-import type { EventTime, TimelineEvent } from '../../model/timeline/timeline-events.js';
-import type { TraceRules } from '../../model/trace-rules.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { withTimelineEvent } from '../../cluster/state/narration/with-timeline-event.js';
+import type { EventTime, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import type { TraceRules } from '../../cluster/state/trace-rules.js';
 
 export const paxosTraceRules: TraceRules = {
   mergeRules: {

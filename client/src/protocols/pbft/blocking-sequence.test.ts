@@ -1,7 +1,7 @@
 import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { newNodeView } from '../../model/view-state/reduce.js';
-import { emptyViewState, type ViewState } from '../../model/view-state/state.js';
+import { newNodeView } from '../../cluster/state/view-state/reduce.js';
+import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 
 /**

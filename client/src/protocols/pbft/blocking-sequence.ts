@@ -1,6 +1,6 @@
 import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
-import { findDivergentNodes } from '../../model/view-state/digests.js';
-import type { ViewState } from '../../model/view-state/state.js';
+import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
 
 /**
  * Returns the sequence number n at which a PBFT replica is stuck, or null. Either the replica has committed a

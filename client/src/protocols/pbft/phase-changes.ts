@@ -1,5 +1,5 @@
 import type { Observation, SequenceNumberPhase, SequenceNumberProgress } from '@quorate/shared/core';
-import type { TraceRules } from '../../model/trace-rules.js';
+import type { TraceRules } from '../../cluster/state/trace-rules.js';
 
 /**
  * The PBFT phases that appear in the event log, in order. `committed` is omitted, because execution follows

@@ -1,6 +1,6 @@
 import type { Epoch } from '@quorate/shared/core';
-import type { SubmittedCommand } from '../../model/narration/command-entry.js';
-import type { Narration } from '../../model/narration/narration-state.js';
+import type { SubmittedCommand } from '../../cluster/state/narration/command-entry.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 
 /**
  * A PBFT command in the prepare phase, with the number of PREPARE messages collected for it. Replicas may

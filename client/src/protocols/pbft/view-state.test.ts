@@ -1,9 +1,13 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { getNodeAppearance } from '../../model/layout/node-appearance.js';
-import { applyEventsToViewState } from '../../model/view-state/reduce.js';
-import { emptyViewState, findCurrentLeader, findLatestLedEpoch } from '../../model/view-state/state.js';
+import { getNodeAppearance } from '../../cluster/state/membership/node-appearance.js';
+import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
+import {
+  emptyViewState,
+  findCurrentLeader,
+  findLatestLedEpoch,
+} from '../../cluster/state/view-state/state.js';
 import { protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };

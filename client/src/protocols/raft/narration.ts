@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { QuorumConfig } from '../../model/membership/voters.js';
-import { findLeaders, headlineDisplayDurationMs } from '../../model/narration/current-state.js';
-import { withNote } from '../../model/narration/narration.js';
-import type { Narration, StoredTraceNote } from '../../model/narration/narration-state.js';
-import type { EventTime } from '../../model/timeline/timeline-events.js';
+import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
+import { findLeaders, headlineDisplayDurationMs } from '../../cluster/state/narration/current-state.js';
+import { withNote } from '../../cluster/state/narration/narration.js';
+import type { Narration, StoredTraceNote } from '../../cluster/state/narration/narration-state.js';
+import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import {
   findNodesInRole,

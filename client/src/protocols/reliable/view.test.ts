@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newNodeView } from '../../model/view-state/reduce.js';
-import { emptyViewState } from '../../model/view-state/state.js';
+import { newNodeView } from '../../cluster/state/view-state/reduce.js';
+import { emptyViewState } from '../../cluster/state/view-state/state.js';
 import type { NarratedRun } from '../protocol-view.js';
 import { reliableView } from './view.js';
 

@@ -10,7 +10,7 @@ import {
   truncate,
 } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { getStoreContents } from '../../model/narration/store-contents.js';
+import { getStoreContents } from '../../cluster/state/narration/store-contents.js';
 import {
   countTowardsQuorum,
   countVotes,

@@ -1,5 +1,5 @@
 import type { Observation } from '@quorate/shared/core';
-import type { Narration } from '../../model/narration/narration-state.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';

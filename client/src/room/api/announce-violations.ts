@@ -1,7 +1,7 @@
 import { Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { SafetyReport } from '../../api/types.js';
-import { listAgreementViolations } from '../../monitor/agreement.js';
+import { listAgreementViolations } from '../monitor/agreement.js';
 import { listActiveRuns, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 

@@ -26,8 +26,8 @@ import type {
   SuggestedCommandValues,
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
-import { ObservedRuns } from '../../monitor/observed-runs.js';
-import { getRunMembership } from '../../monitor/run-membership.js';
+import { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import { assertNothingRunning } from '../document/apply-change.js';

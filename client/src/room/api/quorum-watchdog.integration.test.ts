@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
 

@@ -1,7 +1,7 @@
 import type { ClusterStatus } from '../../api/types.js';
-import { emptyObservedStatus } from '../../monitor/observed-run.js';
-import type { ObservedRuns } from '../../monitor/observed-runs.js';
-import { getRunMembership } from '../../monitor/run-membership.js';
+import { emptyObservedStatus } from '../monitor/observed-run.js';
+import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
 import { findNextMilestone } from '../document/breakpoints.js';
 import type { Room } from '../room.js';
 

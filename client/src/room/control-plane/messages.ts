@@ -3,7 +3,7 @@ import { maxFaults } from '@quorate/shared/faults';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
-import { maxEvidencePerMessage } from '../../monitor/evidence-log.js';
+import { maxEvidencePerMessage } from '../monitor/evidence-log.js';
 import { BreakpointIdSchema } from '../document/document.js';
 import { GroupKeySchema, SignedGroupDocumentSchema } from '../document/group-document.js';
 import { GroupReportSchema } from '../document/group-report.js';

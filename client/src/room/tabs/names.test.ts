@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { findRejoinedVoters } from '../../cluster/state/membership/rejoined-voters.js';
 import { getNextNumberedName } from '../../node/identity/names.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { checkDisplayName } from '../index.js';

@@ -5,7 +5,7 @@ import {
   toComparableViewState,
 } from '../../../testing/simulated-room/cluster-view.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import type { ViewState } from '../../model/view-state/state.js';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
 
 /** Returns the text of each committed command, in log order. */
 function committedTexts({ narration }: ViewState): readonly string[] {

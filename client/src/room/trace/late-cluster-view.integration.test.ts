@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { observeViewState, toComparableViewState } from '../../../testing/simulated-room/cluster-view.js';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { TraceRecording } from '../../model/view-state/recording.js';
+import { TraceRecording } from '../../cluster/state/view-state/recording.js';
 import { protocolViews } from '../../protocols/registry.js';
 
 test('a cluster view that was opened late and hidden for a while matches one that was always visible', async () => {

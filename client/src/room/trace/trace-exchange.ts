@@ -2,7 +2,7 @@ import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import type { TraceScope } from '../../api/types.js';
-import { EvidenceLog, type EvidenceLogDependencies } from '../../monitor/evidence-log.js';
+import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import type { Scheduler } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';

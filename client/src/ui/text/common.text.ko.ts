@@ -22,4 +22,5 @@ export const common: typeof commonText.value = {
     values: ['피자', '녹차', '국밥'],
     allowFreeText: false,
   },
+  working: '잠시만요…',
 };

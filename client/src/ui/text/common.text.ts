@@ -26,4 +26,5 @@ export const commonText = defineText('common', {
     values: ['pizza', 'tea', 'soup'],
     allowFreeText: false,
   },
+  working: 'One moment…',
 });

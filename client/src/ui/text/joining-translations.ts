@@ -1,8 +1,8 @@
 /** The translation files for the screens that a tab shows before it has joined a room. */
 const files = import.meta.glob<object>(
   [
-    '../../screens/{actions,frame,home}/text.[a-z][a-z].ts',
-    '../../stores/text.[a-z][a-z].ts',
+    '../../workbench/{actions,frame,stores}/text.[a-z][a-z].ts',
+    '../../classroom/home/text.[a-z][a-z].ts',
     './common.text.[a-z][a-z].ts',
   ],
   { eager: true },

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import type { Stage } from '../../stage/stage.js';
 import type { LabMove } from '../lab.js';

@@ -1,4 +1,4 @@
-import { TopBar } from '../../../screens/frame/TopBar.js';
+import { TopBar } from '../../../app/TopBar.js';
 import { Button } from '../../../ui/Button.js';
 import { Submenu } from '../../../ui/Menu.js';
 import { labsText } from '../text.js';

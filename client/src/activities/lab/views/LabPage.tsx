@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import { formatErrorMessage } from '../../../stores/commands.js';
-import { StoresProvider, useStores } from '../../../stores/index.js';
+import { formatErrorMessage } from '../../../workbench/stores/commands.js';
+import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Notice } from '../../../ui/Notice.js';
 import { tickMs } from '../driver.js';

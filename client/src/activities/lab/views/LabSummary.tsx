@@ -1,6 +1,6 @@
 import { getOwn } from '@quorate/shared/core';
-import { useRoom } from '../../../stores/index.js';
-import { canManageRoom } from '../../../stores/room.js';
+import { useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom } from '../../../workbench/stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';
 import { parseTerms } from '../../glossary/terms.js';

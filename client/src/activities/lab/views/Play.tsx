@@ -1,5 +1,5 @@
 import { getOwn } from '@quorate/shared/core';
-import { useRoster } from '../../../stores/index.js';
+import { useRoster } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CheckIcon } from '../../../ui/icons.js';
 import { Menu } from '../../../ui/Menu.js';

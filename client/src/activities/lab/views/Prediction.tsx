@@ -1,5 +1,5 @@
-import { ActionButton } from '../../../screens/actions/action.js';
-import { toggleRoomCode } from '../../../screens/actions/page-actions.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { Button } from '../../../ui/Button.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';

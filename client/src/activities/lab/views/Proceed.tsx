@@ -1,6 +1,6 @@
 import { getOwn } from '@quorate/shared/core';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { replaySlowly } from '../../../screens/actions/run-actions.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';

@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { withoutControl } from '../../../cluster/cluster.js';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { goToNow, isShowingNow, replaySlowly, stepBack } from '../../../screens/actions/run-actions.js';
-import { ClusterScene, ClusterView } from '../../../screens/cluster/ClusterView.js';
-import { Headline } from '../../../screens/cluster/headline/Headline.js';
-import { StoresProvider, useStores } from '../../../stores/index.js';
-import { TimelineStore } from '../../../stores/timeline.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { goToNow, isShowingNow, replaySlowly, stepBack } from '../../../workbench/actions/run-actions.js';
+import { ClusterScene, ClusterView } from '../../../workbench/ClusterView.js';
+import { Headline } from '../../../workbench/headline/Headline.js';
+import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
+import { TimelineStore } from '../../../workbench/stores/timeline.js';
 import type { LabStep } from '../lab.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { LabIntervention, LabProgress } from '../../../api/labs.js';
-import type { Stores } from '../../../stores/index.js';
+import type { Stores } from '../../../workbench/stores/index.js';
 import { markUpFacts } from '../../lesson/step-text.js';
 import { waitText } from '../../stage/text.js';
 import { isPaused, type LabDriver } from '../driver.js';

@@ -1,7 +1,7 @@
 import { useContext } from 'preact/hooks';
-import { openExportDialog } from '../../../screens/figure-export/ExportDialog.js';
-import { figureExportText } from '../../../screens/figure-export/text.js';
-import { useStores } from '../../../stores/index.js';
+import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
+import { figureExportText } from '../../../workbench/figure-export/text.js';
+import { useStores } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { DownloadIcon } from '../../../ui/icons.js';

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { navigateTo } from '../../../features/playground/playground-url.js';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { ContentsLink } from '../../../screens/frame/ContentsLink.js';
-import { PreferenceButtons } from '../../../screens/frame/PreferenceButtons.js';
-import { useCommands, useStores } from '../../../stores/index.js';
+import { navigateTo } from '../../../workbench/setup/playground-url.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
+import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { useCommands, useStores } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import type { LessonActions } from '../actions.js';

@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
 import { useContext } from 'preact/hooks';
-import { useStores } from '../../../stores/index.js';
-import { getRoomInfo, getTabs } from '../../../stores/room.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import type { CourseEntry, Lesson, Scene, StepText } from '../lesson.js';

@@ -1,17 +1,17 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import type { GroupActivity, GroupWork } from '../../../api/types.js';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { Slot } from '../../../screens/feature.js';
-import { SettingsButton } from '../../../screens/lobby/SettingsButton.js';
-import { useStores } from '../../../stores/index.js';
-import { requireRoom } from '../../../stores/room.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { Slot } from '../../../workbench/feature.js';
+import { SettingsButton } from '../../lobby/SettingsButton.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { requireRoom } from '../../../workbench/stores/room.js';
 import { listUnits } from '../../curriculum.js';
 import { dissolveGroups, startActivity } from '../actions.js';
 import { describeActivity, listLabActivities } from '../activity.js';
 import { chooseActivity, getActivityKey, getChosenActivity } from './activity-choice.js';
 import { groupLobbyText } from './text.js';
 import '../../../ui/styles/select.css';
-import '../../../screens/lobby/start-card.css';
+import '../../lobby/start-card.css';
 import './group-lobby.css';
 
 const groupSizes = [3, 4, 5, 6];

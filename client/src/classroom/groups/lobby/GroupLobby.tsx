@@ -1,19 +1,19 @@
 import type { GroupWork } from '../../../api/types.js';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { joiningText } from '../../../screens/home/text.js';
-import { InvitePanel } from '../../../screens/lobby/invite/InvitePanel.js';
-import { lobbyText } from '../../../screens/lobby/text.js';
-import { KeepScreenOnHint, LeaveButton } from '../../../screens/lobby/WaitingPanel.js';
-import { useRoom } from '../../../stores/index.js';
-import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../stores/room.js';
-import { groupText } from '../../../stores/text.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { joiningText } from '../../home/text.js';
+import { InvitePanel } from '../../lobby/invite/InvitePanel.js';
+import { lobbyText } from '../../lobby/text.js';
+import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
+import { useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../workbench/stores/room.js';
+import { groupText } from '../../../workbench/stores/text.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import { listTables } from './tables.js';
 import { groupLobbyText } from './text.js';
-import '../../../screens/lobby/start-card.css';
+import '../../lobby/start-card.css';
 import './group-lobby.css';
 
 type Props = { readonly work: GroupWork };

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { GroupActivity } from '../../../api/types.js';
-import { chooseProtocol, getChosenOptions } from '../../../screens/lobby/protocol-choice.js';
+import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/protocol-choice.js';
 
 const chosen = signal<GroupActivity>({ kind: 'lab', id: 'crash-raft' });
 

@@ -1,8 +1,8 @@
 import { maxGroups } from '../../../api/seating.js';
 import type { Group, GroupWork, TabInfo } from '../../../api/types.js';
-import { getEligibleVoterTabs } from '../../../model/membership/tabs.js';
+import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
 import type { RoomSignals } from '../../../room/index.js';
-import { getTabs } from '../../../stores/room.js';
+import { getTabs } from '../../../workbench/stores/room.js';
 
 /** Minimum number of groups on offer, so that the first student to arrive can already sit at table 6. */
 const minTables = 6;

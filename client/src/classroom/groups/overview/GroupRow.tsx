@@ -1,7 +1,7 @@
 import { findOutcome, initialProgress } from '../../../activities/lab/progress.js';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
-import { useRoom, useStores } from '../../../stores/index.js';
-import { groupText } from '../../../stores/text.js';
+import { useRoom, useStores } from '../../../workbench/stores/index.js';
+import { groupText } from '../../../workbench/stores/text.js';
 import { getNameInitial } from '../../../ui/initial.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { showGroupPage } from '../group-page.js';

@@ -1,5 +1,5 @@
 import type { GroupActivity } from '../../../api/types.js';
-import { ActionButton } from '../../../screens/actions/action.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
 import { endActivity, moveGroups } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { saveResults } from '../results/results-csv.js';

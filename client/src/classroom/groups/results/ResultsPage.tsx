@@ -1,8 +1,8 @@
 import type { GroupActivity } from '../../../api/types.js';
-import { ActionButton } from '../../../screens/actions/action.js';
-import { useStores } from '../../../stores/index.js';
-import { getGroups } from '../../../stores/room.js';
-import { groupText } from '../../../stores/text.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { getGroups } from '../../../workbench/stores/room.js';
+import { groupText } from '../../../workbench/stores/text.js';
 import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { showOverview } from '../actions.js';

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
-import type { Action } from '../../../screens/actions/action.js';
-import type { Stores } from '../../../stores/index.js';
-import { getAssignment, getGroups, getRoomInfo } from '../../../stores/room.js';
+import type { Action } from '../../../workbench/actions/action.js';
+import type { Stores } from '../../../workbench/stores/index.js';
+import { getAssignment, getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
 import { formatLocalDate, quoteCsvText, saveCsv } from '../../polls/poll-results.js';
 import { describeActivity } from '../activity.js';
 import { collectResults, loadQuestions } from './results.js';

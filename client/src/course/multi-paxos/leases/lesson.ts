@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
+import { createPartitionFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import { exampleOverwrittenValue } from '../stale-read.js';

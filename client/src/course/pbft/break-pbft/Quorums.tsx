@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 import type { RoundViewProps } from '../../../activities/lab/lab.js';
 import { without } from '../../../activities/stage/nodes.js';
-import { requestIndexes } from '../../../features/byzantine/manual/slot-messages.js';
-import { manualText } from '../../../features/byzantine/manual/text.js';
+import { requestIndexes } from '../../../workbench/byzantine/manual/slot-messages.js';
+import { manualText } from '../../../workbench/byzantine/manual/text.js';
 import { type Overlap, overlap } from '../../../figure/parts/overlap.js';
 import { ShapeView } from '../../../figure/ShapeView.js';
 import { fontSize } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
-import { useRoster, useStores } from '../../../stores/index.js';
+import { useRoster, useStores } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { Tabs } from '../../../ui/Tabs.js';

@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
-import { formatRequest, useRunEvents } from '../../../features/byzantine/manual/SlotTables.js';
+import { formatRequest, useRunEvents } from '../../../workbench/byzantine/manual/SlotTables.js';
 import {
   findRequest,
   type RequestIndex,
   readSlotHistory,
   requestIndexes,
-} from '../../../features/byzantine/manual/slot-messages.js';
-import { phaseNames } from '../../../features/byzantine/manual/text.js';
-import { useCluster } from '../../../stores/index.js';
+} from '../../../workbench/byzantine/manual/slot-messages.js';
+import { phaseNames } from '../../../workbench/byzantine/manual/text.js';
+import { useCluster } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { getSlot, type SecretFacts } from './facts.js';
 import { text } from './text.js';

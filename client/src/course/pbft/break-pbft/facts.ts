@@ -4,7 +4,7 @@ import {
   findRequest,
   requestIndexes,
   type SlotHistory,
-} from '../../../features/byzantine/manual/slot-messages.js';
+} from '../../../workbench/byzantine/manual/slot-messages.js';
 import type { PlayerCount } from './roles.js';
 
 /** A `SlotHistory` as facts. Each character of `messages` and `executed` is a request's index, or a dash. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findRequest, type SlotHistory } from '../../../features/byzantine/manual/slot-messages.js';
+import { findRequest, type SlotHistory } from '../../../workbench/byzantine/manual/slot-messages.js';
 
 /** Returns the replicas that could have the secret role. With two players, one is known to be the primary. */
 export function listCandidates(

@@ -2,7 +2,7 @@ import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign, hasResponses, startElection } from '../elections.js';
 import { commit, startRaft, untilCommitted } from '../set-up.js';

@@ -3,7 +3,7 @@ import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import { QuorateError } from '../../../api/error.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';

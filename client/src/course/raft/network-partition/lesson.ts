@@ -1,7 +1,7 @@
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { countdownSpeed, timeoutRange } from '../election-timers.js';
 import { campaign } from '../elections.js';

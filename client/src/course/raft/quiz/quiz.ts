@@ -10,7 +10,7 @@ import {
   submit,
 } from '../../../activities/quiz/set-up.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { LogComparison } from './LogComparison.js';
 import { captureRequest, type RaftSituation } from './situation.js';
 import { text } from './text.js';

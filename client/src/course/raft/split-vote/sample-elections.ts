@@ -1,7 +1,7 @@
 import { getTextbookOptions } from '@quorate/shared/manifest';
 import { yieldToEventLoop } from '../../../browser/event-loop.js';
 import { SimulatedRun } from '../../../cluster/simulated/simulated-run.js';
-import { createExampleNodes } from '../../../features/playground/example-nodes.js';
+import { createExampleNodes } from '../../../workbench/setup/example-nodes.js';
 import { countdownSpeed } from '../election-timers.js';
 
 export const sampleSize = 40;

@@ -2,7 +2,6 @@
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { zabView } from '../../../protocols/zab/view.js';
 import { zabDiscovery } from './lesson.js';
 
 testLesson('nodes that have accepted a new epoch reject older ones', zabDiscovery, (at) => {

@@ -3,7 +3,7 @@ import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import {
   commit,

@@ -3,7 +3,7 @@ import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
-import { createLinkCutFaults } from '../../../model/faults/partition-faults.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import {
   commit,

@@ -1,5 +1,5 @@
 import type { MessageId } from '@quorate/shared/trace';
-import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
+import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 
 /**
  * The data for the one-sentence status shown on screen for a broadcast protocol. `of` is the number of

@@ -1,11 +1,11 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { evictOldest, formatBroadcastId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
-import { withTimelineEvent } from '../../../model/narration/with-timeline-event.js';
-import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-events.js';
-import { relativeMessageRedundancy } from '../../../model/view-state/spread-stats.js';
-import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
+import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
+import { withTimelineEvent } from '../../../cluster/state/narration/with-timeline-event.js';
+import type { EventTime, TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
+import { relativeMessageRedundancy } from '../../../cluster/state/view-state/spread-stats.js';
+import { countMissingEvents } from '../../../cluster/state/view-state/trace-counts.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { combineText, type ProtocolSpecificText } from '../../protocol-text.js';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { SubmittedCommand } from '../../../model/narration/command-entry.js';
+import type { SubmittedCommand } from '../../../cluster/state/narration/command-entry.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';

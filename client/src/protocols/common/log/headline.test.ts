@@ -1,10 +1,10 @@
 import { emptyLogObservation, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
-import { applyTraceEvent } from '../../../model/narration/narration.js';
-import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
-import { emptyNarration } from '../../../model/narration/narration-state.js';
+import { headlineDisplayDurationMs } from '../../../cluster/state/narration/current-state.js';
+import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
+import type { Narration, NodeStateForNarration } from '../../../cluster/state/narration/narration-state.js';
+import { emptyNarration } from '../../../cluster/state/narration/narration-state.js';
 import { findRecentStepDown, raftHeadlineRules } from '../../raft/narration.js';
 import { protocolViews } from '../../registry.js';
 import { computeHeadline } from './headline.js';

@@ -1,19 +1,19 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { QuorumConfig } from '../../../model/membership/voters.js';
+import type { QuorumConfig } from '../../../cluster/state/membership/voters.js';
 import {
   type CommandLogEntry,
   hasLogEntry,
   type SubmittedCommand,
-} from '../../../model/narration/command-entry.js';
+} from '../../../cluster/state/narration/command-entry.js';
 import {
   doesEventStillDescribeCluster,
   findLeaders,
   headlineDisplayDurationMs,
   isProgressEvent,
-} from '../../../model/narration/current-state.js';
-import { isEntryRetried, isReportedAsRetry } from '../../../model/narration/log-entries.js';
-import type { Narration } from '../../../model/narration/narration-state.js';
-import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
+} from '../../../cluster/state/narration/current-state.js';
+import { isEntryRetried, isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
+import type { Narration } from '../../../cluster/state/narration/narration-state.js';
+import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 
 /**
  * The one-sentence summary shown at the top of the screen, with the data for its explanation. `up` counts the

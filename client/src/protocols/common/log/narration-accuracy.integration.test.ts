@@ -9,8 +9,8 @@ import {
   type ActualNodeStates,
   checkNarrationInSimulations,
 } from '../../../../testing/narration/simulated.js';
-import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/command-entry.js';
-import type { Narration } from '../../../model/narration/narration-state.js';
+import { type CommandLogEntry, hasLogEntry } from '../../../cluster/state/narration/command-entry.js';
+import type { Narration } from '../../../cluster/state/narration/narration-state.js';
 import { getProtocolView } from '../../registry.js';
 import { computeHeadline, type Headline } from './headline.js';
 

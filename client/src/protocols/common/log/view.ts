@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { getStoreContents } from '../../../model/narration/store-contents.js';
-import type { TraceRules } from '../../../model/trace-rules.js';
+import { getStoreContents } from '../../../cluster/state/narration/store-contents.js';
+import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';

@@ -1,0 +1,158 @@
+import type { ComponentChildren } from 'preact';
+import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
+import { useStores } from '../workbench/stores/index.js';
+import {
+  canManageRoom,
+  getCurrentGroup,
+  getRoomInfo,
+  isTeacher,
+  showsLessonOrLab,
+} from '../workbench/stores/room.js';
+import { Button } from '../ui/Button.js';
+import { useIsLarge, useIsNarrow } from '../ui/hooks/useIsNarrow.js';
+import { Menu } from '../ui/Menu.js';
+import { formatRoute } from '../ui/platform/routes.js';
+import { type Action, ActionButton } from '../workbench/actions/action.js';
+import { actionText } from '../workbench/actions/action.text.js';
+import {
+  switchLanguage,
+  switchTheme,
+  togglePause,
+  toggleRoomCode,
+  toggleShortcutHelp,
+} from '../workbench/actions/page-actions.js';
+import { clearFaults, replaySlowly } from '../workbench/actions/run-actions.js';
+import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
+import { runControlsText } from '../workbench/controls.text.js';
+import { Slot, useIsPageReplaced } from '../workbench/feature.js';
+import { getInvitation } from '../classroom/lobby/invite/invite.js';
+import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
+import { lobbyText } from '../classroom/lobby/text.js';
+import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
+import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
+import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
+import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
+import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
+import { topBarText } from '../workbench/frame/text.js';
+import '../workbench/frame/bar.css';
+
+/** What an activity that controls the run itself shows in place of the run's controls. */
+type ActivityParts = { readonly [Part in 'title' | 'buttons' | 'menuItems']: ComponentChildren };
+
+/** The bar at the top of every screen in a room and in the playground. What does not fit is in its one menu. */
+export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
+  const stores = useStores();
+  const { cluster, room, connection, navigation } = stores;
+  const isNarrow = useIsNarrow();
+  const isGuided = activity !== undefined || showsLessonOrLab(room);
+  const view = useIsPageReplaced() || isGuided ? null : navigation.view.value;
+  const showsRun = view === 'cluster' && isRunActive(cluster);
+  // Lessons and labs pause and resume the run themselves.
+  const hasRunControls = isRunActive(cluster) && canControl(cluster) && !isGuided;
+  const isCrowded = hasRunControls || isNarrow;
+  const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
+  return (
+    <header class="bar top-bar">
+      {activity?.title ??
+        (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
+      {showsRun && <ProtocolMenu />}
+      {showsRun && <ActionButton action={invite} />}
+      {view === 'lobby' && <ActionButton action={showCluster} />}
+      {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
+      {isTeacher(room) && <RejectedUpdatesBadge />}
+      <span class="space" />
+      {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
+      {hasRunControls && !isNarrow && <RunSpeed />}
+      {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
+      {activity?.buttons}
+      {!isCrowded && otherPage}
+      <Menu title="⋯" label={topBarText.value.menu}>
+        {activity?.menuItems}
+        {view === 'cluster' && <ActionButton action={replaySlowly} />}
+        {view === 'cluster' && <PanelsButton />}
+        {hasRunControls && isNarrow && <RunSpeed />}
+        {hasRunControls && <ActionButton action={clearFaults} />}
+        {hasRunControls && <PauseConditionMenu />}
+        <hr />
+        {(room !== null || !isGuided) && <Slot name="menuItems" />}
+        {view === 'lobby' && <Slot name="lobbyMenuItems" />}
+        <hr />
+        <ActionButton action={showsRun ? showLobby : invite} />
+        <ActionButton action={openMembersDialog} />
+        {isCrowded && otherPage}
+        {connection === null && <EditorLink />}
+        <hr />
+        <ActionButton action={switchLanguage} />
+        <ActionButton action={switchTheme} />
+        {!isNarrow && <ActionButton action={toggleShortcutHelp} />}
+        {showsRun && room !== null && <KeepScreenOnHint />}
+      </Menu>
+    </header>
+  );
+}
+
+/** Opens the projector view in a new window, which can be moved to a second display. */
+const openProjector: Action = {
+  label: () => `${runControlsText.value.projector} ↗`,
+  title: () => runControlsText.value.projectorTitle,
+  isAvailable: ({ room }) => canManageRoom(room),
+  perform: ({ room, commands }) => {
+    const page = window.open(formatRoute('watch', getInvitation(room)), 'quorate-projector');
+    if (page === null) commands.actionError.value = lobbyText.peek().blocked;
+  },
+};
+
+const invite: Action = {
+  ...toggleRoomCode,
+  label: () => actionText.value.invite,
+  title: toggleRoomCode.label,
+};
+
+const showLobby: Action = {
+  label: ({ room }) => actionText.value[room === null ? 'setup' : 'room'],
+  isAvailable: ({ room }) => getCurrentGroup(room) === null,
+  perform: ({ navigation }) => navigation.show('lobby'),
+};
+
+const showCluster: Action = {
+  label: () => `← ${actionText.value.cluster}`,
+  isAvailable: ({ cluster, viewStore }) =>
+    isRunActive(cluster) || viewStore.now.value.run !== null || Boolean(cluster.stoppedRun),
+  perform: ({ navigation }) => navigation.show('cluster'),
+};
+
+/** Opens the panels on a screen that is too small to show them beside the picture. */
+export function PanelsButton() {
+  const { navigation } = useStores();
+  if (useIsLarge()) return null;
+  return <Button onClick={() => navigation.toggleOverlay('panels')}>{actionText.value.panels}</Button>;
+}
+
+/** Shows the speed, or that the run is paused, to a user who cannot change either. */
+function SpeedLabel() {
+  const { paused, speed } = useStores().cluster.status.value;
+  return (
+    <span class="muted" role="status">
+      {paused ? runControlsText.value.paused : formatSpeed(speed)}
+    </span>
+  );
+}
+
+function RunSpeed() {
+  const { cluster, commands } = useStores();
+  return (
+    <SpeedSlider
+      speed={cluster.status.value.speed}
+      set={(speed) => commands.act(() => requireControl(cluster).speed.set(speed, getRunId(cluster)))}
+    />
+  );
+}
+
+function PauseButton() {
+  const { paused } = useStores().cluster.status.value;
+  return (
+    <span class="pause-button">
+      <ActionButton action={{ ...togglePause, kind: () => (paused ? 'main' : 'plain') }} />
+    </span>
+  );
+}

@@ -1,0 +1,47 @@
+import { useState } from 'preact/hooks';
+import type { Action } from '../../workbench/actions/action.js';
+import { lobbyText } from '../../classroom/lobby/text.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { CopyField } from '../../ui/CopyField.js';
+import { copyText } from '../../ui/platform/copy-text.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { getBranchLabel } from './describe-action.js';
+import { branchesText } from './text.js';
+import './playground.css';
+
+export const shareDialogName = 'share';
+
+export const openShareDialog: Action = {
+  label: () => `${branchesText.value.share.title}…`,
+  // A link does not contain the user's code.
+  isAvailable: ({ cluster }) =>
+    cluster.status.value.protocol !== 'custom' && (cluster.rewind?.branches.value.length ?? 0) > 0,
+  perform: ({ navigation }) => navigation.toggleOverlay(shareDialogName),
+};
+
+/** Offers the page's URL for copying, and says which branch it contains. */
+export function ShareDialog() {
+  const stores = useStores();
+  const text = branchesText.value.share;
+  const [link] = useState(location.href);
+  const [isCopied, setCopied] = useState<boolean | null>(null);
+  const branches = stores.cluster.rewind?.branches.value ?? [];
+  const shown = branches.find(({ isShown }) => isShown);
+  return (
+    <div class="share-run">
+      <h2>{text.title}</h2>
+      <p>{text.about}</p>
+      {branches.length > 1 && shown !== undefined && <p>{text.oneBranch(getBranchLabel(stores, shown))}</p>}
+      <div class="buttons">
+        <Button kind="main" onClick={() => stores.commands.act(async () => setCopied(await copyText(link)))}>
+          {lobbyText.value.copy}
+        </Button>
+        <p class="muted" role="status">
+          {isCopied === true && commonText.value.copied}
+        </p>
+      </div>
+      <CopyField label={text.link} text={link} hasFailed={isCopied === false} />
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+import { ActionButton } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
+import { branchHere, UndoMenu, undoLastAction } from './BranchButtons.js';
+import { BranchMenu, BranchNotices } from './BranchControls.js';
+import { ExportRunButton } from './ExportRunButton.js';
+import { PastMessageButtons } from './PastMessageButtons.js';
+import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
+import { openShareDialog, ShareDialog, shareDialogName } from './ShareDialog.js';
+
+/** The controls that only a simulated cluster has: its setup, undo, branches and sharing. */
+export const playground: Feature = {
+  slots: {
+    standaloneSetup: () => <PlaygroundSetup />,
+    lobbyMenuItems: ({ room }) => room === null && <RecordingViewerLink />,
+    menuItems: ({ cluster }) => (
+      <>
+        {cluster.rewind !== null && <UndoMenu rewind={cluster.rewind} />}
+        <BranchMenu />
+        <ActionButton action={openShareDialog} />
+        <ExportRunButton />
+      </>
+    ),
+    dialog: (_, { name }) => name === shareDialogName && <ShareDialog />,
+    notices: ({ cluster, navigation }) =>
+      cluster.rewind !== null && navigation.view.value === 'cluster' && <BranchNotices />,
+    pastActions: () => <ActionButton action={branchHere} />,
+    messageButtons: ({ cluster, viewStore }, props) =>
+      cluster.rewind !== null && viewStore.past.shown.value !== null && <PastMessageButtons {...props} />,
+  },
+  actions: [undoLastAction],
+};

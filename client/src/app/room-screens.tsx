@@ -1,0 +1,77 @@
+import type { JSX } from 'preact';
+import { useStores } from '../workbench/stores/index.js';
+import { canManageRoom, getGroupLabId, isSpectator, isTeacher } from '../workbench/stores/room.js';
+import { runActions } from '../workbench/actions/run-actions.js';
+import { ClusterView } from '../workbench/ClusterView.js';
+import { Panels } from '../workbench/panels/Panels.js';
+import { CommandDialog } from '../workbench/commands/CommandDialog.js';
+import { type Feature, Slot } from '../workbench/feature.js';
+import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
+import { TabTitle } from '../workbench/frame/TabTitle.js';
+import { TopBar } from './TopBar.js';
+import { RoomCodeDialog } from '../classroom/lobby/invite/InvitePanel.js';
+import { Lobby } from '../classroom/lobby/Lobby.js';
+import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
+import { NetworkDialog, SettingsDialog } from '../classroom/lobby/settings/SettingsDialog.js';
+import { RejectedUpdatesList } from '../classroom/notices/RejectedUpdates.js';
+import { RoomNotices } from '../classroom/notices/RoomNotices.js';
+import { UnloadGuard, UnsavedDataDialog } from '../classroom/notices/UnsavedData.js';
+import { ProjectorPanelSender } from '../classroom/projector/ProjectedPanel.js';
+import { ProjectorReplaySync } from '../classroom/projector/ProjectorReplaySync.js';
+import { ProjectorView } from '../classroom/projector/ProjectorView.js';
+
+const dialogs: { readonly [name: string]: () => JSX.Element } = {
+  code: () => <RoomCodeDialog />,
+  command: () => <CommandDialog />,
+  'export-figure': () => <ExportDialog />,
+  members: () => <MembersDialog />,
+  network: () => <NetworkDialog />,
+  panels: () => <Panels />,
+  refused: () => <RejectedUpdatesList />,
+  settings: () => <SettingsDialog />,
+  unsaved: () => <UnsavedDataDialog />,
+};
+
+/**
+ * The parts of the UI that a tab needs only after it has joined a room. They are packaged as a `Feature`, so
+ * that they load lazily.
+ */
+export const runScreensFeature: Feature = {
+  slots: {
+    // A lab's page renders the bar itself, with the round's title and controls.
+    topBar: ({ room }) => <>{getGroupLabId(room) === null && <TopBar />}</>,
+    screen: () => (
+      <Slot name="page">
+        <SelectedScreen />
+      </Slot>
+    ),
+    notices: () => <RoomNotices />,
+    background: ({ room, navigation }) => (
+      <>
+        {navigation.isProjector && <ProjectorReplaySync />}
+        {room !== null && !navigation.isProjector && <TabTitle />}
+        {isTeacher(room) && <UnloadGuard />}
+        {canManageRoom(room) && !isSpectator(room) && <ProjectorPanelSender />}
+      </>
+    ),
+    dialog: (_, { name }) => dialogs[name]?.() ?? false,
+  },
+  actions: runActions,
+};
+
+function SelectedScreen() {
+  const { room, navigation } = useStores();
+  if (navigation.isProjector) return <ProjectorView />;
+  switch (navigation.view.value) {
+    case 'lobby':
+      if (room === null) return <Slot name="standaloneSetup" />;
+      return (
+        <>
+          <Slot name="aboveLobby" />
+          <Lobby />
+        </>
+      );
+    case 'cluster':
+      return <ClusterView />;
+  }
+}

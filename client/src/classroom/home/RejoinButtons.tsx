@@ -1,0 +1,65 @@
+import { useEffect, useState } from 'preact/hooks';
+import {
+  type RoomConnection,
+  requireConnection,
+  type StoredIdentity,
+} from '../../workbench/stores/connection.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { enterRoom } from './enter-room.js';
+import { homeText } from './text.js';
+import './home.css';
+
+const identityPollIntervalMs = 2000;
+const maxButtons = 6;
+
+/**
+ * Buttons that rejoin a room with an identity stored in this browser. If the page was opened from an
+ * invitation link, only the identities for that room are offered.
+ */
+export function RejoinButtons() {
+  const stores = useStores();
+  const connection = requireConnection(stores.connection);
+  const { invitedTo } = connection;
+  const text = homeText.value;
+  const identities = useStoredIdentities(connection)
+    .filter(({ room }) => invitedTo === null || room === invitedTo.room)
+    .sort((a, b) => b.lastUsedMs - a.lastUsedMs)
+    .slice(0, maxButtons);
+  if (identities.length === 0) return null;
+  return (
+    <section class="stored-identities" aria-label={text.rejoinTitle}>
+      <h2>{text.rejoinTitle}</h2>
+      <p class="hint">{text.rejoinText}</p>
+      <div class="buttons">
+        {identities.map(({ room, name, held }) => (
+          <Button
+            key={`${room} ${name}`}
+            disabledReason={held === true ? text.inUse(name) : null}
+            onClick={() => enterRoom(stores, { room, key: invitedTo?.key ?? null, name })}
+          >
+            {text.rejoinButton(name, room)}
+          </Button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function useStoredIdentities(connection: RoomConnection): readonly StoredIdentity[] {
+  const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
+  useEffect(() => {
+    const refresh = (): void => {
+      connection.storedIdentities().then(setIdentities, (cause: unknown) => {
+        // Only log the failure here. The user sees a storage warning on joining.
+        console.warn('Could not read the names stored in this browser:', cause);
+        clearInterval(timer);
+      });
+    };
+    // Poll, because a name becomes available when the tab that uses it closes.
+    const timer = setInterval(refresh, identityPollIntervalMs);
+    refresh();
+    return () => clearInterval(timer);
+  }, [connection]);
+  return identities;
+}

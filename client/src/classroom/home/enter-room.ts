@@ -1,0 +1,47 @@
+import { maxGroupMembers } from '../../api/seating.js';
+import { requireConnection } from '../../workbench/stores/connection.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { requireRoom } from '../../workbench/stores/room.js';
+import { formatRoute } from '../../ui/platform/routes.js';
+import { saveParticipantName } from './saved-names.js';
+
+/** How a user enters a room: as its host, as a named participant or as a spectator. */
+type RoomEntryRequest =
+  | { readonly host: string; readonly isStudyGroup?: true }
+  | { readonly room: string; readonly key: string | null; readonly name: string }
+  | { readonly room: string; readonly key: string | null; readonly watch: true };
+
+/**
+ * Enters a room from the home page. It first pushes the room's URL to the browser history, so that Back
+ * returns to the home page and a reload continues with the same code and name.
+ */
+export function enterRoom(
+  { connection, commands, room }: Stores<'connection' | 'commands' | 'room'>,
+  entry: RoomEntryRequest,
+): void {
+  if ('name' in entry) saveParticipantName(entry.name);
+  const url =
+    'host' in entry
+      ? formatRoute('host', { name: entry.host })
+      : formatRoute('watch' in entry ? 'watch' : 'join', entry);
+  history.pushState(null, '', url);
+  commands.act(() => {
+    if ('host' in entry)
+      return entry.isStudyGroup
+        ? hostStudyGroup({ connection, room }, entry.host)
+        : requireConnection(connection).host(entry.host);
+    return 'watch' in entry
+      ? requireConnection(connection).watch(entry.room, entry.key)
+      : requireConnection(connection).join(entry.room, entry.name, entry.key);
+  });
+}
+
+/** Opens a room in which everyone, including the host, is a member of one group. */
+async function hostStudyGroup(
+  { connection, room }: Stores<'connection' | 'room'>,
+  name: string,
+): Promise<void> {
+  saveParticipantName(name);
+  await requireConnection(connection).host(name);
+  await requireRoom(room).api.groups.split(maxGroupMembers, { includesHost: true });
+}

@@ -1,0 +1,77 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const homeText = defineText('home', {
+  title: 'Learn consensus by breaking it.',
+  intro:
+    'In a group lab, every table runs its own Raft or PBFT cluster, and every browser tab is a real node. Close a tab to crash it, or play a Byzantine node.',
+  hostButton: 'Host a class',
+  hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
+  defaultHostName: 'Teacher',
+  studyGroup: 'Start a study group',
+  studyGroupIntro: 'For three to six people, without a teacher. You take part like everyone else.',
+  invite: 'Invite the others',
+  cancel: 'Cancel',
+  learnAlone: 'Learn on your own',
+  name: 'Your name',
+  joinTitle: 'Join a room',
+  code: 'Room code or link',
+  codeHint: 'maple-otter-42',
+  joinButton: 'Join',
+  watchButton: 'Watch only',
+  rejoinTitle: 'Rejoin',
+  rejoinText: 'These nodes are stored in this browser, with their disks.',
+  inUse: (name: string) => `${name} is open in another tab of this browser.`,
+  rejoinButton: (name: string, room: string) => `${name} in ${room}`,
+  needName: 'Enter your name first.',
+  forTeachers: 'For teachers:',
+  check: 'Check the network',
+  docs: 'Documentation',
+  urls: { docs: 'docs/', hosting: 'docs/#host-a-class' },
+  staticSite:
+    'Everything on this site runs in your browser. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
+  about: 'What is Quorate?',
+  notLoaded: 'This part of the page did not load. Reload to try again.',
+});
+
+export const joiningText = defineText('joining', {
+  title: 'Joining',
+  leave: 'Cancel',
+  joined: 'You have joined.',
+  waiting: (name: string, seconds: number) =>
+    `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
+  takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
+  slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
+  lostHostKey: 'If you are the host, this browser did not store the host key.',
+  obstacles: {
+    unreachable: {
+      title: 'Joining',
+      text: 'The server is not responding. Still trying… Check your network, and that the server is running.',
+    },
+    'room-locked': {
+      title: 'This room is locked',
+      text: 'Ask the host to let you in. Keep this page open, and you will join automatically.',
+    },
+    'host-away': {
+      title: 'Waiting for the host',
+      text: 'The host’s tab must be open to admit you. Keep this page open, and you will join automatically.',
+    },
+    'other-host': {
+      title: 'Host key mismatch',
+      text: 'The server offered a room whose host differs from the one in your link. Ask the host for the link again. If the real room appears, this page joins it.',
+    },
+  },
+});
+
+export const errorPageText = defineText('errorPage', {
+  title: 'Something went wrong',
+  closedTitles: {
+    ended: 'This room has ended',
+    removed: 'This tab was removed',
+  },
+  home: 'Home page',
+  retry: 'Try again',
+  openNew: 'Open a new room',
+  endedAt: (time: string) =>
+    `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
+  typed: (code: string) => `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,
+});

@@ -1,0 +1,49 @@
+import { canControl, isRunActive } from '../../cluster/cluster.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { useRoom } from '../../workbench/stores/index.js';
+import { getHostName } from '../../workbench/stores/room.js';
+import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
+import { ActionButton } from '../../workbench/actions/action.js';
+import { leaveRoom } from '../../workbench/actions/page-actions.js';
+import { runControlsText } from '../../workbench/controls.text.js';
+import { joiningText } from '../home/text.js';
+import { SettingsButton } from './SettingsButton.js';
+import { lobbyText } from './text.js';
+import './start-card.css';
+
+/** The panel that a student sees while waiting for the host to start a run. */
+export function WaitingPanel() {
+  const room = useRoom();
+  const hostName = getHostName(room);
+  const { joined } = joiningText.value;
+  return (
+    <section class="panel start-card" aria-label={joined}>
+      <h2>{joined}</h2>
+      <p>{lobbyText.value.willStart(hostName)}</p>
+      <KeepScreenOnHint />
+      <div class="buttons">
+        <SettingsButton />
+        <LeaveButton />
+      </div>
+    </section>
+  );
+}
+
+export function LeaveButton() {
+  return (
+    <ActionButton
+      action={{ ...leaveRoom, kind: () => 'quiet', title: () => runControlsText.value.leaveTitle }}
+    />
+  );
+}
+
+/** Whether this tab has joined and has nothing to do until the host starts a run. */
+export function isWaitingForHost({ cluster }: Stores<'cluster'>): boolean {
+  return !isRunActive(cluster) && !canControl(cluster);
+}
+
+/** Asks the user to keep the screen on if their phone grants no wake lock, for example over plain HTTP. */
+export function KeepScreenOnHint() {
+  if (canKeepScreenOn.value || !matchMedia('(pointer: coarse)').matches) return null;
+  return <p class="muted">{lobbyText.value.keepScreenOn}</p>;
+}

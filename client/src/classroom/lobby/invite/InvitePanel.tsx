@@ -1,0 +1,156 @@
+import { useState } from 'preact/hooks';
+import { usesRelay } from '../../../api/link-path.js';
+import { requireConnection } from '../../../workbench/stores/connection.js';
+import { useCommands, useConnection, useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../../workbench/stores/room.js';
+import { Button } from '../../../ui/Button.js';
+import { CopyField } from '../../../ui/CopyField.js';
+import { useTransientText } from '../../../ui/hooks/useTransientText.js';
+import { copyText } from '../../../ui/platform/copy-text.js';
+import { QrCode } from '../../../ui/QrCode.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { type Action, controlRoom } from '../../../workbench/actions/action.js';
+import { lobbyText, roomControlText, signalingText } from '../text.js';
+import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
+import '../../../ui/styles/select.css';
+import './invite.css';
+
+/** Stops or resumes WebRTC signaling on the server, which keeps serving web pages either way. */
+export const toggleSignaling: Action = {
+  label: ({ room }) => signalingText.value[getRoomInfo(room)?.signalingEnabled === false ? 'resume' : 'stop'],
+  title: () => signalingText.value.title,
+  isAvailable: ({ room }) => canManageRoom(room),
+  perform: controlRoom((api, { room }) =>
+    getRoomInfo(room)?.signalingEnabled === false ? api.resumeSignaling() : api.stopSignaling(),
+  ),
+};
+
+/** Shows the room's QR code, address and room code, large enough to read from ten metres. */
+export function InvitePanel() {
+  const room = useRoom();
+  const commands = useCommands();
+  const text = lobbyText.value;
+  const invite = useInvite();
+  const [feedback, setFeedback] = useTransientText();
+  const [hasCopyFailed, setCopyFailed] = useState(false);
+  const copy = (): void =>
+    commands.act(async () => {
+      const isCopied = await copyText(invite.link);
+      setCopyFailed(!isCopied);
+      setFeedback(isCopied ? commonText.peek().copied : null);
+    });
+  const [host, scheme] = invite.address.split('//').reverse();
+  return (
+    <section class="invite" aria-label={text.scan}>
+      <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
+      <p class="muted">{text.orOpen}</p>
+      <p class="address">
+        {scheme && `${scheme}//`}
+        {/* Browsers do not break a line before a digit, so offer a break here. */}
+        <wbr />
+        {host}
+      </p>
+      <p class="muted">{text.andType}</p>
+      <p class="code">{formatRoomCode(invite.code)}</p>
+      <QrCode text={invite.link} label={invite.link} />
+      <div class="buttons">
+        <Button onClick={copy}>{text.copy}</Button>
+        <AddressChoice />
+        <p class="muted" role="status">
+          {feedback}
+        </p>
+      </div>
+      {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
+      {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint">{text.certificateWarning}</p>}
+      {invite.isLocal && <p class="hint">{text.noLan}</p>}
+      <ServerStatusLine />
+    </section>
+  );
+}
+
+/**
+ * Lets the user choose which of the server's addresses the invitation shows, if the server is on several
+ * networks.
+ */
+function AddressChoice() {
+  const connection = useConnection();
+  const addresses = requireConnection(connection).addresses.value;
+  const text = lobbyText.value;
+  if (addresses.length < 2) return null;
+  return (
+    <select
+      class="button dropdown"
+      aria-label={text.changeAddress}
+      title={text.changeAddressTitle}
+      value=""
+      onChange={({ currentTarget }) => requireConnection(connection).chooseAddress?.(currentTarget.value)}
+    >
+      <option value="" disabled>
+        {text.changeAddress}
+      </option>
+      {addresses.slice(1).map((address) => (
+        <option key={address} value={address}>
+          {new URL(address).host}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** The dialog that shows the room code and the QR code to late joiners. */
+export function RoomCodeDialog() {
+  const text = lobbyText.value;
+  const invite = useInvite();
+  return (
+    <div class="code-overlay">
+      <QrCode text={invite.link} label={invite.link} />
+      <div>
+        <p class="muted">{text.orOpen}</p>
+        <p class="address">{invite.address}</p>
+        <p class="muted">{text.andType}</p>
+        <p class="code">{formatRoomCode(invite.code)}</p>
+        <HostKey />
+      </div>
+    </div>
+  );
+}
+
+/** Warns if new tabs cannot join through the signaling server. Warns the host if the room needs its relay. */
+function ServerStatusLine() {
+  const room = useRoom();
+  const info = getRoomInfo(room);
+  const text = lobbyText.value;
+  if (canManageRoom(room) && !info?.groupWork?.includesHost && usesRelay(info?.tabs ?? []))
+    return <p class="hint">{text.serverRelays}</p>;
+  if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
+  if (info?.server === 'online') return null;
+  return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
+}
+
+/**
+ * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
+ * A hint explains why this tab trusts the key.
+ */
+export function HostKey() {
+  const room = useRoom();
+  const text = roomControlText.value;
+  const info = getRoomInfo(room);
+  if (info === null || info.hostKey === null || info.trust === null) return null;
+  return (
+    <div class={`host-key ${info.trust}`}>
+      <p>
+        <span class="muted">
+          {info.trust === 'first-use' && <span aria-hidden="true">△ </span>}
+          {text.hostKey}
+        </span>{' '}
+        <span class="mono">{inGroups(info.hostKey)}</span>
+      </p>
+      <p class="hint">{text.trust[info.trust]}</p>
+    </div>
+  );
+}
+
+/** Splits a key into groups of four characters for reading aloud. */
+function inGroups(key: string): string {
+  return key.match(/.{1,4}/g)?.join(' ') ?? key;
+}

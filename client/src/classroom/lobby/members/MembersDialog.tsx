@@ -1,0 +1,225 @@
+import { useState } from 'preact/hooks';
+import type { MemberInfo } from '../../../api/types.js';
+import { type Stores, useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
+import { Button } from '../../../ui/Button.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
+import { redact } from '../../../ui/redaction/redact.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { formatTimeOfDay } from '../../../ui/text/format-time.js';
+import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
+import { roomControlText } from '../text.js';
+import { listNamedMembers } from './member-names.js';
+import { membersText } from './text.js';
+import './members.css';
+
+/** The periods, in minutes, for which the recent arrivals can be selected. */
+const recentMinutes = [1, 5] as const;
+/** Time that a newcomer may take to link before the lobby reports it. */
+const arrivalGraceMs = 15_000;
+
+type Row = MemberInfo & {
+  readonly state: 'here' | 'away' | 'unseen';
+  /** The title of the host or a co-host, who cannot be removed. */
+  readonly role: string | null;
+};
+
+/** Returns the ticket holders, latest first. */
+function listRows(room: Stores['room']): Row[] {
+  const tabs = new Map(getTabs(room).map((tab) => [tab.id, tab]));
+  const seated = getRoomInfo(room)?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+  return listNamedMembers(room)
+    .toReversed()
+    .map((member) => {
+      const tab = tabs.get(member.id);
+      // Tabs do not store the records of watch-only pages, and a late co-host lacks those of working groups.
+      const isUnseen =
+        tab === undefined && !seated.includes(member.id) && (member.connected || !member.watching);
+      const role = tab?.host ? commonText.value.host : tab?.coHost ? roomControlText.value.coHost : null;
+      return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
+    });
+}
+
+export const openMembersDialog: Action = {
+  label: () => `${membersText.value.title}…`,
+  isAvailable: ({ room }) => canManageRoom(room),
+  perform: ({ navigation }) => navigation.toggleOverlay('members'),
+};
+
+/** Offers the dialog in the lobby if there is something that the lobby's list of tabs does not show. */
+export function MembersButton() {
+  const room = useRoom();
+  const text = membersText.value;
+  const unseen = listRows(room).filter(({ state }) => state === 'unseen').length;
+  const hasUnseen = useSustainedCondition(unseen > 0, arrivalGraceMs);
+  const info = getRoomInfo(room);
+  if (!hasUnseen && !info?.locked && !info?.removed.length) return null;
+  return (
+    <>
+      <ActionButton action={openMembersDialog} />
+      {hasUnseen && <strong>{text.unseen(unseen)}</strong>}
+      {info?.locked && <WaitingCount />}
+    </>
+  );
+}
+
+/** Lists everyone who occupies a place, and lets a teacher lock the room and remove members. */
+export function MembersDialog() {
+  const room = useRoom();
+  const text = membersText.value;
+  const [chosen, setChosen] = useState<readonly string[]>([]);
+  const rows = listRows(room);
+  const removable = rows.filter(({ role }) => role === null);
+  const selected = removable.map(({ id }) => id).filter((id) => chosen.includes(id));
+  const isLocked = getRoomInfo(room)?.locked === true;
+  const toggle = (id: string): void =>
+    setChosen(selected.includes(id) ? selected.filter((other) => other !== id) : [...selected, id]);
+  const toggleLock: Action = {
+    label: () => (isLocked ? text.unlock : text.lock),
+    kind: () => (isLocked ? 'plain' : 'main'),
+    perform: controlRoom(({ members }) => (isLocked ? members.unlock() : members.lock())),
+  };
+  const remove: Action = {
+    label: () => text.remove(selected.length),
+    kind: () => 'fault',
+    disabledReason: () => (selected.length === 0 ? text.selectFirst : null),
+    perform: controlRoom(({ members }) => members.remove(selected).then(() => setChosen([]))),
+  };
+  return (
+    <div class="members-dialog">
+      <h2>
+        {text.title} <span class="muted">({rows.length})</span>
+      </h2>
+      <div class="members-lock">
+        <p role="status">{isLocked ? text.locked : text.open}</p>
+        <ActionButton action={toggleLock} />
+      </div>
+      <QuickSelection rows={removable} selected={selected} select={setChosen} />
+      <ul class="members-list">
+        {rows.map((row) => (
+          <MemberRow key={row.id} row={row} isSelected={selected.includes(row.id)} toggle={toggle} />
+        ))}
+      </ul>
+      <div class="buttons">
+        <ActionButton action={remove} />
+        {!isLocked && <p class="hint">{text.lockFirst}</p>}
+      </div>
+      {isLocked && <WaitingApplicants />}
+      <RemovedMembers />
+    </div>
+  );
+}
+
+type SelectionProps = {
+  readonly rows: readonly Row[];
+  readonly selected: readonly string[];
+  readonly select: (ids: readonly string[]) => void;
+};
+
+/** Buttons that select several members at once. Members who arrive later are not added to the selection. */
+function QuickSelection({ rows, selected, select }: SelectionProps) {
+  const room = useRoom();
+  const text = membersText.value;
+  const nowMs = room?.dateMs() ?? 0;
+  const choices = [
+    ...recentMinutes.map((minutes) => ({
+      label: text.recent(minutes),
+      matching: rows.filter(({ admittedMs }) => admittedMs !== null && admittedMs > nowMs - minutes * 60_000),
+    })),
+    ...(['unseen', 'away'] as const).map((state) => ({
+      label: text.states[state],
+      matching: rows.filter((row) => row.state === state),
+    })),
+  ];
+  return (
+    <fieldset class="members-selection">
+      <legend>{text.select}</legend>
+      {choices.map(({ label, matching }) => {
+        const ids = matching.map(({ id }) => id);
+        const isPressed = ids.length > 0 && ids.join() === selected.join();
+        return (
+          <Button
+            key={label}
+            pressed={isPressed}
+            disabledReason={ids.length === 0 ? text.nobody : null}
+            onClick={() => select(isPressed ? [] : ids)}
+          >
+            {label}
+          </Button>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+type RowProps = { readonly row: Row; readonly isSelected: boolean; readonly toggle: (id: string) => void };
+
+function MemberRow({ row, isSelected, toggle }: RowProps) {
+  const { id, name, role, state, admittedMs } = row;
+  return (
+    <li>
+      <label>
+        <input type="checkbox" checked={isSelected} disabled={role !== null} onChange={() => toggle(id)} />
+        <span>{redact(name)}</span>
+        <small>{role ?? membersText.value.states[state]}</small>
+        <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
+      </label>
+    </li>
+  );
+}
+
+/** Polls the waiting list, so that a flood of applications causes no renders. */
+function useWaiting() {
+  usePeriodicRerender(500);
+  const api = useRoom()?.api;
+  const info = api?.room();
+  return api && (info?.host || info?.coHost) ? api.members.waiting() : [];
+}
+
+function WaitingCount() {
+  const { length } = useWaiting();
+  return length === 0 ? null : <strong>{membersText.value.waiting(length)}</strong>;
+}
+
+function WaitingApplicants() {
+  const text = membersText.value;
+  const waiting = useWaiting();
+  if (waiting.length === 0) return null;
+  return (
+    <fieldset class="members-selection members-waiting">
+      <legend>{text.waiting(waiting.length)}</legend>
+      {waiting.map(({ id, name, watching }) => (
+        <ActionButton
+          key={id}
+          action={{
+            label: () => text.admit(watching ? commonText.value.watcher : redact(name)),
+            perform: controlRoom(({ members }) => members.admit(id)),
+          }}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function RemovedMembers() {
+  const text = membersText.value;
+  const removed = getRoomInfo(useRoom())?.removed ?? [];
+  if (removed.length === 0) return null;
+  return (
+    <details class="members-removed">
+      <summary>{text.removed(removed.length)}</summary>
+      <div class="buttons">
+        {removed.map(({ id, name }) => (
+          <ActionButton
+            key={id}
+            action={{
+              label: () => text.readmit(redact(name)),
+              perform: controlRoom(({ members }) => members.readmit(id)),
+            }}
+          />
+        ))}
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,116 @@
+import { isTabReachable } from '../../../api/link-path.js';
+import type { TabInfo } from '../../../api/types.js';
+import { isRunActive } from '../../../cluster/cluster.js';
+import { countTabs, getTabRole } from '../../../cluster/state/membership/tab-counts.js';
+import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
+import { getMinFaultTolerantVoterCount } from '../../../cluster/state/membership/voters.js';
+import { getProtocolName } from '../../../protocols/registry.js';
+import { useRoom, useStores } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
+import { tabName } from '../../../workbench/stores/roster.js';
+import { Menu } from '../../../ui/Menu.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { MembersButton } from '../members/MembersDialog.js';
+import { openTabs } from '../open-tabs.js';
+import { getLobbyProtocol } from '../../../workbench/setup/protocol-choice.js';
+import { getLobbyText } from '../lobby-text.js';
+import { lobbyText, roomControlText } from '../text.js';
+import { linkText } from '../../../workbench/text.js';
+import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import { describeUnreachable } from './describe-unreachable.js';
+import { NodeTile } from './NodeTile.js';
+import { ParticipantDetails, VoterCheckbox } from './ParticipantDetails.js';
+import './participants.css';
+
+/** Shows who has joined. Clicking a participant opens a menu with their details and actions. */
+export function ParticipantsPanel() {
+  const stores = useStores();
+  const { room } = stores;
+  const text = getLobbyText(stores);
+  const { voters } = getVoterChoice(stores);
+  // A projector runs no node, so it is listed last and not counted.
+  const tabs = getTabs(room).toSorted((a, b) => Number(a.watching) - Number(b.watching));
+  const { here, vote, watch, closed } = countTabs(
+    tabs.filter(({ watching }) => !watching),
+    voters,
+  );
+  return (
+    <section class="panel participants" aria-label={text.tabs(here)}>
+      <header>
+        <h2>{text.tabs(here)}</h2>
+        <p>{text.counts(vote, watch, closed)}</p>
+      </header>
+      <UnreachableNotice />
+      <ul class={`node-tiles ${tabs.length > maxLargeTiles ? 'is-compact' : ''}`}>
+        {tabs.map((tab) => (
+          <li key={tab.id} class="participant">
+            <Menu title={<ParticipantTile tab={tab} voters={voters} />}>
+              <ParticipantDetails tab={tab}>
+                <VoterCheckbox tab={tab} voters={voters} />
+              </ParticipantDetails>
+            </Menu>
+          </li>
+        ))}
+      </ul>
+      {canManageRoom(room) && (
+        <footer>
+          <MembersButton />
+          <NextStepHint />
+        </footer>
+      )}
+    </section>
+  );
+}
+
+/** Maximum number of tabs that are shown as large tiles. More would not fit on a laptop's screen. */
+const maxLargeTiles = 15;
+
+type TileProps = { readonly tab: TabInfo; readonly voters: readonly string[] };
+
+function ParticipantTile({ tab, voters }: TileProps) {
+  const text = getLobbyText(useStores());
+  const role = getTabRole(tab, voters);
+  const isOffline = tab.presence !== 'here' || !isTabReachable(tab);
+  const roleLabel = tab.watching ? linkText.value.watching : role === 'votes' ? text.votes : text.watches;
+  const title = describeTitle(tab);
+  return (
+    <NodeTile name={tabName(tab)} isVoter={role === 'votes'} isOffline={isOffline}>
+      {title !== null && `${title} · `}
+      {isOffline ? linkText.value[tab.presence === 'here' ? tab.link : tab.presence] : roleLabel}
+    </NodeTile>
+  );
+}
+
+/** Returns the word that marks the host, a co-host or the user's own tab, or null for any other tab. */
+function describeTitle({ host, coHost, self }: TabInfo): string | null {
+  if (host) return commonText.value.host;
+  if (coHost) return roomControlText.value.coHost;
+  return self ? commonText.value.you : null;
+}
+
+/** Offers to open more tabs if there are too few for the protocol. Otherwise it says how to manage a tab. */
+function NextStepHint() {
+  const stores = useStores();
+  const text = lobbyText.value;
+  const protocol = getLobbyProtocol(stores);
+  const needed = getMinFaultTolerantVoterCount(protocol);
+  const missing = needed - getEligibleVoterTabs(stores.roster.tabs).length;
+  if (missing <= 0 || isRunActive(stores.cluster)) return <p class="hint">{text.selectTab}</p>;
+  return (
+    <>
+      <p>{text.tooFewTabs(getProtocolName(protocol), needed)}</p>
+      <ActionButton action={openTabs(missing)} />
+    </>
+  );
+}
+
+export function UnreachableNotice() {
+  const info = getRoomInfo(useRoom());
+  if (info === null || info.unreachable.length === 0) return null;
+  return (
+    <p class="error" role="status">
+      {describeUnreachable(info)}
+    </p>
+  );
+}

@@ -1,0 +1,96 @@
+import { useMemo } from 'preact/hooks';
+import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/link-path.js';
+import type { TabInfo } from '../../../api/types.js';
+import { computeLineEnds, layOutUnlabelledRing } from './geometry.js';
+import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
+import { rootFontPx } from '../../../ui/font.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
+import { getNameInitial } from '../../../ui/initial.js';
+import { getLobbyText } from '../lobby-text.js';
+import { lobbyText } from '../text.js';
+import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import './mesh.css';
+
+type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
+
+/**
+ * Returns the display state of the link between two tabs, as far as this tab knows it. `isFull` means that
+ * the room uses a full mesh.
+ */
+function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
+  const other = a.self ? b : b.self ? a : null;
+  if (other !== null) {
+    if (other.link === 'direct') return 'up';
+    if (isWorkingLinkState(other.link)) return 'relayed';
+    return other.link === 'closed' || other.link === 'indirect' ? 'none' : 'forming';
+  }
+  if (a.links === undefined && b.links === undefined) return 'none';
+  if (a.links?.includes(b.id) === true || b.links?.includes(a.id) === true)
+    return getLinkPathBetween(a, b) === 'direct' ? 'up' : 'relayed';
+  return isFull ? 'forming' : 'none';
+}
+
+/** Draws the room's tabs in a ring, with the state of the link between each pair. */
+export function MeshDiagram() {
+  const stores = useStores();
+  const { room } = stores;
+  const { voters } = getVoterChoice(stores);
+  const text = lobbyText.value;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const tabs = getEligibleVoterTabs(getTabs(room));
+  const unreached = getRoomInfo(room)?.unreachable ?? [];
+  const there = tabs.filter(isTabReachable);
+  const isFull = tabs.every((tab) => tab.link !== 'indirect');
+  const fontPx = rootFontPx();
+  const disc = Math.max(8, Math.min(1.36 * fontPx, (0.9 * size.height) / tabs.length));
+  const places = useMemo(
+    () => layOutUnlabelledRing(tabs.length, size.width, size.height, disc),
+    [tabs.length, size, disc],
+  );
+  return (
+    <div class="mesh">
+      <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
+      <div class="mesh-diagram" ref={ref}>
+        {size.width > 0 && (
+          <svg width={size.width} height={size.height} role="img" aria-label={text.mesh}>
+            {tabs.flatMap((a, i) =>
+              tabs.slice(i + 1).map((b, j) => {
+                const from = places[i];
+                const to = places[i + 1 + j];
+                const look = linkBetween(a, b, isFull);
+                if (from === undefined || to === undefined || look === 'none') return null;
+                return (
+                  <line
+                    key={`${a.id}:${b.id}`}
+                    class={`mesh-link ${look}`}
+                    {...computeLineEnds(from, to, disc)}
+                  />
+                );
+              }),
+            )}
+            {tabs.map((tab, i) => {
+              const at = places[i];
+              if (at === undefined) return null;
+              const isLinked = there.includes(tab);
+              const look = voters.includes(tab.id) ? 'votes' : 'watches';
+              return (
+                <g
+                  key={tab.id}
+                  class={`tab-disc ${look} ${isLinked ? '' : 'forming'}`}
+                  transform={`translate(${at.x} ${at.y})`}
+                >
+                  <circle r={disc} />
+                  <text style={{ fontSize: `${disc * 0.8}px` }}>{getNameInitial(tab.name)}</text>
+                  <title>{tab.name}</title>
+                </g>
+              );
+            })}
+          </svg>
+        )}
+      </div>
+      <p class="hint">{getLobbyText(stores).meshLegend.join('  ·  ')}</p>
+    </div>
+  );
+}

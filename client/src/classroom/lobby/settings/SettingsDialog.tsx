@@ -1,0 +1,197 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { StudentPermissions } from '../../../api/types.js';
+import { canControl, isRunActive } from '../../../cluster/cluster.js';
+import { getProtocolView } from '../../../protocols/registry.js';
+import { useRoom, useStores } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../workbench/stores/room.js';
+import { Button } from '../../../ui/Button.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
+import { SpeedSlider } from '../../../workbench/frame/SpeedSlider.js';
+import { UnsavedData } from '../../notices/UnsavedData.js';
+import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
+import { openTabs } from '../open-tabs.js';
+import { getLobbyProtocol } from '../../../workbench/setup/protocol-choice.js';
+import { getLobbyText } from '../lobby-text.js';
+import { chosenSpeed } from '../../../workbench/setup/speed-choice.js';
+import { lobbyText, roomControlText } from '../text.js';
+import { chooseVoters, getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import { LeaveButton } from '../WaitingPanel.js';
+import { MeshDiagram } from './MeshDiagram.js';
+import { PresetsForm } from './PresetsForm.js';
+import { roomSettingsText } from './text.js';
+import './settings.css';
+
+/** The duration of a typical election in cluster ms: one timeout and one round of votes. */
+const electionMs = 250;
+/** The number of extra tabs to open when a teacher rehearses a class without students' phones. */
+const rehearsalTabCount = 5;
+
+/** The dialog with the settings of the next run and of the room. It shows only what the user may change. */
+export function SettingsDialog() {
+  const { cluster, room } = useStores();
+  const text = roomSettingsText.value;
+  return (
+    <div class={`settings ${room === null || !canControl(cluster) ? '' : 'two-columns'}`}>
+      <h2>{text.title}</h2>
+      {canControl(cluster) && !isRunActive(cluster) && <RunSection />}
+      {canManageRoom(room) && (
+        <Section title={roomControlText.value.title}>
+          <StudentsChoice />
+          <PresetsForm />
+        </Section>
+      )}
+      {room !== null && <RoomSection />}
+    </div>
+  );
+}
+
+function Section(props: { readonly title: string; readonly children: ComponentChildren }) {
+  return (
+    <section class="settings-section" aria-label={props.title}>
+      <h3>{props.title}</h3>
+      {props.children}
+    </section>
+  );
+}
+
+function RunSection() {
+  const stores = useStores();
+  const text = getLobbyText(stores);
+  const { voters, isSuggested, next } = getVoterChoice(stores);
+  const speed = chosenSpeed.value;
+  return (
+    <Section title={roomSettingsText.value.nextRun}>
+      <SpeedSlider
+        speed={speed}
+        set={(chosen) => {
+          chosenSpeed.value = chosen;
+        }}
+      />
+      {getProtocolView(getLobbyProtocol(stores)).hasElectionTimeout === true && (
+        <p class="hint">{text.electionTakes(commonText.value.ms(electionMs / speed))}</p>
+      )}
+      {!getRoomInfo(stores.room)?.groupWork && (
+        <div class="buttons">
+          <p>
+            <span class="muted">{text.voters}</span> {voters.map((id) => stores.roster.nameOf(id)).join(', ')}
+          </p>
+          {next !== null && <Button onClick={() => chooseVoters(next)}>{text.rotateVoters}</Button>}
+          {!isSuggested && <Button onClick={() => chooseVoters(null)}>{text.suggest}</Button>}
+        </div>
+      )}
+    </Section>
+  );
+}
+
+/** The dialog with the links between the tabs, the host key and the signaling server. */
+export function NetworkDialog() {
+  const room = useRoom();
+  const text = lobbyText.value;
+  return (
+    <div class="settings">
+      <h2>{roomSettingsText.value.network}</h2>
+      <MeshDiagram />
+      <HostKey />
+      {canManageRoom(room) && <p class="hint">{text.serverOnly}</p>}
+      <div class="buttons">
+        {canManageRoom(room) && (
+          // The check opens in a new tab, so that the room keeps running.
+          <a class="button" href={formatRoute('checkHost', {})} target="_blank" rel="noopener">
+            {text.check} ↗
+          </a>
+        )}
+        <ActionButton action={toggleSignaling} />
+      </div>
+    </div>
+  );
+}
+
+const openNetworkDialog: Action = {
+  label: () => `${roomSettingsText.value.network}…`,
+  perform: ({ navigation }) => navigation.toggleOverlay('network'),
+};
+
+const enlargeCode: Action = {
+  label: () => lobbyText.value.enlargeCode,
+  perform: async ({ navigation }) => {
+    navigation.overlay.value = 'code';
+    // Safari on the iPhone has no Fullscreen API.
+    if (document.fullscreenEnabled) await document.documentElement.requestFullscreen();
+  },
+};
+
+function RoomSection() {
+  const room = useRoom();
+  const { own } = roomControlText.value;
+  const role = isHost(room) ? 'host' : canManageRoom(room) ? 'coHost' : getRoomInfo(room)?.studentPermissions;
+  return (
+    <Section title={roomSettingsText.value.room}>
+      <p>{own[role ?? 'nothing']}</p>
+      <div class="buttons">
+        <ActionButton action={enlargeCode} />
+        <ActionButton action={openTabs(rehearsalTabCount)} />
+        <ActionButton action={openNetworkDialog} />
+      </div>
+      <div class="buttons">
+        <LeaveButton />
+        {isHost(room) && <EndRoom />}
+      </div>
+    </Section>
+  );
+}
+
+const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
+
+function StudentsChoice() {
+  const { room, commands } = useStores();
+  const text = roomSettingsText.value;
+  const students = getRoomInfo(room)?.studentPermissions;
+  return (
+    <fieldset class="settings-choices">
+      <legend>{text.studentsMay}</legend>
+      {choices.map((choice) => (
+        <label key={choice}>
+          <input
+            type="radio"
+            name="student-permissions"
+            checked={students === choice}
+            onChange={() => commands.act(() => requireRoom(room).api.setStudentPermissions(choice))}
+          />
+          <span>{text.students[choice]}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+const endRoom: Action = {
+  label: () => roomSettingsText.value.endYes,
+  kind: () => 'fault',
+  perform: controlRoom((api) => api.endRoom()),
+};
+
+/** The button that ends the room. It asks for confirmation, because this cannot be undone. */
+function EndRoom() {
+  const text = roomSettingsText.value;
+  const [isAsking, setAsking] = useState(false);
+  if (!isAsking) {
+    return (
+      <Button kind="quiet" onClick={() => setAsking(true)}>
+        {text.end}
+      </Button>
+    );
+  }
+  return (
+    <div class="end-room" role="alertdialog" aria-label={text.end}>
+      <UnsavedData />
+      <p>{text.endWarning}</p>
+      <div class="buttons">
+        <ActionButton action={endRoom} />
+        <Button onClick={() => setAsking(false)}>{text.endNo}</Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { formatNumber } from '../../ui/text/sentence.js';
+import type { broadcastLobbyText, lobbyText, roomControlText, signalingText } from './text.js';
+
+export const lobby: typeof lobbyText.value = {
+  locked: '잠긴 방',
+  scan: '스캔해서 들어오세요',
+  orOpen: '또는 이 주소에서',
+  andType: '이 코드를 입력하세요',
+  copy: '링크 복사',
+  enlargeCode: '코드 크게 보기',
+  openTabs: (count) => `여기서 탭 ${count}개 열기`,
+  openTabsTitle: '이 브라우저에 탭을 더 엽니다. 탭마다 노드가 됩니다',
+  tooFewTabs: (protocol, count) => `${protocol}에는 탭이 ${count}개 이상 있으면 좋습니다.`,
+  selectTab: '참가자를 누르면 역할이나 이름을 바꿀 수 있습니다.',
+  blocked: '브라우저가 일부 탭을 막았습니다. 이 페이지의 팝업을 허용하세요.',
+  serverOnly: '서버는 시그널링(연결 중개)만 합니다. 탭끼리 연결된 뒤에는 꺼도 됩니다.',
+  serverRelays: '이 서버를 거쳐야만 연결되는 탭이 있습니다. 서버를 끄지 마세요.',
+  serverOffline: '서버가 오프라인입니다. 방은 유지되지만 코드로 새로 들어올 수는 없습니다.',
+  serverConnecting: '서버에 연결하는 중…',
+  check: '네트워크 점검',
+  certificateWarning:
+    '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
+  changeAddress: '주소 바꾸기',
+  changeAddressTitle:
+    '이 컴퓨터는 여러 네트워크에 연결되어 있습니다. 학생들이 접속한 네트워크의 주소를 고르세요.',
+  noLan: '이 주소는 이 컴퓨터에서만 열립니다.',
+  mesh: '연결망',
+  reachable: (there, all) => `${all}개 중 ${there}개 연결됨`,
+  unreached: (names) =>
+    `${names.join(', ')}: 여기서 연결할 수 없습니다. 이 와이파이가 기기 간 통신을 막는 것 같습니다. 휴대폰 핫스팟을 쓰거나 서버를 --relay off 없이 시작하세요.`,
+  someUnreached: (names) =>
+    `${names.join(', ')}: 연결할 수 없습니다. 다른 탭은 연결되어 있으니 새로고침을 요청하세요.`,
+  meshLegend: ['채움: 투표 노드', '테두리: 비투표 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
+  tabs: (n) => `탭 ${n}개`,
+  counts: (vote, watch, closed) =>
+    [`투표 ${vote}`, `비투표 ${watch}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
+  votes: '투표 노드',
+  watches: '비투표 노드',
+  willVote: (name) => `${name} 투표 노드`,
+  experiment: '자유롭게 실험하기',
+  chooseProtocol: '프로토콜을 고르세요',
+  voters: '투표 노드',
+  crashTolerance: (k) =>
+    k === null ? '아직 없음' : k === 0 ? '하나만 다운되어도 멈춤' : `${k}개 다운까지 허용`,
+  byzantineTolerance: (byzantineNodes, crashes) =>
+    byzantineNodes > 0
+      ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 ${crashes}개 다운까지 허용`
+      : crashes === 0
+        ? '비잔틴 노드도 다운도 견디지 못함'
+        : `${crashes}개 다운까지 허용, 비잔틴 노드는 견디지 못함`,
+  suggest: '추천',
+  rotateVoters: '투표 노드 교대',
+  keepScreenOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
+  electionTakes: (time) => `리더 선출에 약 ${time} 걸립니다.`,
+  start: (protocol) => `${protocol} 시작`,
+  willStart: (host) => `${appendKoreanParticle(host, '이/가')} 시작하기를 기다립니다.`,
+  votersNone: '투표 노드를 고르세요.',
+  votersFew: (protocol, min) =>
+    min === 3
+      ? '투표 노드가 2개면 하나만 다운되어도 멈춥니다. 1개나 3개 이상을 고르세요.'
+      : `${protocol}에는 투표 노드가 ${min}개 이상(시험용은 1개) 필요합니다.`,
+  votersMany: '투표 노드는 최대 9개입니다.',
+  running: (protocol) => `${appendKoreanParticle(protocol, '이/가')} 실행 중입니다.`,
+  viewCluster: '클러스터 보기',
+  stop: '종료',
+};
+
+export const broadcastLobby: typeof broadcastLobbyText.value = {
+  meshLegend: ['채움: 코어 노드', '테두리: 일반 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
+  counts: (core, others, closed) =>
+    [`코어 ${core}`, `일반 ${others}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
+  votes: '코어 노드',
+  watches: '일반 노드',
+  willVote: (name) => `${name} 코어 노드`,
+  voters: '코어 노드',
+  rotateVoters: '코어 노드 교대',
+  votersNone: '코어 노드를 고르세요.',
+};
+
+export const roomControl: typeof roomControlText.value = {
+  title: '권한',
+  own: {
+    host: '이 방의 호스트입니다.',
+    coHost: '공동 호스트입니다. 공동 호스트 지정과 방 종료를 빼고 모두 할 수 있습니다.',
+    nothing: '호스트가 학생의 노드 조작을 허용하지 않았습니다.',
+    'own-node': '내 노드를 다운시키거나 재시작하고, 링크를 끊을 수 있습니다.',
+    everything: '호스트처럼 클러스터를 조작할 수 있습니다.',
+  },
+  coHost: '공동 호스트',
+  appoint: '공동 호스트 지정',
+  appointTitle: '공동 호스트는 호스트가 없을 때도 공동 호스트 지정과 방 종료를 빼고 모두 할 수 있습니다',
+  dismiss: '공동 호스트 해제',
+  rename: '이름 바꾸기',
+  newName: (name) => `${name}의 새 이름`,
+  save: '저장',
+  remove: '내보내기',
+  removeTitle: '이 탭을 내보냅니다. 다시 들여보낼 때까지 들어올 수 없습니다.',
+  dismissFirst: '호스트가 먼저 공동 호스트를 해제해야 내보낼 수 있습니다.',
+  hostKey: '호스트 키',
+  trust: {
+    own: '링크와 QR 코드에 이 키가 들어 있어 서버가 호스트를 사칭할 수 없습니다.',
+    link: '링크에 들어 있는 키와 일치합니다.',
+    'first-use':
+      '코드만으로 들어와서 처음 받은 호스트 키를 신뢰했습니다. 호스트 화면의 키와 같은지 확인하세요.',
+  },
+  reopened: (time) => `${time}에 쓰던 방을 다시 열었습니다. 다른 탭은 없습니다.`,
+  continueRoom: '이어서 하기',
+  openNew: '새 방 열기',
+  refused: (n) => `거부 ${formatNumber(n)}건`,
+  refusedText: '이 탭에 반영되지 않은 변경 사항입니다.',
+};
+
+export const signaling: typeof signalingText.value = {
+  stop: '서버 연결 끊기',
+  resume: '서버 다시 연결',
+  stopped: '시그널링 서버가 꺼져 새로 연결할 수 없습니다. 클러스터는 계속 동작합니다.',
+  stillRelays: '직접 연결되지 않는 탭이 있어 서버가 아직 중계하고 있습니다.',
+  title: '중계가 필요 없는 탭은 모두 서버와의 연결을 끊습니다. 페이지는 서버가 계속 제공합니다.',
+  waits: '페이지는 열리지만, 새로 열거나 새로고침한 탭은 호스트가 서버를 다시 연결할 때까지 기다립니다.',
+};

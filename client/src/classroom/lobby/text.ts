@@ -1,0 +1,133 @@
+import { defineText } from '../../ui/text/language.js';
+import { formatCount, formatNumber } from '../../ui/text/sentence.js';
+
+export const lobbyText = defineText('lobby', {
+  locked: 'Room locked',
+  scan: 'Scan to join',
+  orOpen: 'or open',
+  andType: 'and enter',
+  copy: 'Copy link',
+  enlargeCode: 'Enlarge the code',
+  openTabs: (count: number) => `Open ${formatCount(count, 'tab')} here`,
+  openTabsTitle: 'Opens more tabs in this browser, each with its own node',
+  tooFewTabs: (protocol: string, count: number) => `${protocol} works best with at least ${count} tabs.`,
+  selectTab: 'Select someone to change their role or name.',
+  blocked: 'The browser blocked some tabs. Allow pop-ups for this page.',
+  serverOnly: 'The server only does signaling. Connected tabs keep working without it.',
+  serverRelays: 'Some tabs reach each other only through this server. Leave it running.',
+  serverOffline: 'The server is offline. The room keeps running, but new tabs can’t join with the code.',
+  serverConnecting: 'Connecting to the server…',
+  check: 'Check the network',
+  certificateWarning:
+    'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
+  changeAddress: 'Change address',
+  changeAddressTitle: 'This computer is on several networks. Choose the one that the class uses.',
+  noLan: 'This address works only on this computer.',
+  mesh: 'Mesh',
+  reachable: (there: number, all: number) => `${there} of ${all} reachable`,
+  unreached: (names: readonly string[]) =>
+    `Can’t reach ${names.join(', ')}: this Wi-Fi may isolate devices. Use a phone’s hotspot, or start the server without --relay off.`,
+  someUnreached: (names: readonly string[]) =>
+    `Can’t reach ${names.join(', ')}, although other tabs are connected. Ask them to reload.`,
+  meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
+  tabs: (n: number) => formatCount(n, 'tab'),
+  counts: (vote: number, watch: number, closed: number) =>
+    [
+      formatCount(vote, 'voter'),
+      formatCount(watch, 'non-voter'),
+      ...(closed === 0 ? [] : [`${closed} offline`]),
+    ].join(', '),
+  votes: 'voter',
+  watches: 'non-voter',
+  willVote: (name: string) => `${name} is a voter`,
+  experiment: 'Experiment freely',
+  chooseProtocol: 'Choose a protocol',
+  voters: 'Voters',
+  crashTolerance: (k: number | null) =>
+    k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : formatCount(k, 'crash', 'crashes')}`,
+  byzantineTolerance: (byzantineNodes: number, crashes: number) =>
+    byzantineNodes > 0
+      ? `tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${formatCount(crashes, 'crash', 'crashes')}`
+      : `tolerates ${crashes === 0 ? 'no crashes and' : `${formatCount(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
+  suggest: 'Suggest',
+  rotateVoters: 'Rotate voters',
+  keepScreenOn: 'Keep this screen on: your node is offline while it is locked.',
+  electionTakes: (time: string) => `An election takes about ${time}.`,
+  start: (protocol: string) => `Start ${protocol}`,
+  willStart: (host: string) => `Waiting for ${host} to start.`,
+  votersNone: 'Choose the voters.',
+  votersFew: (protocol: string, min: number) =>
+    min === 3
+      ? 'Two voters tolerate no crashes. Choose one, or at least three.'
+      : `${protocol} needs at least ${min} voters, or one for a test.`,
+  votersMany: 'Choose at most nine voters.',
+  running: (protocol: string) => `${protocol} is running.`,
+  viewCluster: 'View cluster',
+  stop: 'Stop',
+});
+
+/**
+ * Overrides the text of the lobby (the screen before a run starts) for broadcast protocols, because they
+ * have no voters.
+ */
+export const broadcastLobbyText = defineText('broadcastLobby', {
+  meshLegend: ['filled: core node', 'outlined: other node', 'dotted: connecting', 'dashed: relayed'],
+  counts: (core: number, others: number, closed: number) =>
+    [
+      formatCount(core, 'core node'),
+      formatCount(others, 'other node'),
+      ...(closed === 0 ? [] : [`${closed} offline`]),
+    ].join(', '),
+  votes: 'core',
+  watches: 'other',
+  willVote: (name: string) => `${name} is a core node`,
+  voters: 'Core nodes',
+  rotateVoters: 'Rotate core nodes',
+  votersNone: 'Choose the core nodes.',
+});
+
+/** Text for room permissions, the host's identity and rejected changes to the room. */
+export const roomControlText = defineText('roomControl', {
+  title: 'Permissions',
+  /** Describes what this tab is permitted to do. */
+  own: {
+    host: 'You are the host.',
+    coHost: 'You are a co-host: you can do everything except appoint co-hosts and end the room.',
+    nothing: 'The host does not allow students to crash nodes.',
+    'own-node': 'You can crash and restart your own node, and cut its links.',
+    everything: 'You can control the cluster as the host does.',
+  },
+  coHost: 'co‑host',
+  appoint: 'Make co-host',
+  appointTitle:
+    'A co-host can do everything except appoint co-hosts and end the room, even while you are offline',
+  dismiss: 'Revoke co-host',
+  rename: 'Rename',
+  newName: (name: string) => `New name for ${name}`,
+  save: 'Save',
+  remove: 'Remove',
+  removeTitle: 'Removes this tab from the room until you readmit it.',
+  dismissFirst: 'The host must revoke the co-host role first.',
+  hostKey: 'Host key',
+  trust: {
+    own: 'The link and QR code include this key, so a server can’t impersonate you.',
+    link: 'This key matches the one in your link.',
+    'first-use':
+      'You joined with the code only, so this tab trusted the first host key it received. Compare it with the host’s screen.',
+  },
+  reopened: (time: string) => `You have reopened a room from ${time}. No other tabs are here.`,
+  continueRoom: 'Continue',
+  openNew: 'Open a new room',
+  refused: (n: number) => `${formatNumber(n)} rejected`,
+  refusedText: 'These changes to the room were not applied here.',
+});
+
+/** Text for the control that turns signaling off and on. */
+export const signalingText = defineText('signaling', {
+  stop: 'Disconnect server',
+  resume: 'Reconnect server',
+  stopped: 'Signaling is off, so new tabs can’t connect. The cluster keeps running.',
+  stillRelays: 'The server is still relaying for tabs that can’t connect directly.',
+  title: 'Disconnects every tab that does not need the server’s relay. The server still serves pages.',
+  waits: 'Pages still load, but a new or reloaded tab must wait until the host reconnects the server.',
+});

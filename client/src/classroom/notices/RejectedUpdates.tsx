@@ -1,0 +1,81 @@
+import { signal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { RejectedRoomUpdate } from '../../api/types.js';
+import { useNavigation, useRoom, useRoster } from '../../workbench/stores/index.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { formatTimeOfDay } from '../../ui/text/format-time.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { roomControlText } from '../lobby/text.js';
+import { rejectedUpdatesText } from './text.js';
+import '../../ui/styles/chip.css';
+import './notices.css';
+
+/** The number of rejected updates to the room's settings that the user has already seen. */
+const seenRejectionCount = signal(0);
+
+/**
+ * A badge that counts the rejected updates to the room's shared settings and opens their list. It is hidden
+ * if there are none.
+ */
+export function RejectedUpdatesBadge() {
+  const navigation = useNavigation();
+  const text = roomControlText.value;
+  const count = countAlarms(useRejectedRoomUpdates());
+  if (count === 0) return null;
+  const hasUnseen = count > seenRejectionCount.value;
+  return (
+    <button
+      type="button"
+      class={`chip refused ${hasUnseen ? 'has-updates' : ''}`}
+      title={text.refusedText}
+      onClick={() => {
+        navigation.overlay.value = 'refused';
+      }}
+    >
+      {text.refused(count)}
+    </button>
+  );
+}
+
+/** Counts the rejections that deserve attention. An outdated version does no harm, and any slow phone can send one. */
+function countAlarms(entries: readonly RejectedRoomUpdate[]): number {
+  return entries.reduce((sum, { kind, count }) => sum + (kind === 'older' ? 0 : count), 0);
+}
+
+/** Returns the rejected updates to the room's shared settings, oldest first. */
+function useRejectedRoomUpdates() {
+  const room = useRoom();
+  return getRoomInfo(room)?.rejectedUpdates ?? [];
+}
+
+/** Lists the rejected updates to the room's shared settings, newest first. */
+export function RejectedUpdatesList() {
+  const roster = useRoster();
+  const text = rejectedUpdatesText.value;
+  const entries = useRejectedRoomUpdates();
+  const count = countAlarms(entries);
+  useEffect(() => {
+    seenRejectionCount.value = count;
+  }, [roster, count]);
+  return (
+    <>
+      <h2>{text.refusedTitle}</h2>
+      <p class="muted">{roomControlText.value.refusedText}</p>
+      <ul class="refused-list">
+        {[...entries].reverse().map((entry) => {
+          const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(roster.nameOf(entry.from)));
+          return (
+            <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
+              <span class="mono muted">{formatTimeOfDay(entry.atMs)}</span>
+              <span>
+                <Sentence text={sentence ?? entry.message} />
+                {entry.count > 1 && <span class="muted"> · {text.times(entry.count)}</span>}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}

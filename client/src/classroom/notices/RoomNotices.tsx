@@ -1,0 +1,226 @@
+import { useSignal } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isTabIsolated, usesRelay } from '../../api/link-path.js';
+import type { AuthFailure } from '../../api/types.js';
+import { canControl } from '../../cluster/cluster.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { requireConnection } from '../../workbench/stores/connection.js';
+import { useConnection, useRoom, useStores } from '../../workbench/stores/index.js';
+import { getAssignment, getRoomInfo, getTabs, showsLessonOrLab } from '../../workbench/stores/room.js';
+import { Button } from '../../ui/Button.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Notice } from '../../ui/Notice.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { formatDateTime } from '../../ui/text/format-time.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { type Action, ActionButton } from '../../workbench/actions/action.js';
+import { actionText } from '../../workbench/actions/action.text.js';
+import { roomControlText, signalingText } from '../lobby/text.js';
+import { offlineText } from '../../workbench/text.js';
+import { QuotaNotice } from './QuotaNotice.js';
+import { authFailuresText, serverOfflineText } from './text.js';
+import './notices.css';
+
+/** The notices about the room, on each of its screens. */
+export function RoomNotices() {
+  const { room, connection } = useStores();
+  return (
+    <>
+      <AutoTranslationWarning />
+      <AuthenticationWarning />
+      <QuotaNotice />
+      {connection !== null && <ServerOfflineNotice />}
+      {/* A tab that is cut off from all others cannot know whether the host has left. */}
+      {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
+      {!showsLessonOrLab(room) && <NewRunNotice />}
+      <SignalingNotice />
+      <ReopenedRoomPrompt />
+    </>
+  );
+}
+
+function SignalingNotice() {
+  const room = useRoom();
+  const info = getRoomInfo(room);
+  if (info?.signalingEnabled !== false) return null;
+  return (
+    <Notice>
+      <p>{signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}</p>
+    </Notice>
+  );
+}
+
+const checkIntervalMs = 2_000;
+
+/**
+ * Warns the user if the browser has translated the page despite its opt-out. Translation wraps each text in a
+ * `font` element, after which the text no longer updates.
+ */
+function AutoTranslationWarning() {
+  usePeriodicRerender(checkIntervalMs);
+  if (document.querySelector('#app font') === null) return null;
+  return (
+    <p class="error notice" role="alert">
+      {offlineText.value.translated}
+    </p>
+  );
+}
+
+/**
+ * Shows a dismissible security warning when an attacker has impersonated another tab, intercepted a
+ * connection or tampered with relayed packets.
+ */
+function AuthenticationWarning() {
+  const { room, roster } = useStores();
+  const closed = useSignal<readonly string[]>([]);
+  const entries = getRoomInfo(room)?.authFailures ?? [];
+  const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
+  if (entry === undefined) return null;
+  const text = authFailuresText.value;
+  const who = markUpNodeName(roster.nameOf(entry.node));
+  const by = entry.via === null ? text.server : text.forwarder;
+  const { problem } = entry;
+  const sentences =
+    problem === 'changed' || problem === 'late' || problem === 'misdirected'
+      ? [text.tampered[problem](who), text.discarded(who)]
+      : [text.kinds[problem](who), text.signaledBy(by)];
+  return (
+    <p class="error notice" role="alert">
+      <Sentence text={sentences.join(' ')} />{' '}
+      <Button
+        onClick={() => {
+          closed.value = [...closed.value, caseOf(entry)];
+        }}
+      >
+        {commonText.value.close}
+      </Button>
+    </p>
+  );
+}
+
+function caseOf({ node, problem, via }: AuthFailure): string {
+  return `${node} ${problem} ${via}`;
+}
+
+/**
+ * How long the signaling server must be unreachable before the notice appears, in ms. This hides short
+ * outages such as a restart.
+ */
+const graceMs = 4_000;
+
+/** Reports that the signaling server is unreachable. */
+function ServerOfflineNotice() {
+  const { room, connection, navigation } = useStores();
+  const info = getRoomInfo(room);
+  const isOffline = useSustainedCondition(
+    info?.server !== 'online' && info?.signalingEnabled === true,
+    graceMs,
+  );
+  // An upgraded server that rejects this page is not offline, and has a notice of its own.
+  const isRejected = connection?.notice.value === 'server-upgraded';
+  const state = isTabIsolated(info) ? 'isolated' : 'connected';
+  return isOffline && !isRejected && !navigation.isProjector ? (
+    <Notice key={state}>
+      <p>{serverOfflineText.value[state]}</p>
+    </Notice>
+  ) : null;
+}
+
+/** How long to wait before showing the notice, which is enough for the host's page to reload. */
+const reloadGraceMs = 10_000;
+
+/**
+ * A notice that the room's host is absent.
+ * A user with the host's name is probably the host, in a browser that has lost its key. That user is directed
+ * to a co-host or offered a new room.
+ */
+function HostAbsentNotice() {
+  const { cluster, room, navigation } = useStores();
+  const tabs = getTabs(room);
+  const self = tabs.find((tab) => tab.self);
+  const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
+  const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
+  const text = offlineText.value;
+  const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
+  const wasHost = host !== undefined && self?.chosenName === host.name;
+  if (
+    navigation.isProjector ||
+    host === undefined ||
+    !isLong ||
+    canControl(cluster) ||
+    (coHosts.length > 0 && !wasHost)
+  )
+    return null;
+  return (
+    <Notice>
+      <p>
+        <Sentence text={wasHost ? text.youHosted : text.host(markUpNodeName(host.name))} />{' '}
+        {coHosts.length > 0 && (
+          <Sentence text={text.coHosts(coHosts.map(({ name }) => markUpNodeName(name)))} />
+        )}
+      </p>
+      {wasHost && coHosts.length === 0 && <ActionButton action={{ ...openNewRoom, kind: () => 'main' }} />}
+    </Notice>
+  );
+}
+
+const openNewRoom: Action = {
+  label: () => roomControlText.value.openNew,
+  perform: async ({ connection }) => requireConnection(connection).openNew(),
+};
+
+/**
+ * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
+ * was last used.
+ */
+function ReopenedRoomPrompt() {
+  const connection = useConnection();
+  const text = roomControlText.value;
+  const savedAtMs = connection?.reopened.value ?? null;
+  if (savedAtMs === null) return null;
+  return (
+    <section class="prompt" role="status">
+      <p>{text.reopened(formatDateTime(savedAtMs))}</p>
+      <div class="buttons">
+        <Button kind="main" onClick={() => requireConnection(connection).continueRoom()}>
+          {text.continueRoom}
+        </Button>
+        <ActionButton action={openNewRoom} />
+      </div>
+    </section>
+  );
+}
+
+/** How long the notice of a new run stays, in ms. */
+const newRunNoticeMs = 8_000;
+
+/** Names whoever replaced the run that this tab was showing. */
+function NewRunNotice() {
+  const { cluster, room, roster, navigation } = useStores();
+  const { run, protocol, group } = cluster.status.value;
+  // Opening another group or starting another activity replaces nobody's run.
+  const activity = `${getAssignment(room)?.serial} ${group}`;
+  const lastActivity = useRef<string | null>(null);
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    if (run === null) return undefined;
+    setShown(lastActivity.current === activity);
+    lastActivity.current = activity;
+    const timer = setTimeout(() => setShown(false), newRunNoticeMs);
+    return () => clearTimeout(timer);
+  }, [run]);
+  const by = getRoomInfo(room)?.lastStartedBy ?? null;
+  if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
+    return null;
+  return (
+    <Notice key={run}>
+      <p>
+        <Sentence
+          text={actionText.value.startedBy(markUpNodeName(roster.nameOf(by)), getProtocolName(protocol))}
+        />
+      </p>
+    </Notice>
+  );
+}

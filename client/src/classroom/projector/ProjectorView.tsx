@@ -1,0 +1,84 @@
+import { findGroupOf } from '../../api/seating.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getGroups, getRoomInfo } from '../../workbench/stores/room.js';
+import { tabName } from '../../workbench/stores/roster.js';
+import { groupText } from '../../workbench/stores/text.js';
+import { QrCode } from '../../ui/QrCode.js';
+import { ClusterScene } from '../../workbench/ClusterView.js';
+import { Headline } from '../../workbench/headline/Headline.js';
+import { narrationText } from '../../workbench/headline/text.js';
+import { PlaybackIndicator } from '../../workbench/playback/PlaybackIndicator.js';
+import { InvariantsStatus } from '../../workbench/safety/InvariantsStatus.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { lobbyText } from '../lobby/text.js';
+import { ProjectedPanel } from './ProjectedPanel.js';
+import './projector.css';
+
+/**
+ * The projector view of a run: the headline, the cluster diagram and the teacher's panel in large type, with no
+ * controls.
+ */
+export function ProjectorView() {
+  const { cluster, navigation } = useStores();
+  const invite = useInvite();
+  const { protocol } = cluster.status.value;
+  if (navigation.view.value === 'lobby') return <ProjectorLobby />;
+  return (
+    <main class="projector">
+      <Headline />
+      <ClusterScene>
+        <ProjectedPanel />
+      </ClusterScene>
+
+      {/* The join address, for students who arrive late. */}
+      <footer class="projector-footer">
+        <p>
+          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
+        </p>
+        <InvariantsStatus onlyIfViolated />
+        <PlaybackIndicator />
+        {protocol !== null && <p>{getProtocolName(protocol)}</p>}
+      </footer>
+    </main>
+  );
+}
+
+/** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
+function ProjectorLobby() {
+  const { room, roster } = useStores();
+  const text = lobbyText.value;
+  const invite = useInvite();
+  const groups = getGroups(room);
+  const here = roster.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
+  return (
+    <main class="projector-lobby">
+      <section>
+        <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
+        <QrCode text={invite.link} label={invite.link} />
+      </section>
+      <section>
+        <p>
+          {text.orOpen} <strong>{invite.address}</strong>
+        </p>
+        <p>
+          {text.andType} <strong class="code">{formatRoomCode(invite.code)}</strong>
+        </p>
+        <h2>{narrationText.value.joinedCount(here.length)}</h2>
+        <ul aria-live="polite">
+          {groups.map(({ number, members }) => (
+            <li key={number}>
+              <small>{groupText.value.name(number)}</small>{' '}
+              {members.map((id) => roster.nameOf(id)).join(', ')}
+            </li>
+          ))}
+          {here
+            .filter(({ id }) => findGroupOf(groups, id) === undefined)
+            .map((tab) => (
+              <li key={tab.id}>{tabName(tab)}</li>
+            ))}
+        </ul>
+      </section>
+    </main>
+  );
+}

@@ -1,0 +1,73 @@
+import type { NodeId } from '@quorate/shared/core';
+import { findConnectedComponents } from '../../../api/connected-components.js';
+import type { CutLinks, EventTime, TimelineEvent } from '../timeline/timeline-events.js';
+import type { Narration } from './narration-state.js';
+
+/**
+ * Returns the set of cut links that a majority of the running nodes report, or null if no majority agrees.
+ * Using the majority hides the fact that nodes learn of a cut at different times.
+ */
+export function findCutLinksReportedByMajority({
+  members,
+  cuts,
+}: Pick<Narration, 'members' | 'cuts'>): CutLinks | null {
+  const running = [...members].filter(([, { isUp }]) => isUp);
+  const reported = running.map(([node, { incarnation }]) => {
+    const last = cuts.get(node);
+    return last?.incarnation === incarnation ? last.links : [];
+  });
+  return (
+    reported.find(
+      (one) => reported.filter((other) => areSameLinks(one, other)).length * 2 > reported.length,
+    ) ?? null
+  );
+}
+
+/**
+ * Returns a timeline event if the set of cut links has changed, or null otherwise. Healing a link to a
+ * crashed node does not count as a change.
+ */
+export function createTimelineEventForCutLinks(
+  { members, cut }: Narration,
+  links: CutLinks,
+  when: EventTime,
+): TimelineEvent | null {
+  const isIn = (all: CutLinks, [from, to]: CutLinks[number]): boolean =>
+    all.some(([a, b]) => a === from && b === to);
+  const hasNewCut = links.some((link) => !isIn(cut, link));
+  const hasHealedLink = cut.some(
+    (link) => !isIn(links, link) && link.every((node) => members.get(node)?.isUp),
+  );
+  return hasNewCut || hasHealedLink ? { ...when, kind: 'cut', links } : null;
+}
+
+export function areSameLinks(one: CutLinks, other: CutLinks): boolean {
+  return one.join() === other.join();
+}
+
+/** Describes how the cut links divide the voters. */
+export type PartitionShape =
+  | { readonly kind: 'none' }
+  /** A minority of `nodes` is partitioned from the rest. */
+  | { readonly kind: 'minority'; readonly nodes: readonly NodeId[] }
+  /** The voters are split into `count` groups: either more than two, or two of equal size. */
+  | { readonly kind: 'split'; readonly count: number }
+  /** A single link is cut, in one direction or both. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly isBidirectional: boolean }
+  /** Several links are cut, but all voters are still connected by some path. */
+  | { readonly kind: 'links' };
+
+export function classifyPartition(links: CutLinks, voters: readonly NodeId[]): PartitionShape {
+  const isCut = (from: NodeId, to: NodeId): boolean => links.some(([a, b]) => a === from && b === to);
+  const groups = findConnectedComponents(voters, (from, to) => !isCut(from, to)).toSorted(
+    (a, b) => a.length - b.length,
+  );
+  const [least = [], next = []] = groups;
+  if (groups.length > 2 || (groups.length === 2 && least.length === next.length))
+    return { kind: 'split', count: groups.length };
+  if (groups.length === 2) return { kind: 'minority', nodes: least };
+  const [first, ...others] = links.filter(([from, to]) => from < to || !isCut(to, from));
+  if (first === undefined) return { kind: 'none' };
+  const [from, to] = first;
+  return others.length > 0 ? { kind: 'links' } : { kind: 'link', from, to, isBidirectional: isCut(to, from) };
+}

@@ -1,0 +1,137 @@
+// @module-tag seeded
+
+import type { Observation } from '@quorate/shared/core';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
+import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { expect, test } from 'vitest';
+import { computePbftPrepareProgress } from '../../../protocols/pbft/prepare-progress.js';
+import { protocolViews } from '../../../protocols/registry.js';
+import { applyTraceEvent } from './narration.js';
+import type { Narration } from './narration-state.js';
+import { emptyNarration } from './narration-state.js';
+import { addProposal, findEquivocation } from './proposals.js';
+
+type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;
+
+const proposed = (node: string, sequence: number, digest: string, ...values: readonly string[]): Event => ({
+  type: 'proposed',
+  node,
+  sequence,
+  digest,
+  epoch: 0,
+  entries: values.map((value) => [value === 'tea' ? 'kim' : 'oto', `put /lunch ${value}`, '1/1'] as const),
+  incarnation: 1,
+  seq: 1,
+  count: 1,
+  run: 'r',
+  instance: 'server',
+  clock: 1,
+  atMs: 0,
+  wallMs: 0,
+});
+
+function describeEquivocation(events: readonly Event[]): string | null {
+  const proposals = events.reduce(
+    (before, event) => addProposal(before, event.node, event, 0),
+    emptyNarration.proposals,
+  );
+  const conflict = findEquivocation(proposals, 0, 'ada');
+  return conflict === null
+    ? null
+    : conflict.map(({ to, command }) => `${to} ${command?.text ?? '-'}`).join(', ');
+}
+
+test('detects equivocation by finding two replicas that received different proposals for one sequence number', () => {
+  const same = [
+    proposed('ada', 1, 'a', 'tea'),
+    proposed('jun', 1, 'a', 'tea'),
+    proposed('lea', 1, 'a', 'tea'),
+  ];
+  expect(describeEquivocation(same)).toBeNull();
+  const first = [
+    ...same,
+    proposed('ada', 2, 'b', 'tea'),
+    proposed('lea', 2, 'n'),
+    proposed('jun', 2, 'b', 'tea'),
+  ];
+  expect(describeEquivocation(first)).toBe('jun tea, lea -');
+  const later = [proposed('jun', 3, 'c', 'pizza'), proposed('lea', 3, 'd', 'pizza', 'tea')];
+  expect(describeEquivocation([...first, ...later])).toBe('jun tea, lea pizza');
+});
+
+test('describes an equivocation with the same two replicas, regardless of the order of their reports', () => {
+  const reports = [
+    proposed('ben', 1, 'a', 'pizza'),
+    proposed('cho', 1, 'b', 'tea'),
+    proposed('dev', 1, 'a', 'pizza'),
+  ];
+  expect(describeEquivocation(reports)).toBe('ben pizza, cho tea');
+  expect(describeEquivocation(reports.toReversed())).toBe('ben pizza, cho tea');
+});
+
+test('does not treat the primary’s own copy of a proposal as evidence of equivocation', () => {
+  expect(describeEquivocation([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBeNull();
+});
+
+test('the PREPARE count shown for a pending command is the lowest that any replica has collected', () => {
+  const withProposals = ['ada', 'jun', 'lea'].reduce<Narration>(
+    (narration, node) =>
+      applyTraceEvent(
+        protocolViews.pbft.trace,
+        narration,
+        proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'),
+        {
+          atMs: 0,
+          seenMs: 0,
+        },
+      ),
+    emptyNarration,
+  );
+  const at = (executed: number): Narration => {
+    const member = (digest: string, prepares: number) => ({
+      incarnation: 1,
+      isUp: true,
+      role: 'backup',
+      hasLeaderRole: false,
+      epoch: 0,
+      observation: {
+        slots: { executed, shown: [{ sequence: 3, digest, prepares }] },
+      } as unknown as Observation,
+    });
+    const members = new Map([
+      ['ada', member('a', 2)],
+      ['jun', member('a', 3)],
+      ['lea', member('b', 1)],
+    ]);
+    return { ...withProposals, members };
+  };
+  expect(computePbftPrepareProgress(at(2))).toMatchObject([{ command: { text: 'tea' }, votes: 2 }]);
+  expect(computePbftPrepareProgress(at(3))).toEqual([]);
+});
+
+test('attributes equivocation only to the Byzantine node, under every kind of fault', () => {
+  const protocol = findSimulatedProtocol('pbft');
+  if (protocol === null) throw new Error('The simulator has no protocol named pbft.');
+  const [byzantineNode, strategies] = ['node1', ['equivocating']] as const;
+  const faults = new Set(faultKinds);
+  let equivocations = 0;
+  for (const seed of listSeeds([1], 100)) {
+    let narration: Narration = emptyNarration;
+    const onTrace = (events: readonly TraceEvent[]): void => {
+      for (const event of events)
+        narration = applyTraceEvent(protocolViews.pbft.trace, narration, event, {
+          atMs: event.atMs,
+          seenMs: event.atMs,
+        });
+    };
+    const byzantineNodes = new Map([[byzantineNode, { strategies, plan: seed, colluders: [byzantineNode] }]]);
+    runSeedSimulation({ protocol, nodes: 4, seed, steps: 1_500, faults, byzantineNodes, onTrace });
+    for (const event of narration.events) {
+      if (event.kind !== 'equivocation') continue;
+      equivocations += 1;
+      expect(event.node, `seed ${seed}`).toBe(byzantineNode);
+    }
+  }
+  if (!isSweep) expect(equivocations).toBeGreaterThan(0);
+});

@@ -1,0 +1,180 @@
+import type { Observation } from '@quorate/shared/core';
+import { describe, expect, it } from 'vitest';
+import { fakeTabInfo } from '../../../testing/api/tab.js';
+import { parseRoomCode } from '../../classroom/home/invitation.js';
+import { getNodeAppearance, isNodeIsolated } from './membership/node-appearance.js';
+import {
+  computeFaultTolerance,
+  findVoterSelectionProblem,
+  placeOwnTabLastAmongVoters,
+  rotateVoters,
+  suggestVoters,
+} from './membership/voters.js';
+import {
+  sliderPositionToSpeed,
+  slowdownFactor,
+  speedSteps,
+  speedToSliderPosition,
+} from './timeline/speed.js';
+import { newNodeView } from './view-state/reduce.js';
+
+const observation: Observation = {
+  role: 'follower',
+  epoch: 3,
+  leader: null,
+  firstIndex: 3,
+  lastIndex: 9,
+  commitIndex: 7,
+  appliedIndex: 6,
+  logEpochs: [
+    [3, 1],
+    [6, 3],
+  ],
+  detail: {},
+};
+
+describe('node appearance', () => {
+  const node = (role: string, epoch: number) => ({
+    ...newNodeView('a', 1),
+    observation: { ...observation, role, epoch, leader: role === 'leader' ? 'a' : null },
+  });
+  const known = { tab: undefined, isCut: false, ledEpoch: 3 };
+
+  it('shows a leader as stale once a later epoch has had a leader', () => {
+    expect(getNodeAppearance({ ...known, node: node('leader', 3) })).toBe('leader');
+    expect(getNodeAppearance({ ...known, node: node('leader', 2) })).toBe('stale-leader');
+  });
+
+  it('distinguishes crashed, departed, silent and partitioned nodes', () => {
+    const follower = node('follower', 3);
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
+      'left',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
+      'silent',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
+      'running',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, isCut: true })).toBe('cut');
+    expect(getNodeAppearance({ ...known, node: follower })).toBe('running');
+  });
+
+  it('treats a node as isolated only if all of its links are cut', () => {
+    const cut = (from: string, to: string) => ({
+      id: from + to,
+      fault: { kind: 'cut' as const, from, to },
+      affectedCount: 0,
+    });
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
+  });
+});
+
+describe('voter selection', () => {
+  it('puts the tab that starts the run last among the voters, so that it is not the first leader', () => {
+    expect(placeOwnTabLastAmongVoters(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
+    expect(placeOwnTabLastAmongVoters(['a', 'b'], undefined)).toEqual(['a', 'b']);
+  });
+
+  it('suggests an odd number of voters, preferring well-connected tabs that joined first', () => {
+    const tabs = [
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b'),
+      fakeTabInfo('c', { link: 'relayed' }),
+      fakeTabInfo('d', { link: 'silent' }),
+      fakeTabInfo('e'),
+      fakeTabInfo('f'),
+    ];
+    for (const front of tabs) {
+      const seen = tabs.map((each) => ({ ...each, hidden: each !== front }));
+      expect(suggestVoters(seen, 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
+    }
+    // A tab that joins later does not change the suggestion.
+    expect(suggestVoters([...tabs, fakeTabInfo('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
+  });
+
+  it('can suggest a tab as a voter even if it has no direct link', () => {
+    const tabs = [
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b', { link: 'indirect' }),
+      fakeTabInfo('c'),
+    ];
+    expect(suggestVoters(tabs, 'raft')).toEqual(['a', 'b', 'c']);
+  });
+
+  it('rotates the voters so that every tab gets a turn', () => {
+    const tabs = Array.from({ length: 8 }, (_, i) => fakeTabInfo(`t${i}`));
+    const turns = [['t0', 't1', 't2']];
+    for (let turn = 0; turn < 3; turn++) turns.push([...(rotateVoters(tabs, turns.at(-1) ?? []) ?? [])]);
+    expect(turns.slice(1)).toEqual([
+      ['t3', 't4', 't5'],
+      ['t6', 't7', 't0'],
+      ['t1', 't2', 't3'],
+    ]);
+    expect(rotateVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
+  });
+
+  it('never suggests a spectator or an absent tab as a voter', () => {
+    const gone = [
+      fakeTabInfo('w', { watching: true }),
+      fakeTabInfo('x', { presence: 'left' }),
+      fakeTabInfo('y', { presence: 'crashed' }),
+    ];
+    expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual([
+      'a',
+    ]);
+    expect(findVoterSelectionProblem(['a', 'b'], 'raft')).toBe('few');
+    expect(findVoterSelectionProblem(['a'], 'raft')).toBeNull();
+  });
+
+  it.each([
+    [2, 1],
+    [3, 3],
+    [4, 4],
+    [5, 4],
+    [9, 4],
+  ])('suggests a valid PBFT cluster: with %i tabs present, %i voters', (here, voters) => {
+    const tabs = Array.from({ length: here }, (_, i) => fakeTabInfo(`t${i}`));
+    const suggested = suggestVoters(tabs, 'pbft');
+    expect(suggested).toHaveLength(voters);
+    expect(findVoterSelectionProblem(suggested, 'pbft')).toBeNull();
+    expect(findVoterSelectionProblem(['a', 'b'], 'pbft')).toBe('few');
+  });
+
+  it('reports the numbers of crashed and Byzantine nodes that each protocol tolerates', () => {
+    expect(computeFaultTolerance('raft', 5)).toEqual({ crashes: 2, byzantineNodes: null });
+    expect(computeFaultTolerance('pbft', 3)).toEqual({ crashes: 1, byzantineNodes: 0 });
+    expect(computeFaultTolerance('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
+  });
+});
+
+describe('speed slider', () => {
+  it('steps through the preset speeds from 1/1000 to real time', () => {
+    expect(sliderPositionToSpeed(speedSteps.length - 1)).toBe(1);
+    expect(slowdownFactor(sliderPositionToSpeed(0))).toBe(1000);
+    for (const speed of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBe(speed);
+  });
+
+  it('snaps a speed between two steps to the nearest step', () => {
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 18))).toBe(1 / 20);
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 900))).toBe(1 / 1000);
+  });
+});
+
+describe('parseRoomCode', () => {
+  it('accepts a link, or a code with spaces or capital letters', () => {
+    expect(parseRoomCode('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
+    expect(parseRoomCode(' Maple Otter 42 ')).toBe('maple-otter-42');
+    expect(parseRoomCode('?room=%ZZ')).toBe('%zz');
+  });
+});

@@ -1,0 +1,62 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { listOtherDrafts, writeDraft } from '../browser/drafts.js';
+import { savePreference } from '../preferences.js';
+import { DraftFile, maxVersions } from './draft-file.js';
+
+const open = () => new DraftFile('raft', 'starter');
+const listVersions = () => open().versions.value.map(({ source }) => source);
+const fillStorage = () =>
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+
+beforeEach(() => {
+  const storage: Record<string, unknown> = {
+    getItem: (key: string) => storage[key] ?? null,
+    setItem: (key: string, value: string) => Object.assign(storage, { [key]: value }),
+  };
+  vi.stubGlobal('localStorage', storage);
+  savePreference('quorate.versions.raft/raft', '[]');
+});
+afterEach(() => vi.unstubAllGlobals());
+
+it('keeps another tab’s edit as an earlier version when overwriting it', () => {
+  const [first, second] = [open(), open()];
+  first.edit('a');
+  second.edit('b');
+  second.edit('bc');
+  first.reload();
+  expect([first.source.value, listVersions()]).toEqual(['bc', ['a']]);
+});
+
+it('keeps a bounded number of replaced drafts, newest first', () => {
+  const draft = open();
+  for (let i = 0; i <= 30; i++) draft.replace(String(i));
+  expect(listVersions()).toHaveLength(maxVersions);
+  expect(listVersions()[0]).toBe('29');
+});
+
+it('refuses to replace a draft if storage is too full to keep the old version', () => {
+  const draft = open();
+  draft.edit('mine');
+  fillStorage();
+  expect([draft.replace('imported'), draft.source.value]).toEqual([false, 'mine']);
+});
+
+it('does not let another tab replace unsaved code', () => {
+  const draft = open();
+  const full = fillStorage();
+  draft.edit('unsaved');
+  full.mockRestore();
+  open().edit('other');
+  draft.reload();
+  expect([draft.isSaved.value, draft.source.value]).toEqual([false, 'unsaved']);
+});
+
+it('lists the drafts of former starters and of a course’s other files, but none of another assignment', () => {
+  localStorage.setItem('quorate.draft.raft/grantVote', JSON.stringify({ source: 'fill-in' }));
+  for (const key of ['raft', 'raft.a1', 'raft.b2', 'raft-2.c3']) writeDraft(key, key);
+  expect(listOtherDrafts('raft')).toEqual([{ version: 'grantVote', source: 'fill-in' }]);
+  expect(listOtherDrafts('raft.b2')).toEqual([{ version: 'raft.a1', source: 'raft.a1' }]);
+  expect(listOtherDrafts('raf.d4')).toEqual([]);
+});

@@ -1,0 +1,80 @@
+import { signal } from '@preact/signals';
+import * as v from 'valibot';
+import { readDraft, writeDraft } from '../browser/drafts.js';
+import { loadPreference, savePreference } from '../preferences.js';
+
+export const maxVersions = 20;
+
+const versionsSchema = v.fallback(
+  v.pipe(v.string(), v.parseJson(), v.array(v.object({ source: v.string(), savedAtMs: v.number() }))),
+  [],
+);
+
+/**
+ * The user's edited copy of a starter file. It saves every edit at once, and keeps replaced code as an
+ * earlier version.
+ */
+export class DraftFile {
+  readonly source = signal('');
+  /** False if the browser refused to store the last edit. */
+  readonly isSaved = signal(true);
+  /** The earlier versions, newest first. */
+  readonly versions = signal<v.InferOutput<typeof versionsSchema>>([]);
+  readonly #assignment: string;
+  readonly #versionsKey: string;
+  /** The stored source when this tab last read or wrote it. */
+  #lastStored: string | null;
+
+  constructor(
+    assignment: string,
+    readonly starterCode: string,
+  ) {
+    this.#assignment = assignment;
+    this.#versionsKey = `quorate.versions.${assignment}/${assignment}`;
+    this.#lastStored = this.#readSource();
+    this.source.value = this.#lastStored ?? starterCode;
+    this.versions.value = this.#readVersions();
+  }
+
+  edit(source: string): void {
+    const stored = this.#readSource();
+    const canOverwrite = stored === null || stored === this.#lastStored || this.#keepVersion(stored);
+    this.source.value = source;
+    this.isSaved.value = canOverwrite && writeDraft(this.#assignment, source);
+    if (this.isSaved.value) this.#lastStored = source;
+  }
+
+  /**
+   * Replaces the whole draft. Does nothing and returns false if storage is too full to keep the old version.
+   */
+  replace(source: string): boolean {
+    if (source === this.source.value) return true;
+    if (!this.#keepVersion(this.source.value) && this.#lastStored !== null) return false;
+    this.edit(source);
+    return true;
+  }
+
+  /** Adopts the changes of other tabs, unless this tab has unsaved changes. */
+  reload(): void {
+    this.versions.value = this.#readVersions();
+    const stored = this.#readSource();
+    if (stored === null || stored === this.#lastStored || !this.isSaved.value) return;
+    this.#lastStored = stored;
+    this.source.value = stored;
+  }
+
+  #keepVersion(source: string): boolean {
+    if (source === this.starterCode) return true;
+    const others = this.#readVersions().filter((version) => version.source !== source);
+    this.versions.value = [{ source, savedAtMs: Date.now() }, ...others].slice(0, maxVersions);
+    return savePreference(this.#versionsKey, JSON.stringify(this.versions.value));
+  }
+
+  #readSource(): string | null {
+    return readDraft(this.#assignment);
+  }
+
+  #readVersions() {
+    return v.parse(versionsSchema, loadPreference(this.#versionsKey));
+  }
+}

@@ -1,0 +1,100 @@
+import { signal } from '@preact/signals';
+import { customManifest } from '@quorate/shared/protocols/custom';
+import type { CodeOffer } from '../../api/types.js';
+import { chooseOptions, getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
+import { Button } from '../../ui/Button.js';
+import { toVisibleLines } from './source-lines.js';
+import { programsText } from './text.js';
+import { useAssignments } from './use-assignments.js';
+import '../../ui/styles/select.css';
+import './programs.css';
+
+export const reviewDialogName = 'review-code';
+
+/**
+ * The student's code that the host is reviewing. It stays the same even if the student sends a newer version.
+ */
+const reviewed = signal<CodeOffer | null>(null);
+/** The tab whose code the host last accepted. */
+const author = signal('');
+
+/**
+ * The controls for choosing the next run's assignment and code. Either each voter runs its own draft, or all
+ * run a program that a student has sent to the host.
+ */
+export function ProgramChoice() {
+  const { room, roster, navigation } = useStores();
+  const text = programsText.value;
+  const assignments = useAssignments();
+  const { assignment, source } = customManifest.parseOptions(getChosenOptions('custom'));
+  const offers = getRoomInfo(room)?.offers.filter((offer) => offer.assignment === assignment) ?? [];
+  const review = (offer: CodeOffer): void => {
+    reviewed.value = offer;
+    navigation.toggleOverlay(reviewDialogName);
+  };
+  return (
+    <>
+      <select
+        class="button dropdown"
+        aria-label={text.assignment}
+        value={assignment}
+        onChange={({ currentTarget }) =>
+          chooseOptions('custom', { assignment: currentTarget.value, source: null })
+        }
+      >
+        {assignments.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+      <p role="status">
+        {source === null ? `${text.runsOwn} ${text.needsDraft}` : text.runsOffer(roster.nameOf(author.value))}
+      </p>
+      {offers.length === 0 && source === null ? (
+        <p class="hint">{text.noOffers}</p>
+      ) : (
+        <div class="offer-list">
+          {source !== null && (
+            <Button onClick={() => chooseOptions('custom', { source: null })}>{text.useOwn}</Button>
+          )}
+          {offers.map((offer) => (
+            <Button key={offer.node} onClick={() => review(offer)}>
+              {text.read(roster.nameOf(offer.node))}
+            </Button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Shows an offer's source, and lets the host choose exactly that source for the next run. */
+export function ReviewDialog() {
+  const { roster, navigation } = useStores();
+  const text = programsText.value;
+  if (reviewed.value === null) return null;
+  const { node, assignment, source } = reviewed.value;
+  const accept = (): void => {
+    author.value = node;
+    chooseOptions('custom', { assignment, source });
+    navigation.toggleOverlay(reviewDialogName);
+  };
+  return (
+    <div class="program-dialog wide">
+      <h2>{text.codeOf(roster.nameOf(node))}</h2>
+      <ol class="offered-source" lang="en">
+        {toVisibleLines(source).map((line, i) => (
+          <li key={i}>{line}</li>
+        ))}
+      </ol>
+      <div class="buttons">
+        <Button kind="main" onClick={accept}>
+          {text.accept}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,127 @@
+import { useEffect } from 'preact/hooks';
+import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
+import { topBarText } from '../../workbench/frame/text.js';
+import { homeText } from '../../classroom/home/text.js';
+import { Button } from '../../ui/Button.js';
+import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
+import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
+import { Tabs } from '../../ui/Tabs.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { CodeEditor } from '../code/CodeEditor.js';
+import { StatePanel } from '../replay/EventDetails.js';
+import { editorText } from '../text/index.js';
+import type { Pane, Workspace } from '../workspace.js';
+import { AssignmentHeading } from './AssignmentHeading.js';
+import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
+import { TestsPane } from './TestsPane.js';
+import { TextWithCode } from './TextWithCode.js';
+import { Toolbar } from './Toolbar.js';
+import './editor-page.css';
+
+type Props = { readonly workspace: Workspace };
+
+export function EditorPage({ workspace }: Props) {
+  const text = editorText.value;
+  const isNarrow = useIsNarrow();
+  const panes: readonly Pane[] = isNarrow
+    ? ['statement', 'code', 'tests', 'api']
+    : ['statement', 'tests', 'api'];
+  const replay = workspace.testRun.replay.value;
+  const besideCode = replay === null ? 'statement' : 'tests';
+  const pane = panes.includes(workspace.pane.value) ? workspace.pane.value : besideCode;
+  const { title } = workspace.assignment.value;
+  useEffect(() => {
+    document.title = `${title} · Quorate`;
+  }, [title]);
+  return (
+    <div class="editor-page">
+      <header class="bar">
+        <a class="brand" href={formatRoute(isOfflineFile ? 'contents' : 'home', {})}>
+          Quorate
+        </a>
+        <nav class="editor-navigation" aria-label={text.pages}>
+          <a href={formatRoute('contents', {})}>{text.lessons}</a>
+          {!isNarrow && <a href={formatRoute('playground', { tabs: defaultTabCount })}>{text.playground}</a>}
+          {!isNarrow && <strong aria-current="page">{topBarText.value.writeProtocol}</strong>}
+          {!isNarrow && !isOfflineFile && <a href="../docs/sdk.html">{homeText.value.docs}</a>}
+        </nav>
+        <div class="preferences">
+          <LanguageAndThemeButtons />
+        </div>
+      </header>
+      <main class="editor-layout">
+        <div class="editor-heading">
+          <AssignmentHeading workspace={workspace} />
+          <Notices workspace={workspace} />
+        </div>
+        <CodeEditor workspace={workspace} isHidden={isNarrow && pane !== 'code'} />
+        {!isNarrow && pane === 'tests' && replay !== null && <StatePanel replay={replay} />}
+        <div class="buttons editor-toolbar">
+          <Toolbar workspace={workspace} />
+        </div>
+        <div class="editor-side">
+          <Tabs
+            label={text.panesLabel}
+            of={panes.map((id) => [id, text.panes[id]])}
+            shown={pane}
+            show={(id) => {
+              workspace.pane.value = id;
+            }}
+          />
+          {pane !== 'code' && (
+            <section key={pane} class="editor-pane" tabindex={0} aria-label={text.panes[pane]}>
+              {pane === 'statement' && <ProblemStatementPane workspace={workspace} />}
+              {pane === 'tests' && <TestsPane workspace={workspace} />}
+              {pane === 'api' && <ApiPane />}
+            </section>
+          )}
+        </div>
+      </main>
+    </div>
+  );
+}
+
+function Notices({ workspace }: Props) {
+  const { origin, notice, draft, courseError, earlierDrafts } = workspace;
+  const [earlierDraft] = earlierDrafts;
+  const text = editorText.value;
+  return (
+    <>
+      {origin.value !== 'draft' && <p class="editor-notice">{text.origins[origin.value]}</p>}
+      {courseError !== null && (
+        <div class="editor-notice error">
+          <p role="alert">
+            <strong>{courseError.title}.</strong> {text.course.notOpened}{' '}
+            <TextWithCode text={courseError.explanation} />
+          </p>
+        </div>
+      )}
+      {earlierDraft !== undefined && origin.value === 'draft' && draft.source.value === draft.starterCode && (
+        <div class="editor-notice">
+          <p>{text.earlierDrafts.notice(earlierDrafts.length)}</p>
+          <Button onClick={() => workspace.replaceDraft(earlierDraft.source)}>
+            {text.earlierDrafts.copy(earlierDrafts.length)}
+          </Button>
+        </div>
+      )}
+      {!draft.isSaved.value && (
+        <p class="editor-notice error" role="alert">
+          {text.notSaved}
+        </p>
+      )}
+      {notice.value !== null && (
+        <div class={`editor-notice ${notice.value === 'replaced' ? '' : 'error'}`}>
+          <p role="alert">{text.notices[notice.value]}</p>
+          <Button
+            kind="quiet"
+            onClick={() => {
+              notice.value = null;
+            }}
+          >
+            {commonText.value.close}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

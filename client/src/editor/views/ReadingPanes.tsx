@@ -1,0 +1,163 @@
+import { describeFormat, type Formats } from '@quorate/shared/assignments';
+import { Fragment } from 'preact';
+import { useState } from 'preact/hooks';
+import { Button } from '../../ui/Button.js';
+import { isOfflineFile } from '../../ui/platform/routes.js';
+import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
+import { countShownHints, showNextHint } from '../progress.js';
+import { editorText } from '../text/index.js';
+import type { Workspace } from '../workspace.js';
+import { CopyLink } from './CopyLink.js';
+import { TextWithCode } from './TextWithCode.js';
+import '../replay/replay.css';
+import './panes.css';
+
+type Props = { readonly workspace: Workspace };
+
+export function ProblemStatementPane({ workspace }: Props) {
+  const { summary, statement, formats, stages } = workspace.assignment.value;
+  const stage = workspace.stage.value;
+  return (
+    <div class="panel editor-prose">
+      {workspace.course !== null && <CourseOrigin workspace={workspace} />}
+      <strong>
+        <TextWithCode text={summary} />
+      </strong>
+      {stages !== undefined && workspace.origin.value === 'draft' && (
+        <p>
+          <strong>{editorText.value.stage(stages.indexOf(stage) + 1, stage.title)}.</strong>{' '}
+          <TextWithCode text={stage.goal} />
+        </p>
+      )}
+      <Paragraphs texts={statement} />
+      <FormatList formats={formats} />
+      <Hints workspace={workspace} />
+    </div>
+  );
+}
+
+/** Says that the assignment is not Quorate's own, whatever its title claims, and offers its link. */
+function CourseOrigin({ workspace }: Props) {
+  const text = editorText.value.course;
+  return (
+    <div class="run-summary">
+      <p class="muted">{text.origin}</p>
+      {!isOfflineFile && (
+        <CopyLink
+          label={text.link}
+          note={text.linkHasFile}
+          formatLink={() => new URL(workspace.formatUrl(), location.href).href}
+        />
+      )}
+    </div>
+  );
+}
+
+function Paragraphs({ texts }: { readonly texts: readonly string[] }) {
+  return (
+    <>
+      {texts.map((text) => (
+        <p key={text}>
+          <TextWithCode text={text} />
+        </p>
+      ))}
+    </>
+  );
+}
+
+function FormatList({ formats }: { readonly formats: Formats }) {
+  const titles = editorText.value.formats;
+  const groups = [
+    ...(['requests', 'messages', 'outputs'] as const).map((kind) => ({
+      title: titles[kind],
+      lines: formats[kind].map(describeFormat),
+    })),
+    { title: titles.timers, lines: formats.timers?.map((name) => `'${name}'`) ?? [] },
+  ];
+  return (
+    <>
+      {groups
+        .filter(({ lines }) => lines.length > 0)
+        .map(({ title, lines }) => (
+          <Fragment key={title}>
+            <h2>{title}</h2>
+            <ul class="assignment-formats mono">
+              {lines.map((line) => (
+                <li key={line}>{line}</li>
+              ))}
+            </ul>
+          </Fragment>
+        ))}
+    </>
+  );
+}
+
+/** Reveals the hints one at a time, and then offers the reference solution. */
+function Hints({ workspace }: Props) {
+  const text = editorText.value;
+  const { id, hints } = workspace.assignment.value;
+  const [count, setCount] = useState(() => countShownHints(id));
+  const reveal = (): void => setCount(showNextHint(id, count));
+  if (hints.length === 0) return null;
+  return (
+    <>
+      <h2>{text.hints}</h2>
+      <ol class="assignment-hints" aria-live="polite">
+        {hints.slice(0, count).map((hint) => (
+          <li key={hint}>
+            <TextWithCode text={hint} />
+          </li>
+        ))}
+      </ol>
+      <div>
+        {count < hints.length ? (
+          <Button onClick={reveal}>{text.showHint(count + 1, hints.length)}</Button>
+        ) : (
+          workspace.solution !== null && (
+            <a class="button quiet" href={workspace.formatUrl({ view: 'reference' })}>
+              {text.showReference}
+            </a>
+          )
+        )}
+      </div>
+    </>
+  );
+}
+
+export function ApiPane() {
+  const text = editorText.value;
+  const groups = [
+    {
+      title: text.definitionTitle,
+      prefix: '',
+      members: describeMembers(definitionMembers, text.definitionApi),
+    },
+    { title: text.nodeTitle, prefix: 'node.', members: describeMembers(nodeMembers, text.nodeApi) },
+  ];
+  return (
+    <div class="panel editor-prose">
+      <Paragraphs texts={text.apiIntro} />
+      {groups.map(({ title, prefix, members }) => (
+        <Fragment key={title}>
+          <h2>{title}</h2>
+          <dl>
+            {members.map(({ name, parameters, description }) => (
+              <div key={name} class="api-member">
+                <dt class="mono">
+                  {prefix}
+                  <strong>{name}</strong>
+                  {parameters}
+                </dt>
+                <dd class="muted">
+                  <TextWithCode text={description} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </Fragment>
+      ))}
+      <h2>{text.keysTitle}</h2>
+      <Paragraphs texts={text.keys} />
+    </div>
+  );
+}

@@ -1,0 +1,116 @@
+import { useLayoutEffect } from 'preact/hooks';
+import { Button } from '../../ui/Button.js';
+import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import './editor-page.css';
+import { FileButton } from '../../ui/FileButton.js';
+import { Menu } from '../../ui/Menu.js';
+import { saveFile } from '../../ui/platform/save.js';
+import { formatDateTime } from '../../ui/text/format-time.js';
+import { editorText } from '../text/index.js';
+import type { Workspace } from '../workspace.js';
+
+type Props = { readonly workspace: Workspace };
+
+/** The buttons below the code. */
+export function Toolbar({ workspace }: Props) {
+  const text = editorText.value;
+  const origin = workspace.origin.value;
+  return (
+    <>
+      {workspace.testRun.status.value === 'running' ? (
+        <Button onClick={() => workspace.testRun.cancel()}>{text.cancel}</Button>
+      ) : (
+        <Button kind="main" title={text.runKeys} onClick={() => workspace.run()}>
+          {origin === 'link' ? text.runReplay : text.runTests}
+        </Button>
+      )}
+      {origin === 'draft' ? (
+        workspace.course === null && (
+          <Button title={text.playTitle} onClick={() => workspace.play()}>
+            {text.play}
+          </Button>
+        )
+      ) : (
+        <a class="button" href={workspace.formatUrl()}>
+          {text.openDraft}
+        </a>
+      )}
+      <SaveStatus workspace={workspace} />
+      <FileMenu workspace={workspace} />
+    </>
+  );
+}
+
+/** Says that the draft is saved. It also handles Ctrl+S, with which a browser would save the page's HTML. */
+function SaveStatus({ workspace: { draft, origin } }: Props) {
+  const [confirmation, setConfirmation] = useTransientText();
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      // With a layout such as Korean, `key` is not a Latin letter.
+      const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === 's' : event.code === 'KeyS';
+      if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return;
+      event.preventDefault();
+      if (origin.value !== 'draft') return;
+      draft.edit(draft.source.value);
+      setConfirmation(`✓ ${editorText.value.saved}`);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [draft]);
+  return (
+    <span class={`editor-saved ${confirmation === null ? '' : 'confirmed'}`} aria-live="polite">
+      {origin.value === 'draft' && draft.isSaved.value && (confirmation ?? editorText.value.saved)}
+    </span>
+  );
+}
+
+function FileMenu({ workspace }: Props) {
+  const text = editorText.value;
+  const { draft, source } = workspace;
+  const isDraft = workspace.origin.value === 'draft';
+  const versions = isDraft ? draft.versions.value : [];
+  const earlierDrafts = isDraft ? workspace.earlierDrafts : [];
+  const extension = isDraft ? 'js' : 'ts';
+  return (
+    <Menu title={`${text.file} ▾`}>
+      <FileButton label={text.importFile} onFile={(file) => workspace.importFile(file)} />
+      <Button
+        onClick={() =>
+          saveFile(
+            `${workspace.name}.${extension}`,
+            new Blob([source.value], { type: 'application/octet-stream' }),
+          )
+        }
+      >
+        {text.exportFile}
+      </Button>
+      <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
+        {isDraft ? text.reset : text.copyToDraft}
+      </Button>
+      <hr />
+      <FileButton label={text.course.open} onFile={(file) => workspace.importFile(file, true)} />
+      {earlierDrafts.length > 0 && (
+        <>
+          <hr />
+          <p class="hint">{text.earlierDrafts.title}</p>
+        </>
+      )}
+      {earlierDrafts.map((earlier) => (
+        <Button key={earlier.name} onClick={() => workspace.replaceDraft(earlier.source)}>
+          {text.restore(earlier.name, earlier.source.split('\n').length)}
+        </Button>
+      ))}
+      {versions.length > 0 && (
+        <>
+          <hr />
+          <p class="hint">{text.versions}</p>
+        </>
+      )}
+      {versions.map((version, i) => (
+        <Button key={i} onClick={() => workspace.replaceDraft(version.source)}>
+          {text.restore(formatDateTime(version.savedAtMs), version.source.split('\n').length)}
+        </Button>
+      ))}
+    </Menu>
+  );
+}

@@ -1,0 +1,76 @@
+import type { ComponentChildren } from 'preact';
+import type { SelectHandler } from '../figure/ShapeView.js';
+import { useStores } from './stores/index.js';
+import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
+import { ActionBar } from './actions/ActionBar.js';
+import { ActionButton } from './actions/action.js';
+import { isShowingNow, replaySlowly } from './actions/run-actions.js';
+import { SubjectMenu } from './actions/SubjectMenu.js';
+import { Slot } from './feature.js';
+import { Headline } from './headline/Headline.js';
+import { Timeline } from './headline/Timeline.js';
+import { Inspector } from './inspector/Inspector.js';
+import { Panels } from './panels/Panels.js';
+import { LogsPicture, NodesPicture } from './picture/ClusterPicture.js';
+import './cluster-view.css';
+
+type Props = {
+  /** Replaces the sentence about what has just happened. */
+  readonly sentence?: ComponentChildren;
+  /** Replaces the action bar. */
+  readonly actions?: ComponentChildren;
+  /** Replaces the menus of nodes and messages. */
+  readonly onSelect?: SelectHandler;
+};
+
+/** The cluster screen: one sentence, the nodes, their logs and the actions. A laptop adds a timeline and panels. */
+export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Props) {
+  const { selection, viewStore } = useStores();
+  const isLarge = useIsLarge();
+  const isInspecting = selection.inspected.value !== null;
+  return (
+    <main class="cluster-view">
+      <header>
+        {sentence ?? (
+          <>
+            <Headline />
+            <Slot name="headlineControls" />
+          </>
+        )}
+      </header>
+      <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
+        {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}
+      </ClusterScene>
+      {(isLarge || viewStore.isFinished) && <Timeline />}
+      <footer>
+        {actions}
+        {isLarge && <ReplayButton />}
+      </footer>
+      {!isLarge && isInspecting && <Inspector />}
+      <SubjectMenu />
+    </main>
+  );
+}
+
+/** The nodes, with their logs or the given panel below or beside them. It fills its container. */
+export function ClusterScene({
+  onSelect,
+  children = <LogsPicture />,
+}: {
+  readonly onSelect?: SelectHandler | undefined;
+  readonly children?: ComponentChildren;
+}) {
+  return (
+    <div class="cluster-scene">
+      <div>
+        <NodesPicture onSelect={onSelect} />
+        {children}
+      </div>
+    </div>
+  );
+}
+
+/** While an earlier time is shown, the action bar has this button. */
+function ReplayButton() {
+  return isShowingNow(useStores()) ? <ActionButton action={replaySlowly} /> : null;
+}

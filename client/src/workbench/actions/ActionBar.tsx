@@ -1,0 +1,115 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { getValueTone } from '../../figure/value-tone.js';
+import { useStores } from '../stores/index.js';
+import { getPresets } from '../stores/room.js';
+import { Button } from '../../ui/Button.js';
+import { Menu } from '../../ui/Menu.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { crashOrRestart, cutOrRestoreLinks } from '../inspector/node-actions.js';
+import { Slot } from '../feature.js';
+import { useClusterMembers } from '../members.js';
+import { ActionButton } from './action.js';
+import { actionText } from './action.text.js';
+import { goToNow, isShowingNow, replaySlowly, stepBack, typeCommand } from './run-actions.js';
+import './action-bar.css';
+
+/** Number of buttons for values that fit on a phone. */
+const maxValueButtons = 3;
+
+/** What the user can do with their own node or, while an earlier time is shown, the way back. */
+export function ActionBar() {
+  const stores = useStores();
+  const isNow = isShowingNow(stores);
+  const bar = useRef<HTMLElement>(null);
+  // The focused button disappears when the bar changes its content.
+  const hadFocus = bar.current?.contains(document.activeElement) === true;
+  useEffect(() => {
+    if (hadFocus) bar.current?.focus();
+  }, [isNow]);
+  return (
+    <section class="action-bar" aria-label={actionText.value.bar} tabIndex={-1} ref={bar}>
+      {isNow ? (
+        <>
+          <SubmitButtons />
+          <OwnFaultButtons />
+        </>
+      ) : (
+        <>
+          <div>
+            <ActionButton action={stepBack} />
+            <ActionButton action={replaySlowly} />
+          </div>
+          <div>
+            <Slot name="pastActions" />
+            <ActionButton action={goToNow} />
+          </div>
+        </>
+      )}
+    </section>
+  );
+}
+
+function SubmitButtons() {
+  const { cluster, room, commands } = useStores();
+  const text = actionText.value;
+  const kind = getProtocolKind(cluster);
+  if (kind === 'custom')
+    return (
+      <div>
+        <ActionButton action={typeCommand} />
+      </div>
+    );
+  const { topic, values } = getPresets(room);
+  const buttons = values.map((value) => (
+    <Button
+      key={value}
+      disabledReason={commands.sendDisabledReason()}
+      onClick={() => commands.sendMessage(value)}
+    >
+      <ValueLabel value={value} />
+    </Button>
+  ));
+  return (
+    <fieldset class="submit-buttons" aria-label={text.submit[kind]} title={topic}>
+      <span aria-hidden="true">{text.submit[kind]}</span>
+      {buttons.slice(0, maxValueButtons)}
+      {buttons.length > maxValueButtons ? (
+        <Menu title="▾" label={text.otherValues}>
+          {buttons.slice(maxValueButtons)}
+          <ActionButton action={typeCommand} />
+        </Menu>
+      ) : (
+        <ActionButton
+          action={{ ...typeCommand, title: typeCommand.label, accessibleName: typeCommand.label }}
+        >
+          Aa
+        </ActionButton>
+      )}
+    </fieldset>
+  );
+}
+
+/** A value in its colour. */
+export function ValueLabel({ value }: { readonly value: string }) {
+  return (
+    <span class="value-label clip" style={{ '--value': getEpochColourCssVar(getValueTone(value)) }}>
+      {redact(value)}
+    </span>
+  );
+}
+
+function OwnFaultButtons() {
+  const { commands } = useStores();
+  const member = useClusterMembers().find(({ isSelf }) => isSelf);
+  if (member === undefined)
+    return <p class="hint">{commands.sendDisabledReason() ?? actionText.value.client}</p>;
+  return (
+    <div class="own-faults">
+      <ActionButton action={crashOrRestart(member)} />
+      <ActionButton action={cutOrRestoreLinks(member)} />
+      <Slot name="ownFault" props={{ member }} />
+    </div>
+  );
+}

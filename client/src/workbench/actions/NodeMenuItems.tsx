@@ -1,0 +1,130 @@
+import { useState } from 'preact/hooks';
+import { canControl, getProtocolKind, requireControl } from '../../cluster/cluster.js';
+import type { ClockFaultPreset } from '../../cluster/state/faults/node-faults.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { useStores } from '../stores/index.js';
+import { canActAsAnyNode, getPresets } from '../stores/room.js';
+import { Button } from '../../ui/Button.js';
+import { Submenu } from '../../ui/Menu.js';
+import {
+  crashOrRestart,
+  cutLink,
+  cutOrRestoreLinks,
+  delayNodeMessages,
+  dropNodeMessages,
+  expireTimer,
+  nodeDownDisabledReason,
+  partitionNodes,
+  skewClock,
+  submitCommandVia,
+  submitValueVia,
+} from '../inspector/node-actions.js';
+import { broadcastBurst } from '../commands/broadcast-numbers.js';
+import { Slot } from '../feature.js';
+import { ValueLabel } from './ActionBar.js';
+import { type Action, ActionButton } from './action.js';
+import { actionText } from './action.text.js';
+
+type Props = { readonly member: Member };
+
+const clockPresets: readonly ClockFaultPreset[] = ['crawl', 'slow', 'fast', 'back', 'ahead'];
+/** The key that the menu writes and reads. */
+const examplePath = '/lunch';
+
+/** What this tab may do to a node: the common actions, and then submenus with the rare ones. */
+export function NodeMenuItems({ member }: Props) {
+  const { cluster, room } = useStores();
+  const isUp = nodeDownDisabledReason(member) === null;
+  const canSubmit = (member.isSelf || canActAsAnyNode(room)) && getProtocolKind(cluster) !== 'custom';
+  return (
+    <>
+      <ActionButton action={crashOrRestart(member)} />
+      <ActionButton action={cutOrRestoreLinks(member)} />
+      {!member.isSelf && <ActionButton action={actAs(member)} />}
+      <hr />
+      {isUp && canSubmit && <SubmitMenu member={member} />}
+      {canControl(cluster) && <NetworkMenu member={member} />}
+      {isUp && canControl(cluster) && <ClockMenu member={member} />}
+      <Slot name="nodeFaults" props={{ member }} />
+      <hr />
+    </>
+  );
+}
+
+function actAs({ id, name }: Member): Action {
+  return {
+    label: () => actionText.value.actAs(name),
+    isAvailable: ({ cluster }) => requireControl(cluster).setOwnNode !== null,
+    perform: ({ cluster }) => requireControl(cluster).setOwnNode?.(id),
+  };
+}
+
+function SubmitMenu({ member }: Props) {
+  const { values } = getPresets(useStores().room);
+  return (
+    <Submenu title={actionText.value.via(member.name)}>
+      {values.map((value) => (
+        <ActionButton key={value} action={submitValueVia(member, value)}>
+          <ValueLabel value={value} />
+        </ActionButton>
+      ))}
+      {member.isSelf && <ActionButton action={broadcastBurst} />}
+      <hr />
+      {values.slice(0, 2).map((value) => (
+        <ActionButton
+          key={value}
+          action={submitCommandVia(member, { op: 'put', path: examplePath, value })}
+        />
+      ))}
+      <ActionButton action={submitCommandVia(member, { op: 'get', path: examplePath })} />
+    </Submenu>
+  );
+}
+
+function NetworkMenu({ member }: Props) {
+  const { roster } = useStores();
+  const text = actionText.value;
+  const others = roster.nodes.value.filter((id) => id !== member.id);
+  const [side, setSide] = useState([member.id]);
+  const toggle = (id: string) =>
+    setSide(side.includes(id) ? side.filter((each) => each !== id) : [...side, id]);
+  return (
+    <Submenu title={text.network}>
+      <ActionButton action={dropNodeMessages(member)} />
+      <ActionButton action={delayNodeMessages(member)} />
+      <hr />
+      <h2>{text.cutLink}</h2>
+      <fieldset class="buttons keeps-menu-open" aria-label={text.cutLink}>
+        {others.map((id) => (
+          <ActionButton key={id} action={cutLink(member, id)} />
+        ))}
+      </fieldset>
+      <hr />
+      <h2>{text.partitionWith}</h2>
+      <fieldset class="buttons keeps-menu-open" aria-label={text.partitionWith}>
+        {others.map((id) => (
+          <Button key={id} pressed={side.includes(id)} onClick={() => toggle(id)}>
+            {roster.nameOf(id)}
+          </Button>
+        ))}
+      </fieldset>
+      <ActionButton action={partitionNodes(side)} />
+    </Submenu>
+  );
+}
+
+function ClockMenu({ member }: Props) {
+  return (
+    <Submenu title={actionText.value.clock}>
+      {clockPresets.map((preset) => (
+        <ActionButton key={preset} action={skewClock(member, preset)} />
+      ))}
+      <hr />
+      {Object.keys(member.node?.timers ?? {})
+        .sort()
+        .map((timer) => (
+          <ActionButton key={timer} action={expireTimer(member.id, timer)} />
+        ))}
+    </Submenu>
+  );
+}

@@ -1,0 +1,81 @@
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { useStores } from '../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { ContextMenu, Submenu } from '../../ui/Menu.js';
+import { LinkFaultButtons, MessageStepButtons } from '../inspector/MessageInspector.js';
+import { getMessageName } from '../inspector/node-actions.js';
+import { messageText } from '../inspector/text.js';
+import { useClusterMembers } from '../members.js';
+import { actionText } from './action.text.js';
+import { NodeMenuItems } from './NodeMenuItems.js';
+
+/** The actions of the node or message that was passed to `selection.openMenu`. */
+export function SubjectMenu() {
+  const { selection } = useStores();
+  const close = (): void => {
+    selection.menu.value = null;
+  };
+  useEffect(() => close, [selection]);
+  if (selection.menu.value === null) return null;
+  const { subject, anchor } = selection.menu.value;
+  return subject.message === undefined ? (
+    <NodeMenu key={subject.node} node={subject.node} {...{ anchor, close }} />
+  ) : (
+    <MessageMenu key={subject.message.id} message={subject.message} {...{ anchor, close }} />
+  );
+}
+
+type MenuProps = { readonly anchor: DOMRect; readonly close: () => void };
+
+function NodeMenu({ node, anchor, close }: MenuProps & { readonly node: string }) {
+  const { cluster, roster, commands, selection } = useStores();
+  const member = useClusterMembers().find(({ id }) => id === node);
+  const isLive =
+    cluster.control !== null && isRunActive(cluster) && commands.historyDisabledReason() === null;
+  return (
+    <ContextMenu label={roster.nameOf(node)} anchor={anchor} onClose={close}>
+      <h2 class="clip">{roster.nameOf(node)}</h2>
+      {isLive && member !== undefined && <NodeMenuItems member={member} />}
+      <Button onClick={() => selection.inspect({ node })}>{actionText.value.inspect}</Button>
+    </ContextMenu>
+  );
+}
+
+/** Pauses the run if this tab may, so that the message stays in flight. Dismissing the menu resumes the run. */
+function MessageMenu({ message, anchor, close }: MenuProps & { readonly message: TrackedMessage }) {
+  const stores = useStores();
+  const { cluster, roster, commands, selection, viewStore } = stores;
+  const canAct = isRunActive(cluster) && commands.controlsDisabledReason() === null;
+  const [pauses] = useState(() => canAct && !cluster.readStatus().paused);
+  useLayoutEffect(() => {
+    if (pauses) commands.act(() => requireControl(cluster).pause(getRunId(cluster)));
+  }, []);
+  const inFlight = viewStore.panels.value.flights.get(message.id);
+  const label = `${getMessageName(stores, message)}: ${roster.nameOf(message.from)} → ${roster.nameOf(message.to)}`;
+  return (
+    <ContextMenu
+      label={label}
+      anchor={anchor}
+      onClose={(reason) => {
+        close();
+        if (pauses && reason === 'dismissed')
+          commands.act(() => requireControl(cluster).resume(getRunId(cluster)));
+      }}
+    >
+      <h2>{label}</h2>
+      {inFlight === undefined ? (
+        <p class="hint">{messageText.value.status.untracked}</p>
+      ) : (
+        <MessageStepButtons message={inFlight} />
+      )}
+      {canAct && message.from !== message.to && (
+        <Submenu title={actionText.value.link}>
+          <LinkFaultButtons message={message} />
+        </Submenu>
+      )}
+      <Button onClick={() => selection.inspect({ message })}>{actionText.value.inspect}</Button>
+    </ContextMenu>
+  );
+}

@@ -1,0 +1,109 @@
+import { isRunActive } from '../../cluster/cluster.js';
+import { requireConnection } from '../stores/connection.js';
+import type { Stores } from '../stores/index.js';
+import { getAssignment, getHostName } from '../stores/room.js';
+import { groupText } from '../stores/text.js';
+import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
+import { setTheme, theme } from '../../ui/theme.js';
+import { features } from '../feature.js';
+import { themeText, topBarText } from '../frame/text.js';
+import type { Action } from './action.js';
+import { controlRun } from './action.js';
+import { shortcutText } from './text.js';
+
+/* The actions that are part of the first download. The others come with the features. */
+
+export const togglePause: Action = {
+  label: ({ cluster }) => topBarText.value[cluster.status.value.paused ? 'resume' : 'pause'],
+  shortcut: {
+    keys: [' '],
+    help: () => shortcutText.value.togglePause,
+    when: ({ cluster }) => isRunActive(cluster),
+  },
+  isAvailable: ({ cluster }) => cluster.control !== null,
+  disabledReason: ({ commands, room }) =>
+    getAssignment(room)?.paused ? groupText.value.pausedBy(getHostName(room)) : commands.hostOnlyReason(),
+  perform: controlRun((control, run, { cluster }) =>
+    cluster.readStatus().paused ? control.resume(run) : control.pause(run),
+  ),
+};
+
+export const leaveRoom: Action = {
+  label: () => topBarText.value.leave,
+  isAvailable: ({ connection }) => connection !== null,
+  perform: async ({ connection }) => requireConnection(connection).leave(),
+};
+
+export const toggleProjector: Action = {
+  label: () => shortcutText.value.toggleProjector,
+  shortcut: { keys: ['w'] },
+  isAvailable: ({ viewStore }) => !viewStore.isFinished,
+  perform: ({ navigation: { isProjectorMode } }) => {
+    isProjectorMode.value = !isProjectorMode.value;
+  },
+};
+
+export const toggleRoomCode = {
+  label: () => topBarText.value.code,
+  shortcut: { keys: ['q'], help: () => shortcutText.value.roomCode, togglesDialog: 'code' },
+  isAvailable: ({ connection }) => connection !== null,
+  perform: ({ navigation }) => navigation.toggleOverlay('code'),
+} satisfies Action;
+
+export const switchTheme = {
+  label: () => themeText.value[theme.value === 'dark' ? 'light' : 'dark'],
+  title: () => themeText.value.title,
+  shortcut: { keys: ['t'], help: () => shortcutText.value.switchTheme },
+  perform: () => setTheme(theme.value === 'dark' ? 'light' : 'dark'),
+} satisfies Action;
+
+export const switchLanguage = {
+  label: () => languages[nextLanguage.value].name,
+  title: () => languages[nextLanguage.value].switchTitle,
+  shortcut: { keys: ['l'], help: () => languageCodes.map((code) => languages[code].name).join(', ') },
+  perform: () => void setLanguage(nextLanguage.value),
+} satisfies Action;
+
+// The dialog is closed here, because the browser's own `close` event can arrive after the next key press.
+const closeDialogOrInspector: Action = {
+  label: () => shortcutText.value.close,
+  shortcut: {
+    keys: ['Escape'],
+    when: ({ navigation, selection }) =>
+      navigation.overlay.value !== null || selection.inspected.value !== null,
+  },
+  perform: ({ navigation, selection }) => {
+    if (navigation.overlay.value === null) selection.inspect(null);
+    else navigation.overlay.value = null;
+  },
+};
+
+export const toggleShortcutHelp = {
+  label: () => topBarText.value.keys,
+  shortcut: { keys: ['?'], help: () => shortcutText.value.thisList, togglesDialog: 'keys' },
+  perform: ({ navigation }) => navigation.toggleOverlay('keys'),
+} satisfies Action;
+
+/**
+ * Returns the actions whose shortcuts the page listens for, in the order of the shortcut help. A page such as
+ * a lesson can pass its own actions, which replace the default actions for a room.
+ */
+export function getPageActions(
+  { connection }: Stores<'connection'>,
+  ownActions: readonly Action[] | null = null,
+): readonly Action[] {
+  const isRoom = (connection?.page.value ?? 'room') === 'room';
+  const roomActions = [
+    togglePause,
+    toggleProjector,
+    toggleRoomCode,
+    ...features.value.flatMap(({ actions = [] }) => actions),
+  ];
+  return [
+    ...(ownActions ?? (isRoom ? roomActions : [])),
+    switchTheme,
+    switchLanguage,
+    closeDialogOrInspector,
+    toggleShortcutHelp,
+  ];
+}

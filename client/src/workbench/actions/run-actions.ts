@@ -1,0 +1,105 @@
+import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
+import { findVotersWithClosedTabs } from '../../cluster/state/membership/tabs.js';
+import { computeReplayRange, type ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
+import type { Stores } from '../stores/index.js';
+import { canTypeFreely, getRoomInfo } from '../stores/room.js';
+import { narrationText } from '../headline/text.js';
+import { safetyText } from '../safety/text.js';
+import { runControlsText } from '../controls.text.js';
+import type { Action } from './action.js';
+import { controlRun } from './action.js';
+import { actionText } from './action.text.js';
+import { shortcutText } from './text.js';
+
+/* The actions of the screens that show a run. */
+
+export const typeCommand: Action = {
+  label: ({ cluster }) => actionText.value[getProtocolKind(cluster) === 'custom' ? 'request' : 'type'],
+  shortcut: { keys: ['c'] },
+  isAvailable: ({ cluster, room }) =>
+    cluster.control !== null && (canTypeFreely(room) || getProtocolKind(cluster) === 'custom'),
+  disabledReason: ({ cluster, commands }) =>
+    getProtocolKind(cluster) === 'custom' ? null : commands.sendDisabledReason(),
+  perform: ({ navigation }) => navigation.toggleOverlay('command'),
+};
+
+const selectAdjacentNode: Action = {
+  label: () => shortcutText.value.adjacentNode,
+  shortcut: {
+    keys: ['ArrowLeft', 'ArrowRight'],
+    repeats: true,
+    when: ({ roster, navigation }) => roster.nodes.value.length > 0 && navigation.view.value === 'cluster',
+  },
+  perform: ({ roster, selection }, key) => {
+    const nodes = roster.nodes.value;
+    const current = nodes.indexOf(selection.inspectedNode.value ?? roster.self?.id ?? '');
+    const node = nodes.at(key === 'ArrowLeft' ? Math.max(current, 0) - 1 : (current + 1) % nodes.length);
+    if (node !== undefined) selection.inspect({ node });
+  },
+};
+
+export const stepBack: Action = {
+  label: () => `◀ ${narrationText.value.before}`,
+  shortcut: { keys: ['b'], help: () => shortcutText.value.stepBack },
+  disabledReason: ({ timeline }) =>
+    timeline.previousEventIndex() === null ? narrationText.value.nothingBefore : null,
+  perform: ({ timeline }) => timeline.stepBack(),
+};
+
+/** A speed at which individual messages can be followed by eye. */
+const readableSpeed = 1 / 40;
+
+/**
+ * Returns the time range to replay, which leads up to the displayed timeline event. Returns null if there is
+ * nothing to replay.
+ */
+function getReplayRange({ viewStore }: Stores<'viewStore'>): ReplayRange | null {
+  const { narration, clock } = viewStore.timelineView.value;
+  const past = viewStore.past.shown.value;
+  const last = narration.events.findLastIndex(({ atMs }) => past === null || atMs <= past.clusterMs);
+  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
+  const speed = viewStore.isFinished ? Math.min(clock.speed, readableSpeed) : clock.speed;
+  return computeReplayRange(narration.events, last, speed);
+}
+
+export const replaySlowly: Action = {
+  label: () => narrationText.value.slowly,
+  disabledReason: (stores) => (getReplayRange(stores) === null ? narrationText.value.nothingBefore : null),
+  perform: (stores) => {
+    const range = getReplayRange(stores);
+    if (range !== null) stores.timeline.replay(range);
+  },
+};
+
+/** Returns whether this tab, and any projector that follows it, shows the present. */
+export function isShowingNow({ cluster, room, roster, viewStore, timeline }: Stores): boolean {
+  // The projector may still show a replay that this tab requested, for example before it switched groups.
+  const replay = getRoomInfo(room)?.projectorReplay ?? null;
+  const hasOwnReplay = replay !== null && replay.run === getRunId(cluster) && replay.by === roster.self?.id;
+  return viewStore.past.shown.value === null && timeline.jumpedTo.value === null && !hasOwnReplay;
+}
+
+export const goToNow: Action = {
+  label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
+  kind: (stores) => (isShowingNow(stores) ? 'plain' : 'main'),
+  shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
+  disabledReason: (stores) => (isShowingNow(stores) ? narrationText.value.isNow : null),
+  perform: ({ timeline }) => timeline.goToNow(),
+};
+
+export const runActions: readonly Action[] = [typeCommand, selectAdjacentNode, stepBack, goToNow];
+
+// This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
+export const clearFaults: Action = {
+  label: () => runControlsText.value.clearFaults,
+  title: ({ cluster, roster }) => {
+    const text = runControlsText.value;
+    const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
+    return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
+  },
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: controlRun((control, run, { commands }) => {
+    commands.setScript(null);
+    return control.clearFaults(run);
+  }),
+};

@@ -1,0 +1,42 @@
+import type { Json } from '../../api/types.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
+import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { type Stores } from '../stores/index.js';
+import { canActAsAnyNode, getCurrentGroup, requireRoom } from '../stores/room.js';
+import { chooseProtocol, getChosenOptions } from '../setup/protocol-choice.js';
+import { type Action, controlRun } from './action.js';
+import { actionText } from './action.text.js';
+
+/** Replaces the displayed run with a new run of a protocol, at the same speed. */
+export function switchProtocol(protocol: string): Action {
+  return {
+    label: () => actionText.value.eraseAndStart(getProtocolName(protocol)),
+    isAvailable: ({ room }) => protocol !== 'custom' || canActAsAnyNode(room),
+    perform: controlRun(async (control, run, stores) => {
+      const { cluster, room, roster } = stores;
+      const status = cluster.status.value;
+      const group = getCurrentGroup(room);
+      const size = (group?.members ?? getEligibleVoterTabs(roster.tabs)).length;
+      const options =
+        protocol === status.protocol ? (status.options as Json) : getChosenOptions(protocol, size);
+      if (group !== null) return requireRoom(room).api.groups.restart({ protocol, options });
+      const voters = keepOrSuggestVoters(roster.tabs, status.voters, protocol);
+      chooseProtocol(protocol);
+      await control.stop(run);
+      await control.start({ protocol, options, voters });
+    }),
+  };
+}
+
+/** Returns whether a new run would erase something that was submitted in a room with other people. */
+export function hasSharedWork({ cluster, room, roster, viewStore }: Stores): boolean {
+  if (room === null || roster.tabs.length < 2) return false;
+  const { committed, uncommitted, broadcasts, events } = viewStore.now.value.narration;
+  return (
+    committed.size + uncommitted.size + broadcasts.size > 0 ||
+    events.some(({ kind }) => kind === 'proposes') ||
+    getProtocolKind(cluster) === 'custom'
+  );
+}

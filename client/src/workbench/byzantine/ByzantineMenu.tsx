@@ -1,0 +1,110 @@
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import { findManifest } from '@quorate/shared/manifest';
+import { useState } from 'preact/hooks';
+import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { ActionButton } from '../actions/action.js';
+import { crashOrRestart } from '../inspector/node-actions.js';
+import { useClusterMembers } from '../members.js';
+import { byzantineStateText } from '../text.js';
+import { useStores } from '../stores/index.js';
+import { canManageRoom } from '../stores/room.js';
+import { Menu, Submenu } from '../../ui/Menu.js';
+import { adoptStrategy, followProtocol, listBehaviours, revealNode } from './actions.js';
+import { getByzantineStrategyChoices } from './byzantine-strategies.js';
+import { byzantineText } from './text.js';
+import './byzantine.css';
+
+type Props = { readonly member: Member };
+
+/** The action bar's button that makes the user's own node Byzantine. Everyone sees the choice. */
+export function ByzantineMenu({ member }: Props) {
+  const title = (
+    <span class="byzantine-title">
+      {byzantineStateText.value.byzantine} <span aria-hidden="true">▾</span>
+    </span>
+  );
+  return (
+    <Menu title={title}>
+      <Behaviours member={member} isSecret={false} />
+    </Menu>
+  );
+}
+
+/** The same choices in a node's menu, where a host can also keep them secret. */
+export function ByzantineSubmenu({ member }: Props) {
+  const stores = useStores();
+  const [isSecret, setSecret] = useState(listBehaviours(stores, member.id).some(({ revealed }) => !revealed));
+  return (
+    <Submenu title={byzantineStateText.value.byzantine}>
+      {stores.room !== null && canManageRoom(stores.room) && (
+        <label>
+          <input type="checkbox" checked={isSecret} onChange={() => setSecret(!isSecret)} />{' '}
+          {byzantineText.value.keepSecret}
+        </label>
+      )}
+      <Behaviours member={member} isSecret={isSecret} />
+    </Submenu>
+  );
+}
+
+function Behaviours({ member, isSecret }: Props & { readonly isSecret: boolean }) {
+  const { cluster } = useStores();
+  const text = byzantineText.value;
+  const [showsAll, setShowsAll] = useState(false);
+  const { featured, others } = getByzantineStrategyChoices(
+    findManifest(cluster.status.value.protocol ?? '')?.mutator,
+  );
+  const isBackup = toleratesByzantine(cluster) && member.look !== 'leader';
+  const log = isBackup ? text.backups : undefined;
+  const descriptions = { log, custom: undefined, broadcast: text.broadcasts, decision: text.decisions }[
+    getProtocolKind(cluster)
+  ];
+  const renderStrategy = (strategy: ByzantineStrategy) => {
+    const general = byzantineStateText.value.strategies[strategy];
+    return (
+      <ActionButton key={strategy} action={adoptStrategy(member.id, strategy, isSecret)}>
+        <span class="strategy">
+          <strong>{general.name}</strong> <small>{descriptions?.[strategy] ?? general.text}</small>
+        </span>
+      </ActionButton>
+    );
+  };
+  return (
+    <>
+      <ActionButton action={followProtocol(member.id)} />
+      <ActionButton action={revealNode(member.id)} />
+      <hr />
+      {featured.map(renderStrategy)}
+      {others.length > 0 && (
+        <button
+          type="button"
+          class="button keeps-menu-open"
+          aria-expanded={showsAll}
+          onClick={() => setShowsAll(!showsAll)}
+        >
+          {text.more(others.length)}
+        </button>
+      )}
+      {showsAll && others.map(renderStrategy)}
+      {isBackup && <PrimaryHint />}
+    </>
+  );
+}
+
+/** Explains that a backup cannot propose, and offers the way to another primary. */
+function PrimaryHint() {
+  const stores = useStores();
+  const text = byzantineText.value;
+  const primary = useClusterMembers().find(({ look }) => look === 'leader');
+  if (primary === undefined) return null;
+  const { voters } = stores.cluster.status.value;
+  const next = stores.roster.nameOf(voters[(voters.indexOf(primary.id) + 1) % voters.length] ?? '');
+  return (
+    <>
+      <hr />
+      <p class="hint">{text.onlyPrimary(primary.name, next)}</p>
+      <ActionButton action={crashOrRestart(primary)}>{text.crash(primary.name)}</ActionButton>
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineNodeInfo } from '../../api/types.js';
+import { canControl } from '../../cluster/cluster.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { type Action, controlRun } from '../actions/action.js';
+import { byzantineStateText } from '../text.js';
+import type { Stores } from '../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../stores/room.js';
+import { byzantineText } from './text.js';
+
+/** Returns whether the user may make a node Byzantine. In a room, a student may change only their own. */
+export function canMakeByzantine({ cluster, room }: Stores, { isSelf }: Member): boolean {
+  if (room === null) return canControl(cluster);
+  return canManageRoom(room) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
+}
+
+/**
+ * Returns the current Byzantine behaviours of a node that its menu may show. It omits secret roles and what the host has
+ * secretly assigned, because the student's neighbours can see the screen.
+ */
+export function listBehaviours({ cluster }: Stores, id: string): readonly ByzantineNodeInfo[] {
+  return cluster.byzantineNodes.value.filter(
+    ({ node, strategy, ended, canEnd, revealed }) =>
+      node === id && !ended && (revealed || (canEnd && strategy !== 'manual')),
+  );
+}
+
+/** Makes a strategy the node's only Byzantine behaviour, and announces it unless it is secret. */
+export function adoptStrategy(id: string, strategy: ByzantineStrategy, isSecret = false): Action {
+  return {
+    label: () => byzantineStateText.value.strategies[strategy].name,
+    isPressed: (stores) => listBehaviours(stores, id).some((each) => each.strategy === strategy),
+    disabledReason: (stores) => findDisabledReason(stores, id),
+    perform: controlRun(async (control, run, stores) => {
+      // The room's own error would say that the host has secretly made this node Byzantine.
+      if (
+        stores.cluster.byzantineNodes.value.some(
+          ({ node, ended, canEnd }) => node === id && !ended && !canEnd,
+        )
+      )
+        throw new Error(byzantineText.value.unavailable);
+      const before = listBehaviours(stores, id).map((each) => each.strategy);
+      // Add first, so that the node is not correct in between.
+      await control.byzantine.add(id, strategy, { run });
+      for (const each of before)
+        if (each !== strategy && each !== 'manual') await control.byzantine.remove(id, each, run);
+      if (!isSecret) await control.reveal(id, run);
+    }),
+  };
+}
+
+/** Ends all of a node's Byzantine behaviour. */
+export function followProtocol(id: string): Action {
+  return {
+    label: () => byzantineText.value.stop,
+    isAvailable: (stores) => listBehaviours(stores, id).length > 0 || isSuspect(stores, id),
+    disabledReason: (stores) => findDisabledReason(stores, id),
+    perform: controlRun((control, run) => control.byzantine.remove(id, undefined, run)),
+  };
+}
+
+/** Announces a node's secret Byzantine behaviour to the room. */
+export function revealNode(id: string): Action {
+  return {
+    label: () => byzantineText.value.reveal,
+    isAvailable: (stores) =>
+      listBehaviours(stores, id).some(({ revealed }) => !revealed) || isSuspect(stores, id),
+    perform: controlRun((control, run) => control.reveal(id, run)),
+  };
+}
+
+/** Returns whether there is evidence against a node whose behaviour this tab has never known. */
+function isSuspect({ cluster }: Stores, id: string): boolean {
+  return (
+    !cluster.byzantineNodes.value.some(({ node }) => node === id) &&
+    cluster.evidence.value.some(({ run, sender }) => run === cluster.status.value.run && sender === id)
+  );
+}
+
+function findDisabledReason(stores: Stores, id: string): string | null {
+  const text = byzantineText.value;
+  if (listBehaviours(stores, id).some(({ canEnd }) => !canEnd)) return text.setByHost;
+  return stores.roster.tab(id)?.presence === 'here'
+    ? stores.commands.historyDisabledReason()
+    : text.tabClosed;
+}

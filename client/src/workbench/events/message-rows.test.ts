@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { emptyViewState, type TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { listRecentArrows } from './message-rows.js';
+
+function track(kind: string, sentMs: number, end: 'delivered' | 'lost' = 'delivered'): TrackedMessage {
+  return {
+    ...{ id: `${sentMs}`, from: 'a', to: 'b', instance: 'server', sentMs, endMs: sentMs + 25, end },
+    ...{ info: { kind, epoch: 1, entries: 0, summary: {} }, reason: null, appliedFaults: [], seenMs: 0 },
+  };
+}
+
+function list(completed: readonly TrackedMessage[], untilMs = 10_000): readonly string[] {
+  return listRecentArrows(
+    { ...emptyViewState('r'), completed },
+    { nodes: ['a', 'b'], untilMs },
+    (message) => ({
+      ...message,
+      fate: message.end === 'lost' ? 'lost' : 'delivered',
+      label: message.info.kind,
+      isFaint: message.info.kind === 'heartbeat',
+    }),
+  ).map(({ sentMs, fate }) => `${sentMs} ${fate}`);
+}
+
+it('keeps a message that many heartbeats have followed', () => {
+  const heartbeats = Array.from({ length: 1_000 }, (_, i) => track('heartbeat', i + 1));
+  expect(list([track('Append', 0), ...heartbeats])).toEqual(['0 delivered']);
+});
+
+it('omits the retransmissions of a lost message until one arrives', () => {
+  const messages = [track('Append', 0, 'lost'), track('Append', 50, 'lost'), track('Append', 100)];
+  expect(list(messages)).toEqual(['0 lost', '100 delivered']);
+});
+
+it('shows the messages as they were at an earlier time', () => {
+  expect(
+    list(
+      [0, 50, 100].map((ms) => track('Append', ms)),
+      60,
+    ),
+  ).toEqual(['0 delivered', '50 ready']);
+});

@@ -1,0 +1,137 @@
+import { commonText } from '../ui/text/common.text.js';
+import { signal } from '@preact/signals';
+import { type ComponentChildren, Fragment, type JSX } from 'preact';
+import type { Member } from '../cluster/state/membership/member.js';
+import type { TrackedMessage } from '../cluster/state/view-state/state.js';
+import type { ExplainedSentence, NarratedRun, Report } from '../protocols/protocol-view.js';
+import type { Stores } from './stores/index.js';
+import { useStores } from './stores/index.js';
+import type { Action } from './actions/action.js';
+import { viewsText } from './frame/text.js';
+
+/** The places in the screens that features can fill, with the props that each place passes. */
+type SlotProps = {
+  topBar: NoProps;
+  /** Extra items in the top bar's menu. */
+  menuItems: NoProps;
+  /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
+  lobbyMenuItems: NoProps;
+  /** The selected screen of a room: the lobby, the cluster view or the projector view. */
+  screen: NoProps;
+  /** Replaces the selected screen. */
+  page: NoProps;
+  /** Rows that stay for a whole activity, and so take space of their own. */
+  belowTopBar: NoProps;
+  /** Passing notices on every screen of a room. They lie over a screen that shows a run. */
+  notices: NoProps;
+  /** For components that only run effects, on every screen of a room. */
+  background: NoProps;
+  /** Props of the slot inside the modal dialog. Setting `navigation.overlay` to `name` opens the dialog. */
+  dialog: { readonly name: string };
+
+  aboveLobby: NoProps;
+  /** Takes the place of the lobby on a page that has no room. */
+  standaloneSetup: NoProps;
+  /** Content shown above the lobby's panel that starts a protocol. */
+  aboveStart: NoProps;
+  /** Extra options shown below the lobby's protocol selector. */
+  startOptions: NoProps;
+
+  /** Controls beside the sentence of the cluster screen. */
+  headlineControls: NoProps;
+  /** Extra buttons in the action bar while an earlier time is shown. */
+  pastActions: NoProps;
+  /** Replaces the content of the dialog in which the user types a command. */
+  commandInput: NoProps;
+  /** Replaces the menu items that deliver or drop a message. */
+  messageButtons: { readonly message: TrackedMessage };
+  aboveInvariants: NoProps;
+  /** Extra items or submenus in a node's menu. */
+  nodeFaults: { readonly member: Member };
+
+  /** Extra buttons in the action bar, after those that crash the user's own node and cut its links. */
+  ownFault: { readonly member: Member };
+};
+
+type NoProps = Record<never, never>;
+type SlotName = keyof SlotProps;
+
+/**
+ * Returns a feature's content for a slot, or false to leave the slot alone. It may read signals, but it must
+ * not call hooks.
+ */
+type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name]) => JSX.Element | false;
+
+/** A sentence about the state of the run, with its explanation. */
+export type HeadlineText = ExplainedSentence & { readonly isViolation?: boolean };
+
+/** Everything that one feature adds to the screens. Register it in `app/features.ts`. */
+export type Feature = {
+  readonly slots?: { readonly [Name in SlotName]?: SlotContent<Name> };
+  /** The actions whose shortcuts work on the screens of a room. */
+  readonly actions?: readonly Action[];
+  /**
+   * While this feature takes over the screen, returns the actions whose shortcuts replace the room's usual
+   * ones. Otherwise returns null.
+   */
+  readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
+  /** Returns an action that saves each piece of data that a teacher could lose by closing this page. */
+  readonly unsavedData?: (stores: Stores) => readonly Action[];
+  /** Returns further candidates for the usual headline. */
+  readonly reports?: (stores: Stores, run: NarratedRun) => readonly Report[];
+  /** Returns a headline that replaces the usual one, or null. */
+  readonly headline?: (stores: Stores) => HeadlineText | null;
+};
+
+/** The registered features. The list is empty until their chunk has loaded, which happens after joining. */
+export const features = signal<readonly Feature[]>([]);
+
+/** True if the chunk with the features failed to load. */
+export const didFeaturesFail = signal(false);
+
+/**
+ * Renders what the features provide for a slot, in the order of their registration. Like an HTML `<slot>`, it
+ * renders its children if they provide nothing.
+ */
+export function Slot<Name extends SlotName>(
+  props: { readonly name: Name; readonly children?: ComponentChildren } & (keyof SlotProps[Name] extends never
+    ? { readonly props?: never }
+    : { readonly props: SlotProps[Name] }),
+) {
+  const contents = getSlotContents(useStores(), props.name, (props.props ?? {}) as SlotProps[Name]);
+  return <>{contents.length === 0 ? props.children : contents}</>;
+}
+
+/** Returns whether a feature has replaced the whole screen, as a poll does. */
+export function useIsPageReplaced(): boolean {
+  return getSlotContents(useStores(), 'page', {}).length > 0;
+}
+
+/**
+ * Returns the actions of a feature that has taken over the screen, whose shortcuts replace the room's usual
+ * ones. Returns null if there is no such feature.
+ */
+export function findReplacementActions(stores: Stores): readonly Action[] | null {
+  return features.value.map((each) => each.replacementActions?.(stores)).find(Boolean) ?? null;
+}
+
+function getSlotContents<Name extends SlotName>(
+  stores: Stores,
+  name: Name,
+  props: SlotProps[Name],
+): readonly JSX.Element[] {
+  return features.value.flatMap(({ slots }, i) => {
+    const content = slots?.[name]?.(stores, props) ?? false;
+    return content === false ? [] : [<Fragment key={i}>{content}</Fragment>];
+  });
+}
+
+/** A placeholder for a slot whose content has not loaded yet. */
+export function LoadingMessage() {
+  // There is no retry, because browsers cache a failed import until the page is reloaded.
+  return (
+    <p class="intro" role={didFeaturesFail.value ? 'alert' : 'status'}>
+      {didFeaturesFail.value ? viewsText.value.notLoaded : commonText.value.working}
+    </p>
+  );
+}

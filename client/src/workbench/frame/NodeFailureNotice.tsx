@@ -1,0 +1,45 @@
+import { requireConnection } from '../stores/connection.js';
+import { useStores } from '../stores/index.js';
+import { isHost } from '../stores/room.js';
+import { Notice } from '../../ui/Notice.js';
+import { type Action, ActionButton, controlRun } from '../actions/action.js';
+import { nodeFailureText } from './text.js';
+import './node-failure.css';
+
+const restartOwnNode: Action = {
+  label: () => nodeFailureText.value.restart,
+  kind: () => 'main',
+  perform: controlRun((control) => control.restart()),
+};
+
+const joinAsNewNode: Action = {
+  label: () => nodeFailureText.value.joinAsNew,
+  perform: async ({ connection }) => requireConnection(connection).joinAsNewNode?.(),
+};
+
+/** Shows why this tab's node stopped by itself, and how to recover. */
+export function NodeFailureNotice() {
+  const { room, connection } = useStores();
+  const failure = connection?.nodeFailure?.value ?? null;
+  if (failure === null) return null;
+  const text = nodeFailureText.value;
+  const { kind, reason } = failure;
+  const isDiskUnreadable = kind === 'unreadable-disk';
+  return (
+    <Notice role="alert">
+      <div>
+        <p class="error">
+          {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
+          {isDiskUnreadable && isHost(room) && text.hostWarning}
+        </p>
+        <p class="muted failure-detail" lang="en">
+          {reason}
+        </p>
+      </div>
+      <div class="buttons">
+        <ActionButton action={restartOwnNode} />
+        {isDiskUnreadable && <ActionButton action={joinAsNewNode} />}
+      </div>
+    </Notice>
+  );
+}

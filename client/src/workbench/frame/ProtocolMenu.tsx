@@ -1,0 +1,58 @@
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { canControl } from '../../cluster/cluster.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { useStores } from '../stores/index.js';
+import { getAssignment } from '../stores/room.js';
+import { Menu, Submenu } from '../../ui/Menu.js';
+import { ActionButton, isActionAvailable } from '../actions/action.js';
+import { actionText } from '../actions/action.text.js';
+import { hasSharedWork, switchProtocol } from '../actions/switch-protocol.js';
+import './bar.css';
+
+/** Names the running protocol. If this tab may, it opens a menu that starts another, or this one again. */
+export function ProtocolMenu() {
+  const { cluster, room } = useStores();
+  const text = actionText.value;
+  const { protocol } = cluster.status.value;
+  if (protocol === null) return null;
+  const name = getProtocolName(protocol);
+  if (!canControl(cluster)) return <strong class="protocol-name clip">{name}</strong>;
+  // A group can return to the program that it was assigned.
+  const activity = getAssignment(room)?.activity;
+  const protocols = new Set([
+    ...listProtocolNames(),
+    ...(activity?.kind === 'protocol' ? [activity.protocol] : []),
+  ]);
+  protocols.delete(protocol);
+  return (
+    <div class="protocol-name">
+      <Menu
+        title={
+          <>
+            <span class="clip">{name}</span>▾
+          </>
+        }
+        label={text.protocol(name)}
+      >
+        {[...protocols].map((each) => (
+          <ProtocolItem key={each} protocol={each} label={getProtocolName(each)} />
+        ))}
+        <hr />
+        <ProtocolItem protocol={protocol} label={text.startOver} />
+      </Menu>
+    </div>
+  );
+}
+
+function ProtocolItem({ protocol, label }: { readonly protocol: string; readonly label: string }) {
+  const stores = useStores();
+  const action = switchProtocol(protocol);
+  if (!isActionAvailable(action, stores)) return null;
+  if (!hasSharedWork(stores)) return <ActionButton action={action}>{label}</ActionButton>;
+  return (
+    <Submenu title={label}>
+      <p role="alert">{actionText.value.erases}</p>
+      <ActionButton action={{ ...action, kind: () => 'main' }} />
+    </Submenu>
+  );
+}

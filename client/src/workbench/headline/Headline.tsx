@@ -1,0 +1,68 @@
+import { useLayoutEffect } from 'preact/hooks';
+import { useStores } from '../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
+import { useSize } from '../../ui/hooks/useSize.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { UserText } from '../UserText.js';
+import { dismissViolation } from '../safety/describe-violation.js';
+import { safetyText } from '../safety/text.js';
+import { useHeadline } from './choose-headline.js';
+import { narrationText } from './text.js';
+import './headline.css';
+
+/** The headline's layouts, from the one that needs the most space to the one that needs the least. */
+const fits = ['explained', 'sentence', 'small', 'abridged'] as const;
+
+/** Shows one sentence about what has just happened. A large screen adds its explanation. */
+export function Headline() {
+  const { text = '', why = '', isViolation = false } = useHeadline() ?? {};
+  const { ref, size } = useSize<HTMLDivElement>();
+  useLayoutEffect(() => {
+    if (ref.current !== null) applyFirstFit(ref.current);
+  }, [ref, size, text, why]);
+  return (
+    <section class={isViolation ? 'headline violated' : 'headline'} aria-label={narrationText.value.title}>
+      <div ref={ref} class="headline-text" aria-live="polite">
+        {text !== '' && (
+          <h1>
+            {/* The headline is where the host most wants to hide what a user wrote. */}
+            <Sentence text={text} quote={(word) => <UserText text={word} />} />
+          </h1>
+        )}
+        <p>
+          <Sentence text={why} />
+        </p>
+      </div>
+      {isViolation && <ViolationButtons />}
+    </section>
+  );
+}
+
+function ViolationButtons() {
+  const stores = useStores();
+  const { navigation, selection } = stores;
+  const isLarge = useIsLarge();
+  const text = safetyText.value;
+  if (navigation.isProjector) return null;
+  const showDetails = (): void => {
+    selection.inspect(null);
+    navigation.showPanel('safety');
+    if (!isLarge) navigation.overlay.value = 'panels';
+  };
+  return (
+    <>
+      <Button onClick={showDetails}>{text.details}</Button>
+      <Button kind="quiet" label={text.dismiss} title={text.dismiss} onClick={() => dismissViolation(stores)}>
+        ×
+      </Button>
+    </>
+  );
+}
+
+function applyFirstFit(box: HTMLElement): void {
+  for (const fit of fits) {
+    box.setAttribute('data-fit', fit);
+    if (box.scrollHeight <= box.clientHeight) return;
+  }
+}

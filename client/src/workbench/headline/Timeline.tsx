@@ -1,0 +1,110 @@
+import {
+  computeLeadershipSpans,
+  type LeadershipSpan,
+} from '../../cluster/state/timeline/leadership-spans.js';
+import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import {
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+} from '../../cluster/state/timeline/timeline-position.js';
+import { getEventLabel } from '../../protocols/common/describe-event.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
+import { rootFontPx } from '../../ui/font.js';
+import { getNarratedRun } from '../run-protocol.js';
+import { getPartitionLabel } from './describe-partition.js';
+import { narrationText } from './text.js';
+import './timeline.css';
+
+/** The width reserved for an event's label, such as "partition: Minji, Tomás", in rem. */
+const labelRem = 12;
+const marginsRem = 10;
+
+/** Returns how many timeline events have room for a label. */
+function countLabels(): number {
+  return Math.max(2, Math.min(6, Math.floor((innerWidth / rootFontPx() - marginsRem) / labelRem)));
+}
+
+/** A timeline of the run's events, on which the user can go back to any time. */
+export function Timeline() {
+  const stores = useStores();
+  const { viewStore, timeline } = stores;
+  const text = narrationText.value;
+  const { narration } = viewStore.timelineView.value;
+  const { events: timelineEvents } = narration;
+  const past = viewStore.past.shown.value;
+  if (timelineEvents.length === 0) return <div class="timeline" />;
+  const maxShown = countLabels();
+  const nowMs = viewStore.liveMs();
+  const now = viewStore.isFinished ? narrationText.value.end : text.now;
+  const position =
+    past === null
+      ? timelineEvents.length
+      : convertTimeToTimelinePosition(timelineEvents, past.clusterMs, nowMs);
+  const at = Math.floor(position);
+  // Keep the displayed event and the one before it among the labelled ones.
+  const first = Math.max(0, Math.min(timelineEvents.length - maxShown, at - 1));
+  const shown = timelineEvents.slice(first, first + maxShown);
+  const end = first + shown.length;
+  const go = (to: number, isSearching = false): void =>
+    to >= timelineEvents.length
+      ? timeline.goToNow()
+      : timeline.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
+  const rest = timelineEvents.length - end;
+  return (
+    <div
+      class="timeline"
+      style={{
+        '--steps': shown.length,
+        '--track': formatTrack(computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+      }}
+    >
+      {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
+      <input
+        type="range"
+        min={first}
+        max={end}
+        step="any"
+        value={position}
+        aria-label={text.time}
+        aria-valuetext={past === null ? now : getTimelineEventLabel(stores, timelineEvents[at])}
+        onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
+      />
+      <ol>
+        {shown.map((timelineEvent, i) => (
+          <li key={first + i} class={at === first + i ? 'shown' : ''}>
+            <button type="button" onClick={() => go(first + i)}>
+              {getTimelineEventLabel(stores, timelineEvent)}
+            </button>
+          </li>
+        ))}
+        <li class={past === null ? 'shown' : ''}>
+          <button type="button" onClick={() => timeline.goToNow()}>
+            {rest > 0 ? text.later(rest) : now}
+          </button>
+        </li>
+      </ol>
+    </div>
+  );
+}
+
+/** Returns a label of two or three words for a timeline event. */
+export function getTimelineEventLabel(
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
+  timelineEvent: TimelineEvent | undefined,
+): string {
+  if (timelineEvent === undefined) return '';
+  if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
+  return getEventLabel(getNarratedRun(stores), timelineEvent);
+}
+
+/** Returns the CSS gradient of the timeline's track, which is darker while there is a leader. */
+function formatTrack(spans: readonly LeadershipSpan[]): string {
+  const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
+  const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
+  const stops = spans.map(
+    ({ from, to, epochs }) =>
+      `${epochs.length === 0 ? 'var(--line)' : 'var(--faint)'} ${percent(from)} ${percent(to)}`,
+  );
+  return `linear-gradient(to right, ${stops.join(', ')})`;
+}

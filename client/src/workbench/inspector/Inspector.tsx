@@ -1,0 +1,61 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useSelection } from '../stores/index.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { MessageInspector } from './MessageInspector.js';
+import { NodeInspector } from './NodeInspector.js';
+import { inspectorText } from './text.js';
+import './inspector.css';
+
+type Props = {
+  /** Fills the grid area in `--inspector-area`, even on a phone. */
+  readonly isDocked?: boolean;
+};
+
+/** Shows the state and the actions of what the user has clicked. Renders nothing while it is closed. */
+export function Inspector({ isDocked }: Props) {
+  const selection = useSelection();
+  const subject = selection.inspected.value;
+  const ref = useRef<HTMLElement>(null);
+  const opener = useRef<Element | null>(null);
+  // Take the focus, so that Tab continues with the subject's controls.
+  const subjectId = subject?.node ?? subject?.message?.id;
+  useLayoutEffect(() => {
+    const focused = document.activeElement;
+    // The focus is on the body if the subject was chosen with a button of the inspector that is now gone.
+    if (focused !== document.body && ref.current?.contains(focused) === false) opener.current = focused;
+    ref.current?.focus({ preventScroll: true });
+  }, [subjectId]);
+  useLayoutEffect(() => {
+    const inspector = ref.current;
+    // If the focus is inside the inspector when it closes, return it to the element that opened it.
+    return () => {
+      const target = opener.current;
+      const canFocus = target instanceof HTMLElement || target instanceof SVGElement;
+      if (canFocus && inspector?.contains(document.activeElement) === true) target.focus();
+    };
+  }, []);
+  if (subject === null) return null;
+  return (
+    <aside
+      class={`inspector ${isDocked ? 'docked' : ''}`}
+      aria-label={inspectorText.value.title}
+      tabIndex={-1}
+      ref={ref}
+    >
+      <button
+        type="button"
+        class="inspector-close"
+        aria-label={commonText.value.close}
+        title={commonText.value.close}
+        onClick={() => selection.inspect(null)}
+      >
+        ×
+      </button>
+      {subject.message === undefined ? (
+        <NodeInspector node={subject.node} />
+      ) : (
+        <MessageInspector message={subject.message} />
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,302 @@
+import { getOwn } from '@quorate/shared/core';
+import { anyNodeWildcard } from '@quorate/shared/faults';
+import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
+import { formatCommandText } from '@quorate/shared/store';
+import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';
+import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import {
+  type ClockFaultPreset,
+  createBidirectionalFaults,
+  createClockFault,
+  findActiveFaultsBetween,
+  type LinkFaultKind,
+  presetDelayMs,
+  presetDropRate,
+} from '../../cluster/state/faults/node-faults.js';
+import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { isNextMessageOnLink } from '../../cluster/state/view-state/flights.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import type { Stores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
+import { errorsText } from '../stores/text.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { type Action, controlRun } from '../actions/action.js';
+import { actionText } from '../actions/action.text.js';
+import { getRunProtocolText } from '../run-protocol.js';
+import { stepText } from '../playback/text.js';
+import { faultsText, messageText } from './text.js';
+
+/* The actions on one node, one message or one timer. */
+
+/** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
+export function crashOrRestart(member: Member): Action {
+  const isRestart = !isNodeShownAsRunning(member.look);
+  return {
+    label: () => faultsText.value[isRestart ? 'restart' : 'crash'],
+    kind: () => (isRestart ? 'main' : 'plain'),
+    isAvailable: (stores) => canCrash(stores, member),
+    disabledReason: () => (isRestart ? cannotRestartReason(member) : null),
+    perform: controlRun((control) => (isRestart ? control.restart(member.id) : control.crash(member.id))),
+  };
+}
+
+/** Returns whether this tab may crash the node and cut its links. */
+function canCrash({ cluster, room }: Stores, { isSelf }: Member): boolean {
+  if (cluster.control === null) return false;
+  return canControl(cluster) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
+}
+
+/** Returns the reason to show on a disabled button if the node has crashed or left, and null otherwise. */
+export function nodeDownDisabledReason({ look }: Member): string | null {
+  if (look === 'crashed') return faultsText.value.isCrashed;
+  return look === 'left' ? faultsText.value.hasLeft : null;
+}
+
+/** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
+function cannotRestartReason({ look, tab }: Member): string | null {
+  if (look === 'left') return faultsText.value.hasLeft;
+  return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
+}
+
+/** Cuts all of a node's links, or restores them. Students may do this to their own node. */
+export function cutOrRestoreLinks(member: Member): Action {
+  const { id, isSelf } = member;
+  const findCuts = ({ cluster, roster }: Stores): readonly ActiveFault[] => {
+    const faults = cluster.faults.value;
+    return canControl(cluster) && isNodeIsolated(id, roster.nodes.value, faults)
+      ? faults.filter(({ fault }) => fault.kind === 'cut' && [fault.from, fault.to].includes(id))
+      : findActiveFaultsBetween(faults, 'cut', id, anyNodeWildcard);
+  };
+  const isCut = (stores: Stores): boolean => findCuts(stores).length > 0;
+  return {
+    label: (stores) => actionText.value[isCut(stores) ? 'restore' : isSelf ? 'cutOwn' : 'cut'],
+    kind: (stores) => (isCut(stores) ? 'main' : 'plain'),
+    isAvailable: (stores) => canCrash(stores, member),
+    perform: toggleFaults(findCuts, () => createBidirectionalFaults('cut', id, anyNodeWildcard)).perform,
+  };
+}
+
+/** Separates some nodes from all others. The partition replaces all earlier cuts. */
+export function partitionNodes(side: readonly string[]): Action {
+  const listRest = ({ roster }: Stores) => roster.nodes.value.filter((id) => !side.includes(id));
+  return {
+    label: () => actionText.value.partition,
+    kind: () => 'fault',
+    disabledReason: (stores) => (listRest(stores).length === 0 ? actionText.value.needsOtherSide : null),
+    perform: controlRun(({ faults }, run, stores) => {
+      const kept = stores.cluster.faults.value.flatMap(({ fault }) => (fault.kind === 'cut' ? [] : fault));
+      return faults.set(
+        [...kept, ...createPartitionFaults(side, listRest(stores), stores.roster.clients)],
+        run,
+      );
+    }),
+  };
+}
+
+export function cutLink(member: Member, other: string): Action {
+  return { ...toggleLinkFault('cut', member, other), label: ({ roster }) => roster.nameOf(other) };
+}
+
+export function dropNodeMessages(member: Member): Action {
+  return {
+    ...toggleLinkFault('drop', member, anyNodeWildcard),
+    label: () => faultsText.value.drop(Math.round(presetDropRate * 100)),
+    title: () => faultsText.value.dropTitle,
+  };
+}
+
+export function delayNodeMessages(member: Member): Action {
+  return {
+    ...toggleLinkFault('delay', member, anyNodeWildcard),
+    label: () => faultsText.value.slow(commonText.value.ms(presetDelayMs)),
+    title: () => faultsText.value.slowTitle,
+  };
+}
+
+/** Changes a node's clock. A changed rate can be switched off again, but a jump cannot be undone. */
+export function skewClock(member: Member, preset: ClockFaultPreset): Action {
+  const create = ({ cluster }: Stores) => createClockFault(preset, member.id, cluster.status.value.speed);
+  const findActive = (stores: Stores): readonly ActiveFault[] =>
+    stores.cluster.faults.value.filter(
+      ({ fault }) =>
+        fault.kind === 'clock' &&
+        fault.node === member.id &&
+        fault.rate !== 1 &&
+        fault.rate === create(stores).rate,
+    );
+  return {
+    ...toggleFaults(findActive, (stores) => [create(stores)]),
+    label: () => faultsText.value.clock[preset],
+    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? nodeDownDisabledReason(member),
+  };
+}
+
+/** Toggles a fault on both directions of a link. An active fault can be removed even if the node is down. */
+function toggleLinkFault(kind: LinkFaultKind, member: Member, other: string): Omit<Action, 'label'> {
+  const findActive = ({ cluster }: Stores) =>
+    findActiveFaultsBetween(cluster.faults.value, kind, member.id, other);
+  return {
+    ...toggleFaults(findActive, () => createBidirectionalFaults(kind, member.id, other)),
+    disabledReason: (stores) =>
+      stores.commands.controlsDisabledReason() ??
+      (findActive(stores).length > 0 ? null : nodeDownDisabledReason(member)),
+  };
+}
+
+/** Removes the faults that `findActive` returns or, if there are none, adds those that `create` returns. */
+function toggleFaults(
+  findActive: (stores: Stores) => readonly ActiveFault[],
+  create: (stores: Stores) => readonly Fault[],
+): Pick<Action, 'isPressed' | 'perform'> {
+  return {
+    isPressed: (stores) => findActive(stores).length > 0,
+    perform: controlRun(({ faults }, run, stores) => {
+      const active = findActive(stores);
+      return active.length > 0
+        ? Promise.all(active.map(({ id }) => faults.remove(id)))
+        : Promise.all(create(stores).map((fault) => faults.add(fault, run)));
+    }),
+  };
+}
+
+export function removeFaults(ids: readonly string[]): Action {
+  return {
+    label: () => commonText.value.remove,
+    kind: () => 'quiet',
+    disabledReason: ({ commands }) => commands.controlsDisabledReason(),
+    perform: controlRun(({ faults }) => Promise.all(ids.map((id) => faults.remove(id)))),
+  };
+}
+
+/** Makes a node submit, broadcast or propose a value. */
+export function submitValueVia({ id, isSelf }: Member, value: string): Action {
+  return {
+    label: () => redact(value),
+    perform: controlRun(async (control, run, { cluster, commands }) => {
+      const write = commands.toZnodeWrite(id, value);
+      if (isSelf) commands.sendMessage(value);
+      else if (write !== null) await control.submit(id, write, run);
+      else if (getProtocolKind(cluster) === 'decision') await control.propose(id, value, run);
+      else await control.broadcast(id, value, run);
+    }),
+  };
+}
+
+/** Makes a node submit a store command. Another tab's node reports the result only in its trace. */
+export function submitCommandVia({ id }: Member, command: Command): Action {
+  return {
+    label: () => redact(formatCommandText(command)),
+    isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'log',
+    perform: controlRun(async (control, run, { commands }) => {
+      const client = control.clientOf(id);
+      if (client === null) await control.submit(id, command, run);
+      else commands.submit(command, client);
+    }),
+  };
+}
+
+/** Opens a message's inspector. It pauses the run if this tab may, so that the message stays in flight. */
+export function inspectMessage(message: TrackedMessage): Action {
+  return {
+    label: (stores) => messageText.value.inspect(getMessageName(stores, message)),
+    perform: async ({ cluster, selection }) => {
+      selection.inspect({ message });
+      if (canControl(cluster) && isRunActive(cluster) && !cluster.readStatus().paused)
+        await requireControl(cluster).pause(getRunId(cluster));
+    },
+  };
+}
+
+/** Delivers, duplicates, delays or drops one message of a paused run. */
+export function stepMessage(how: MessageStepKind, message: TrackedMessage): Action {
+  return {
+    ...step(createMessageStep(how, message), message),
+    label: () =>
+      how === 'delay' ? stepText.value.delay(commonText.value.ms(messageStepDelayMs)) : stepText.value[how],
+    ...(how === 'lose' ? { kind: () => 'fault' } : {}),
+  };
+}
+
+export function createMessageStep(how: MessageStepKind, { id, to, info }: TrackedMessage): ManualStepRequest {
+  const steps = {
+    deliver: { deliver: id },
+    duplicate: { duplicate: id },
+    delay: { delay: id },
+    lose: { lose: id },
+  };
+  return { node: to, kind: info.kind, ...steps[how] };
+}
+
+/** Toggles a fault for all later messages from a message's sender to its receiver. */
+export function toggleOneWayFault(kind: 'delay' | 'duplicate' | 'cut', { from, to }: TrackedMessage): Action {
+  const findActive = ({ cluster }: Stores) =>
+    cluster.faults.value.filter(({ fault }) => fault.kind === kind && fault.from === from && fault.to === to);
+  return {
+    ...toggleFaults(findActive, () => [
+      kind === 'delay' ? { kind, from, to, ms: presetDelayMs } : { kind, from, to },
+    ]),
+    label: () =>
+      kind === 'delay'
+        ? messageText.value.delay(commonText.value.ms(presetDelayMs))
+        : messageText.value[kind],
+    disabledReason: ({ commands }) => commands.controlsDisabledReason(),
+  };
+}
+
+export function fireTimer(node: string, timer: string): Action {
+  return {
+    ...step({ node, fire: timer }),
+    label: () => stepText.value.fire,
+    title: (stores) => describeFiring(stores, timer),
+  };
+}
+
+/** Fires a timer whether or not the run is paused. */
+export function expireTimer(node: string, timer: string): Action {
+  return {
+    label: (stores) => describeFiring(stores, timer),
+    perform: controlRun(async (control, run, { cluster }) => {
+      const { paused } = cluster.readStatus();
+      if (!paused) await control.pause(run);
+      try {
+        await control.step({ node, fire: timer }, run);
+      } finally {
+        if (!paused) await control.resume(run);
+      }
+    }),
+  };
+}
+
+function describeFiring({ cluster }: Stores, timer: string): string {
+  return stepText.value.fireTitle(getOwn(getRunProtocolText(cluster).timers, timer) ?? timer);
+}
+
+/** Returns the name of a message's type in the running protocol's terms. */
+export function getMessageName({ cluster }: Stores<'cluster'>, { info }: TrackedMessage): string {
+  return getOwn(getRunProtocolText(cluster).messageNames, info.kind) ?? info.kind;
+}
+
+/**
+ * Returns an action that runs one step of a paused run. If the step handles `message`, the action is disabled
+ * until that message is the next one on its link.
+ */
+function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action, 'label'> {
+  return {
+    isAvailable: ({ cluster }) => cluster.status.value.paused && canControl(cluster),
+    disabledReason: (stores) =>
+      stores.commands.controlsDisabledReason() ??
+      (message === undefined ? null : outOfOrderDisabledReason(stores, message)),
+    perform: controlRun((control, run) => control.step(request, run)),
+  };
+}
+
+/**
+ * Returns the reason to show on a disabled button if an earlier message on the same link must be handled
+ * first, and null otherwise.
+ */
+export function outOfOrderDisabledReason({ viewStore }: Stores, message: TrackedMessage): string | null {
+  return isNextMessageOnLink(viewStore.panels.value, message) ? null : errorsText.value['not-first'];
+}

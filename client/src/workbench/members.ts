@@ -1,0 +1,77 @@
+import type { ClusterStatus } from '../api/types.js';
+import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/node-appearance.js';
+import type { Member, MembershipRole } from '../cluster/state/membership/member.js';
+import { findLatestLedEpoch } from '../cluster/state/view-state/state.js';
+import type { Stores } from './stores/index.js';
+import { useStores } from './stores/index.js';
+import { findAgreementViolation } from './safety/displayed-safety.js';
+import { wasSilent } from './run-protocol.js';
+
+/** Returns the cluster's nodes with their current display state. */
+export function useClusterMembers(): readonly Member[] {
+  const stores = useStores();
+  return getClusterMembers(stores);
+}
+
+/**
+ * Returns the cluster's nodes in the order in which they are drawn, for use outside a component. It reads
+ * signals, so a calling effect runs again on changes.
+ */
+export function getClusterMembers(
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
+): readonly Member[] {
+  const { cluster, roster, navigation } = stores;
+  const status = cluster.status.value;
+  // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
+  // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
+  const proven =
+    navigation.view.value === 'cluster' ? (findAgreementViolation(stores)?.safety.excluded ?? []) : [];
+  return roster.nodes.value.map((id) => {
+    const member = memberOf(stores, id, membershipRoleOf(id, status));
+    const isUnmarked = member.byzantineStrategies === null && member.pastStrategies.length === 0;
+    return isUnmarked && proven.includes(id) ? { ...member, byzantineStrategies: [] } : member;
+  });
+}
+
+function memberOf(
+  { cluster, viewStore, roster, navigation }: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
+  id: string,
+  membershipRole: MembershipRole,
+): Member {
+  const [view, nodes, faults] = [viewStore.panels.value, roster.nodes.value, viewStore.faults.value];
+  const node = view.nodes.get(id);
+  const tab = roster.tab(id);
+  // Tab information describes the present, so ignore it when showing an earlier time.
+  const isPast = viewStore.past.shown.value !== null;
+  const look = getNodeAppearance({
+    node,
+    tab: isPast ? undefined : tab,
+    isCut: isNodeIsolated(id, nodes, faults),
+    ledEpoch: findLatestLedEpoch(view),
+    isSilent: wasSilent({ viewStore, roster }, id, isPast ? node?.sinceMs : undefined),
+  });
+  const revealed = cluster.byzantineNodes.value.filter((each) => each.node === id && each.revealed);
+  const [clockRate = 1] = faults.flatMap(({ fault }) =>
+    fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
+  );
+  const strategies = revealed.filter(({ ended }) => !ended).map(({ strategy }) => strategy);
+  return {
+    id,
+    name: roster.nameOf(id),
+    node,
+    tab,
+    look,
+    membershipRole,
+    byzantineStrategies: strategies.length === 0 ? null : strategies,
+    pastStrategies: revealed.filter(({ ended }) => ended).map(({ strategy }) => strategy),
+    clockRate,
+    isSelf: tab?.self === true && !navigation.isProjector,
+  };
+}
+
+function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
+  const { voters, incoming, learners } = status;
+  if (learners.includes(id)) return 'learner';
+  if (incoming.length === 0 || (voters.includes(id) && incoming.includes(id))) return 'voter';
+  return voters.includes(id) ? 'leaving' : 'joining';
+}

@@ -1,0 +1,27 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import type { membershipText } from './text.js';
+
+export const membership: typeof membershipText.value = {
+  button: '멤버십',
+  transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
+  removeVoter: (name) => `${name} 투표권 회수`,
+  replace: (gone, next) =>
+    `${appendKoreanParticle(gone, '을/를')} ${appendKoreanParticle(next, '으로/로')} 교체`,
+  addVoter: (name) => `${name} 투표권 부여`,
+  alreadyLeader: (name) => `${appendKoreanParticle(name, '은/는')} 이미 리더입니다.`,
+  tooFew: (n) => `다운을 견디려면 투표 노드가 ${n}개 이상 필요합니다.`,
+  tooMany: (n) => `투표 노드는 최대 ${n}개입니다.`,
+  changing: '멤버십 변경이 진행 중입니다.',
+  catchingUp: (names) =>
+    `${appendKoreanParticle(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
+  cancel: '취소',
+  jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
+  majorityGone: (here, all) =>
+    `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없다면 실행을 종료하고 다시 시작하세요. 새 실행은 빈 로그에서 시작합니다.`,
+  rejoined: (who) =>
+    `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
+  restoreVoter: '투표권 돌려주기',
+  stopFirst: '실행을 종료하고 다시 시작하면 모두 투표할 수 있습니다.',
+  rotateVoters: '투표 노드 교대',
+};

@@ -1,0 +1,102 @@
+import { useLayoutEffect, useReducer } from 'preact/hooks';
+import { FigureView } from '../../figure/FigureView.js';
+import type { LogSource } from '../../figure/parts/cluster-logs.js';
+import type { SelectHandler } from '../../figure/ShapeView.js';
+import { fontSize } from '../../figure/shapes.js';
+import { figureText } from '../../figure/text.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { Motion } from './Motion.js';
+import { pictureText } from './text.js';
+import { type Picture, usePicture } from './use-picture.js';
+import './picture.css';
+
+const preferredSizes = { nodes: { width: 400, height: 350 }, logs: { width: 430, height: 230 } };
+/** Number of each log's newest entries that a screen reader gets. */
+const maxSpokenEntries = 12;
+
+/** Draws the nodes and the messages between them. */
+export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler | undefined }) {
+  const picture = usePicture();
+  const { panel, validForMs } = picture.drawNodes();
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  useLayoutEffect(() => {
+    if (!Number.isFinite(validForMs)) return undefined;
+    const timer = setTimeout(redraw, Math.max(100, validForMs));
+    return () => clearTimeout(timer);
+  });
+  return (
+    <section class="nodes-picture" aria-label={pictureText.value.nodes}>
+      <FigureView
+        getFigure={() => [panel]}
+        label={pictureText.value.nodes}
+        preferredSize={preferredSizes.nodes}
+        onSelect={onSelect}
+        renderMotion={(shapes, size, scale) => <Motion {...{ shapes, size, scale }} />}
+      />
+      <ClusterTable picture={picture} />
+    </section>
+  );
+}
+
+/** Draws the nodes' logs. */
+export function LogsPicture() {
+  const panel = usePicture().drawLogs();
+  return (
+    <div
+      class="logs-picture"
+      style={{ minHeight: `${(panel.minSize.height + 1) / fontSize}em` }}
+      aria-hidden="true"
+    >
+      <FigureView
+        getFigure={() => [panel]}
+        label={pictureText.value.logs}
+        preferredSize={preferredSizes.logs}
+      />
+    </div>
+  );
+}
+
+/** The nodes and their logs as a table for screen readers. */
+function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: Picture }) {
+  const text = pictureText.value;
+  return (
+    <div class="visually-hidden">
+      <table>
+        <caption>{text.asTable}</caption>
+        <thead>
+          <tr>
+            {text.columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {actors.map(({ id, name, isSelf, role, status }, i) => (
+            <tr key={id} data-look={members[i]?.look}>
+              <th scope="row">{name}</th>
+              <td>
+                {redact(
+                  [role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '),
+                )}
+              </td>
+              <td>{rows[i] && describeLog(rows[i])}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function describeLog({ length, getCell }: LogSource): string {
+  const { uncommitted, overwritten } = pictureText.value;
+  const count = Math.min(length, maxSpokenEntries);
+  const cells = Array.from({ length: count }, (_, i) => getCell(length - count + 1 + i));
+  const entries = cells.flatMap((cell) => [
+    cell.overwritten && overwritten(cell.overwritten),
+    cell.text && (cell.isCommitted ? cell.text : uncommitted(cell.text)),
+  ]);
+  return redact(entries.filter(Boolean).join('; '));
+}

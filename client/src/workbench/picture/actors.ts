@@ -1,0 +1,98 @@
+import { getOwn } from '@quorate/shared/core';
+import type { ActiveFault } from '../../api/types.js';
+import type { ClusterActor } from '../../figure/parts/cluster.js';
+import type { Detail } from '../../figure/parts/details.js';
+import { getValueTone } from '../../figure/value-tone.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import type {
+  DrawnRun,
+  NodeDescription,
+  ProtocolFigure,
+  ReportedNode,
+} from '../../protocols/protocol-figure.js';
+import { nodeStateText } from '../text.js';
+import { membershipStatusText } from '../text.js';
+import { pictureText } from './text.js';
+
+/** Everything from which the picture of a run is built. */
+export type PictureSource = DrawnRun & {
+  readonly figure: ProtocolFigure;
+  readonly members: readonly Member[];
+  readonly faults: readonly ActiveFault[];
+  /** Returns the value that a node is submitting. Only its own page knows it before a leader has logged it. */
+  findPendingValue(node: string): string | undefined;
+};
+
+/** Returns a member's reported state, or undefined if it has reported none. */
+export function findReport({ node }: Member): ReportedNode | undefined {
+  return node?.observation ? { ...node, observation: node.observation } : undefined;
+}
+
+/** Returns whether the state that a node has last reported is current. */
+export function isResponding({ look }: Member): boolean {
+  return isNodeShownAsRunning(look) && look !== 'silent';
+}
+
+/** Returns a node as the picture draws it. */
+export function toActor(member: Member, source: PictureSource): ClusterActor {
+  const { id, name, look, isSelf } = member;
+  const report = findReport(member);
+  const own = report && source.figure.describeNode(report, source);
+  const isByzantine = member.byzantineStrategies !== null;
+  const actor = { id, name, isSelf, isByzantine, value: own?.value };
+  if (own === undefined || !isResponding(member)) {
+    const isCrashed = look === 'crashed';
+    const role: Detail = {
+      text: nodeStateText.value[look],
+      tone: isCrashed || look === 'silent' ? 'fault' : 'muted',
+    };
+    return { ...actor, isCrashed, isSilent: !isCrashed, role };
+  }
+  const timer = getOwn(report?.timers, own.timer ?? '');
+  return {
+    ...actor,
+    tone: own.value === undefined ? undefined : getValueTone(own.value),
+    isTentative: own.isTentative,
+    isLeader: (look === 'leader' || look === 'stale-leader') && !source.figure.isLeaderless,
+    timer: timer && { fromMs: timer.setMs, untilMs: timer.dueMs },
+    role: describeRole(member, own, source),
+    // A count or a lease explains what the node does next, so it precedes a fault.
+    status: own.status?.isBold
+      ? own.status
+      : (describeFault(member, source) ?? describeMembership(member) ?? own.status),
+  };
+}
+
+function describeRole(
+  { look, byzantineStrategies }: Member,
+  own: NodeDescription,
+  { text, figure }: PictureSource,
+): Detail {
+  const role = look === 'stale-leader' && !figure.isLeaderless ? text.wording.staleLeader : own.role;
+  if (byzantineStrategies !== null)
+    return { text: pictureText.value.byzantine(role).replace(/, $/, ''), tone: 'fault' };
+  return { text: [role, own.epoch].filter(Boolean).join(', ') };
+}
+
+function describeFault({ id, clockRate }: Member, { members, faults }: PictureSource): Detail | undefined {
+  const text = pictureText.value;
+  const labels = [
+    ...(isNodeIsolated(
+      id,
+      members.map((each) => each.id),
+      faults,
+    )
+      ? [text.faults.cut]
+      : []),
+    ...(clockRate === 1 ? [] : [clockRate < 1 ? text.slowClock : text.fastClock]),
+    ...faults.flatMap(({ fault }) =>
+      fault.kind !== 'clock' && fault.kind !== 'cut' && fault.from === id ? text.faults[fault.kind] : [],
+    ),
+  ];
+  return labels.length === 0 ? undefined : { text: [...new Set(labels)].join(', '), tone: 'fault' };
+}
+
+function describeMembership({ membershipRole }: Member): Detail | undefined {
+  return membershipRole === 'voter' ? undefined : { text: membershipStatusText.value[membershipRole] };
+}

@@ -1,0 +1,163 @@
+import { affectsLink } from '@quorate/shared/faults';
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { Arrow } from '../../figure/parts/arrow.js';
+import { type Interval, truncate } from '../../figure/shapes.js';
+import { getValueTone } from '../../figure/value-tone.js';
+import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { describeBackground } from '../../protocols/common/figure.js';
+import { isResponding, type PictureSource } from './actors.js';
+import { pictureText } from './text.js';
+
+type MessageArrow = Arrow & { readonly tracked: TrackedMessage; readonly isHeartbeat: boolean };
+
+const maxWidths = { label: 190, value: 64 };
+/** Messages beyond this number are only dots. */
+const maxArrows = 40;
+/** Maximum number of messages that one picture examines, both of those in flight and of those that have ended. */
+const maxMessages = 160;
+/** How long a heartbeat's arrow stays, in cluster ms. It outlasts the interval between two, so it does not blink. */
+const heartbeatLingerMs = 130;
+/** Beyond this number, cut links would hide the messages. */
+const maxCuts = 20;
+
+/** Returns a message with its label and colour. */
+export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
+  const { id, from, to, end, reason } = tracked;
+  const {
+    label,
+    routine,
+    isFaulty,
+    isRequest,
+    value = isRequest ? source.findPendingValue(from) : undefined,
+  } = isBackgroundProcess(tracked.instance)
+    ? describeBackground(tracked)
+    : source.figure.describeMessage(tracked, source);
+  const text =
+    truncate(label, maxWidths.label) + (value === undefined ? '' : `, ${truncate(value, maxWidths.value)}`);
+  const isForged = reason === 'forged';
+  return {
+    ...{ id, from, to, tracked },
+    fate: end === 'delivered' || end === 'lost' ? end : 'inFlight',
+    label: isForged ? pictureText.value.forged(text) : text,
+    tone: isFaulty || isForged ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
+    isFaint: routine !== undefined,
+    isHeartbeat: routine === 'heartbeat',
+  };
+}
+
+/**
+ * Returns the messages to draw between these actors: at most one arrow for each link and direction, and a dot for
+ * every other message in flight. An arrow stays until `lingerMs` of cluster time after it was sent, so that it can
+ * be read. `untilMs` is when the first such arrow is due to disappear.
+ */
+export function listArrows(source: PictureSource, actors: readonly string[], lingerMs: number) {
+  const { state, clusterMs, figure } = source;
+  const convert = (messages: Iterable<TrackedMessage>) =>
+    [...messages]
+      .filter(({ from, to }) => from !== to && actors.includes(from) && actors.includes(to))
+      .slice(-maxMessages)
+      .map((each) => toArrow(each, source));
+  const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
+  const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
+    tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
+  const recent = state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs);
+  const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
+  const flying = convert(state.flights.values()).map(
+    (arrow): MessageArrow => ({
+      ...arrow,
+      during: getFlightTime(arrow.tracked),
+      fate: source.members.some(({ id, look }) => id === arrow.to && look === 'crashed')
+        ? 'lost'
+        : arrow.fate,
+    }),
+  );
+  const held = convert(state.held.values()).map(
+    ({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }),
+  );
+  const notable = [
+    ...convert(figure.listTrail?.(source) ?? []),
+    ...held.filter(({ isFaint }) => !isFaint),
+    ...keepLatestWave([...ended, ...flying], source).toSorted((a, b) => rank(a) - rank(b)),
+  ];
+  const shown = keepOnePerLink(notable.length > 0 ? notable : listHeartbeats([...ended, ...flying], source));
+  const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
+  const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
+  return {
+    arrows: [...omitRepeatedLossLabels(shown), ...dots],
+    untilMs: Math.min(...expiring.map(getExpiry)),
+  };
+}
+
+function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
+  return { fromMs: sentMs, untilMs: endMs ?? sentMs + slowMotionTransitMs };
+}
+
+/** Omits routine traffic, and the messages of an earlier message delay that are no longer on their way. */
+function keepLatestWave(
+  arrows: readonly MessageArrow[],
+  { state, clusterMs }: PictureSource,
+): readonly Arrow[] {
+  const notable = arrows.filter(({ isFaint }) => !isFaint);
+  const latestMs = Math.max(...notable.map(({ tracked }) => tracked.sentMs));
+  // The receiver's report of a delivery can be later than its reply.
+  const isOnItsWay = ({ during }: Arrow): boolean =>
+    during !== undefined && (state.clock.paused || during.untilMs > clusterMs);
+  return notable.filter(
+    (arrow) => isOnItsWay(arrow) || latestMs - arrow.tracked.sentMs < slowMotionTransitMs / 2,
+  );
+}
+
+/** Returns a still arrow for each heartbeat on a link that works. */
+function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource): readonly Arrow[] {
+  const isActive = (node: string): boolean =>
+    source.members.some((each) => each.id === node && isResponding(each));
+  return arrows
+    .filter(({ isHeartbeat, fate }) => isHeartbeat && fate !== 'lost')
+    .filter(({ from, to }) => isActive(from) && isActive(to) && !isCut(source, from, to))
+    .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false }));
+}
+
+/** A cross is enough for a lost message if an equal one has a label. */
+function omitRepeatedLossLabels(arrows: readonly Arrow[]): readonly Arrow[] {
+  const labels = new Set(arrows.map(({ fate, label }) => fate !== 'lost' && label));
+  return arrows.map((arrow) =>
+    arrow.fate === 'lost' && labels.has(arrow.label) ? { ...arrow, label: undefined } : arrow,
+  );
+}
+
+/** Orders the messages on one link: a fault matters most, then a value, and a request more than a response. */
+function rank({ tone, tracked }: Arrow): number {
+  if (tone === 'fault') return 4;
+  return 2 * Number(typeof tone === 'number') + Number(tracked?.info.answer === undefined);
+}
+
+/** Returns the last arrow on each link, in a fixed order of links so that the labels keep their places. */
+function keepOnePerLink(arrows: readonly Arrow[]): readonly Arrow[] {
+  const byLink = [...new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow]))].slice(-maxArrows);
+  return byLink.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, arrow]) => arrow);
+}
+
+function isCut({ faults }: PictureSource, from: string, to: string): boolean {
+  return faults.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, from, to));
+}
+
+/** Returns the links between these actors that are cut both ways, and an arrow for each that is cut one way. */
+export function listCuts(source: PictureSource, actors: readonly string[]) {
+  const links =
+    source.faults.length === 0
+      ? []
+      : actors.flatMap((from) =>
+          actors.flatMap((to) =>
+            from !== to && isCut(source, from, to) ? { from, to, isMutual: isCut(source, to, from) } : [],
+          ),
+        );
+  const distinct = links.filter(({ from, to, isMutual }) => !isMutual || from < to);
+  const shown = distinct.filter((_, i) => i % Math.ceil(distinct.length / maxCuts) === 0);
+  return {
+    cuts: shown.filter(({ isMutual }) => isMutual).map(({ from, to }) => [from, to] as const),
+    oneWay: shown
+      .filter(({ isMutual }) => !isMutual)
+      .map(({ from, to }): Arrow => ({ id: `cut ${from} ${to}`, from, to, fate: 'lost', tone: 'fault' })),
+  };
+}

@@ -1,0 +1,16 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const pictureText = defineText('picture', {
+  nodes: 'Cluster',
+  logs: 'Logs',
+  asTable: 'Cluster as a table',
+  columns: ['Node', 'State', 'Log'],
+  uncommitted: (entry: string) => `${entry} (uncommitted)`,
+  overwritten: (entry: string) => `${entry} (overwritten)`,
+  client: 'client',
+  byzantine: (role: string) => `Byzantine, ${role}`,
+  forged: (label: string) => `forged ${label}`,
+  faults: { cut: 'links cut', delay: 'slow links', drop: 'lossy links', duplicate: 'duplicates' },
+  slowClock: 'slow clock',
+  fastClock: 'fast clock',
+});

@@ -1,0 +1,126 @@
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import type { Panel } from '../../figure/figure.js';
+import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
+import { clusterLogs, type LogSource } from '../../figure/parts/cluster-logs.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { type Stores, useStores } from '../stores/index.js';
+import { getClusterMembers } from '../members.js';
+import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { findReport, isResponding, type PictureSource, toActor } from './actors.js';
+import { listArrows, listCuts, toArrow } from './arrows.js';
+import { pictureText } from './text.js';
+
+/** Minimum real time for which a message is drawn, in ms. */
+const minDisplayMs = 1_300;
+
+/** Returns the picture of the displayed run. */
+export function usePicture(): Picture {
+  return getPicture(useStores());
+}
+
+export type Picture = ReturnType<typeof getPicture>;
+
+/** Returns the picture of the displayed run. It reads signals. */
+export function getPicture(stores: Stores) {
+  const source = getSource(stores);
+  const { members, figure, state } = source;
+  const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
+  const rows = members.map((member) => {
+    const report = findReport(member);
+    const log: LogSource = report ? figure.getLog(report, source) : { length: 0, getCell: () => ({}) };
+    return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
+  });
+  const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
+  return {
+    members,
+    actors,
+    rows,
+    toArrow: (message: TrackedMessage) => toArrow(message, { ...source, findPendingValue: () => undefined }),
+    /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
+    drawNodes() {
+      const ids = actors.map(({ id }) => id);
+      const { arrows, untilMs } = listArrows(
+        source,
+        ids,
+        isLive ? minDisplayMs * state.clock.speed : 1.3 * slowMotionTransitMs,
+      );
+      const { cuts, oneWay } = listCuts(source, ids);
+      return {
+        panel: clusterPanel({
+          actors,
+          arrows: [...oneWay, ...arrows],
+          cuts,
+          links: listOverlayLinks(source),
+        }),
+        validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
+      };
+    },
+    drawLogs: (): Panel =>
+      withFooter(
+        clusterLogs({ rows, heading: figure.getLogHeading(), columns: figure.getLogColumns?.() }),
+        figure.getFooter?.(source),
+      ),
+  };
+}
+
+function getSource(stores: Stores): PictureSource {
+  const { cluster, viewStore, roster } = stores;
+  const last = stores.commands.visibleLastMessage;
+  const { voters } = cluster.status.value;
+  // Every tab learns a chosen value, and so many learners would take the acceptors' space.
+  const hidesLearners = getProtocolKind(cluster) === 'decision';
+  // The order of the voters changes from run to run, but that of the tabs does not.
+  const order = roster.tabs.map(({ id }) => id);
+  return {
+    ...getNarratedRun(stores),
+    clusterMs: viewStore.displayedClusterMs(),
+    figure: getRunProtocol(cluster).figure,
+    findPendingValue: (node) =>
+      node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
+    faults: viewStore.faults.value,
+    members: getClusterMembers(stores)
+      .filter(({ id, isSelf }) => !hidesLearners || isSelf || voters.includes(id))
+      .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id)),
+  };
+}
+
+/** Returns the viewer as a client, if their tab takes part in the run without a server. */
+function listOwnClient(
+  { cluster, roster, navigation }: Stores,
+  { members }: PictureSource,
+): readonly ClusterActor[] {
+  const id = roster.self?.id;
+  if (
+    id === undefined ||
+    navigation.isProjector ||
+    !cluster.status.value.isMember ||
+    members.some(({ isSelf }) => isSelf)
+  )
+    return [];
+  return [
+    { id, name: roster.nameOf(id), isSelf: true, isClient: true, role: { text: pictureText.value.client } },
+  ];
+}
+
+function listOverlayLinks({ members, figure }: PictureSource): readonly (readonly [string, string])[] {
+  return members.filter(isResponding).flatMap((member) => {
+    const report = findReport(member);
+    const neighbours = (report && figure.listNeighbours?.(report)) ?? [];
+    return members.flatMap(({ id }) =>
+      id < member.id && neighbours.includes(id) ? [[id, member.id] as const] : [],
+    );
+  });
+}
+
+function withFooter(main: Panel, footer: Panel | undefined): Panel {
+  if (footer === undefined) return main;
+  const { height } = footer.minSize;
+  return {
+    minSize: { ...main.minSize, height: main.minSize.height + height },
+    draw(box) {
+      const above = Math.min(box.height - height, 1.7 * main.minSize.height);
+      return [...main.draw({ ...box, height: above }), ...footer.draw({ ...box, y: box.y + above, height })];
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import type { ComponentChildren } from 'preact';
+import type { ClusterStatus } from '../../api/types.js';
+import { getRunId, isRunActive } from '../../cluster/cluster.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
+import { PauseIcon } from '../../ui/icons.js';
+import { formatSpeed } from '../frame/SpeedSlider.js';
+import { narrationText } from '../headline/text.js';
+import { runControlsText } from '../controls.text.js';
+import { describePauseCondition } from './PauseConditionMenu.js';
+import { stepText } from './text.js';
+import './playback.css';
+
+/**
+ * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
+ * simulation speed.
+ */
+export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
+  const stores = useStores();
+  const { cluster, room, viewStore, navigation } = stores;
+  const { paused, speed, stoppedAt } = cluster.status.value;
+  if (!isRunActive(cluster)) return null;
+  if (viewStore.past.shown.value !== null)
+    return (
+      <p class="playback-indicator paused" role="status">
+        ◀ {narrationText.value.past}
+        {hint}
+      </p>
+    );
+  const replayed = getRoomInfo(room)?.projectorReplay ?? null;
+  if (replayed !== null && replayed.run === getRunId(cluster) && !navigation.isProjector)
+    return (
+      <p class="playback-indicator paused" role="status">
+        ◀ {narrationText.value.projectorShowsPast}
+      </p>
+    );
+  if (paused)
+    return (
+      <p class="playback-indicator paused" role="status">
+        <PauseIcon /> {describePauseReason(stores, stoppedAt)}
+        {hint}
+      </p>
+    );
+  return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(speed)}</p> : null;
+}
+
+/** Describes why the run is paused, if a reason was given. */
+function describePauseReason({ cluster }: Stores<'cluster'>, stoppedAt: ClusterStatus['stoppedAt']): string {
+  const text = stepText.value;
+  switch (stoppedAt) {
+    case null:
+      return runControlsText.value.paused;
+    case 'commands':
+      return text.pausedForCommands;
+    default:
+      return text.stopped(describePauseCondition(cluster, stoppedAt));
+  }
+}

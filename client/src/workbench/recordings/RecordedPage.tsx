@@ -1,0 +1,168 @@
+import type { ReadonlySignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import { describeInvariant } from '../../protocols/common/invariant-text.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { getPageActions } from '../actions/page-actions.js';
+import { ClusterView } from '../ClusterView.js';
+import { runControlsText } from '../controls.text.js';
+import { ContentsLink } from '../frame/ContentsLink.js';
+import { Overlay } from '../frame/Overlay.js';
+import { PreferenceButtons } from '../frame/PreferenceButtons.js';
+import { PanelsButton } from '../../app/TopBar.js';
+import { topBarText } from '../frame/text.js';
+import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
+import { type Stores, StoresProvider, useStores } from '../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { Menu } from '../../ui/Menu.js';
+import { onFileDropped } from '../../ui/platform/file-drop.js';
+import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
+import { replayFailure, showFailure } from './failure.js';
+import { SaveRunButtons } from './SaveRunButtons.js';
+import { recordingsText } from './text.js';
+import '../../ui/styles/chip.css';
+import './recorded.css';
+import '../frame/bar.css';
+
+/** Loads a finished run for display, either from a saved trace or by simulating a seed again. */
+export interface RecordingLoader {
+  readonly stores: ReadonlySignal<Stores>;
+  /** True while a seed is being simulated to reproduce its run. */
+  readonly isPlaying: ReadonlySignal<boolean>;
+  /** Why the requested run could not be opened or differs from what was requested, or null. */
+  readonly error: ReadonlySignal<string | null>;
+  /**
+   * Opens a recording. Resolves to false on failure, in which case the current run stays
+   * displayed.
+   */
+  open(file: File): Promise<boolean>;
+}
+
+type Props = { readonly runs: RecordingLoader };
+
+/** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
+export function RecordedPage({ runs }: Props) {
+  const stores = runs.stores.value;
+  const text = recordingsText.value;
+  const recorded = stores.viewStore.past.finished.value?.source ?? null;
+  const error = runs.error.value;
+  useEffect(() => {
+    document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
+  }, [recorded]);
+  useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
+  return (
+    <StoresProvider stores={stores}>
+      <header class="bar">
+        <span class="brand">Quorate</span>
+        <ContentsLink />
+        {recorded !== null && (
+          <span class="chip run">
+            <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
+            <span>
+              {getRunProtocol(stores.cluster).describeRoles?.(recorded.voters, recorded.options) ??
+                runControlsText.value.voters(recorded.voters.length)}
+            </span>
+          </span>
+        )}
+        <span class="space" />
+        {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
+        <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
+          {text.toPlayground}
+        </a>
+        <PreferenceButtons />
+        {recorded !== null && (
+          <Menu title="⋯" label={topBarText.value.menu}>
+            <PanelsButton />
+            <SaveRunButtons />
+          </Menu>
+        )}
+      </header>
+      {error !== null && (
+        <p class="error notice" role="alert">
+          {error}
+        </p>
+      )}
+      {runs.isPlaying.value ? (
+        <main class="home">
+          <h1>{text.title}</h1>
+          <p class="intro" role="status">
+            {text.replaying}
+          </p>
+        </main>
+      ) : recorded === null ? (
+        <main class="home">
+          <h1>{text.title}</h1>
+          <p class="intro">{text.about}</p>
+          <div class="buttons">
+            <OpenFileButton runs={runs} text={text.choose} isMain />
+          </div>
+          <p class="muted">{text.drop}</p>
+        </main>
+      ) : (
+        <>
+          {recorded.failure !== null && <FailureBanner failure={recorded.failure} />}
+          <ClusterView key={recorded.run} />
+        </>
+      )}
+      <Overlay actions={getPageActions(stores)} />
+    </StoresProvider>
+  );
+}
+
+/** Describes the failure that the simulator found: the violated invariant and its cause. */
+function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
+  const text = recordingsText.value;
+  const { invariants } = getRunProtocolText(cluster);
+  const { invariant, description, reason, atMs } = failure;
+  const violated = describeInvariant(invariants, { invariant, description });
+  const isUnreported =
+    viewStore.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
+  return (
+    <section class="failure-banner" role="alert">
+      <div>
+        <h2>{text.violated(violated.name)}</h2>
+        <p>{violated.description}</p>
+        <p class="muted">{reason}</p>
+        {atMs === null && <p class="muted">{text.whole}</p>}
+        {isUnreported && <p class="muted">{text.unreported}</p>}
+      </div>
+      {atMs !== null && (
+        <div class="buttons">
+          <Button onClick={() => showFailure(stores)}>{text.showViolation}</Button>
+          <Button onClick={() => replayFailure(viewStore)}>{text.replayViolation}</Button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** A button that opens the browser's file picker. */
+function OpenFileButton({
+  runs,
+  text,
+  isMain = false,
+}: Props & { readonly text: string; readonly isMain?: boolean }) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button kind={isMain ? 'main' : 'plain'} onClick={() => input.current?.click()}>
+        {text}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".jsonl,.txt"
+        onChange={({ currentTarget }) => {
+          const [file] = currentTarget.files ?? [];
+          if (file !== undefined) void runs.open(file);
+          // Reset the input, so that choosing the same file again after editing it fires another change
+          // event.
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import { type Signal, signal } from '@preact/signals';
+import { quorateVersion } from '@quorate/shared/core';
+import { RecordedCluster } from '../../cluster/recorded-cluster.js';
+import {
+  maxRecordingBytes,
+  parseRecording,
+  type RecordedRun,
+  UnreadableRecordingError,
+} from '../../cluster/recordings/index.js';
+import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js';
+import { reducers } from '../reducers.js';
+import { createStores, type Stores } from '../stores/index.js';
+import { formatRoute } from '../../ui/platform/routes.js';
+import { showFailure } from './failure.js';
+import { buildFinishedRun } from './finished-run.js';
+import type { RecordingLoader } from './RecordedPage.js';
+import { recordingsText } from './text.js';
+
+const renderDelayMs = 50;
+/**
+ * Maximum length of a file that is stored in `history.state` to survive a reload. Browsers allow about 16 MB.
+ */
+const maxStoredFileLength = 7_000_000;
+
+/** Loads runs for display from a simulator seed or a recording file. */
+export class LocalRecordingLoader implements RecordingLoader {
+  readonly stores: Signal<Stores> = signal(createRecordingStores(null));
+  readonly isPlaying = signal(false);
+  readonly error: Signal<string | null> = signal(null);
+
+  /** Opens the run that the URL refers to: a seed, or the most recently opened file. */
+  async enter(params: URLSearchParams): Promise<void> {
+    addEventListener('popstate', () => location.reload());
+    const source = storedFile(history.state);
+    if (source !== null) await this.#play(() => this.#read(source));
+    else if (params.has('seed')) await this.#play(async () => this.#playSeed(params));
+  }
+
+  async open(file: File): Promise<boolean> {
+    let source = '';
+    const isOpen = await this.#play(async () => {
+      if (file.size > maxRecordingBytes) throw new UnreadableRecordingError({ is: 'too-large' });
+      source = await file.text();
+      return this.#read(source);
+    });
+    // A URL cannot refer to a local file, so store the contents in a new history entry. Back returns to the
+    // previous view.
+    if (isOpen)
+      history.pushState(
+        { file: source.length <= maxStoredFileLength ? source : null },
+        '',
+        formatRoute('recording', {}),
+      );
+    return isOpen;
+  }
+
+  #playSeed(params: URLSearchParams): RecordedRun {
+    const { recorded, hashDiffers } = runSimulationFromSeed(params);
+    const text = recordingsText.peek();
+    if (hashDiffers) this.error.value = text.otherCode(params.get('version') ?? '?', quorateVersion);
+    return recorded;
+  }
+
+  async #read(source: string): Promise<RecordedRun> {
+    if (/^\s*<!doctype html/i.test(source)) throw new UnreadableRecordingError({ is: 'web-page' });
+    const { recorded, skippedLines } = parseRecording(source);
+    const text = recordingsText.peek();
+    if (skippedLines > 0) this.error.value = text.skippedLines(skippedLines, recorded.version);
+    return recorded;
+  }
+
+  /**
+   * Loads a run and displays it, and resolves to whether that succeeded. On failure, the current run stays on
+   * screen.
+   */
+  async #play(run: () => RecordedRun | Promise<RecordedRun>): Promise<boolean> {
+    this.error.value = null;
+    this.isPlaying.value = true;
+    // Let the loading indicator render first, because the simulation blocks the page.
+    await new Promise((resolve) => setTimeout(resolve, renderDelayMs));
+    try {
+      this.stores.value = createRecordingStores(await run());
+      return true;
+    } catch (error) {
+      this.error.value = describeError(error);
+      return false;
+    } finally {
+      this.isPlaying.value = false;
+    }
+  }
+}
+
+/** Creates the UI state for viewing a recorded run, or for the page before one has been opened. */
+function createRecordingStores(recorded: RecordedRun | null): Stores {
+  const cluster = new RecordedCluster(recorded);
+  const stores = createStores({ cluster, room: null, connection: null }, signal(reducers));
+  stores.navigation.chosenView.value = 'cluster';
+  if (recorded === null) return stores;
+  stores.viewStore.past.finished.value = buildFinishedRun(recorded);
+  showFailure(stores);
+  return stores;
+}
+
+/** Returns the file contents stored in a history entry, or null if there are none. */
+function storedFile(state: unknown): string | null {
+  const isKept = typeof state === 'object' && state !== null && 'file' in state;
+  return isKept && typeof state.file === 'string' ? state.file : null;
+}
+
+/** Returns a localised message for an error that occurred while loading a run. */
+function describeError(error: unknown): string {
+  const text = recordingsText.peek();
+  if (error instanceof UnreadableRecordingError) return text.unreadable(error.problem);
+  if (error instanceof RangeError) return text.cannotPlay(error.message);
+  console.error(error);
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,18 @@
+import { TraceRecording } from '../cluster/state/view-state/recording.js';
+import { applyEventsToRunViews } from '../cluster/state/view-state/reduce-runs.js';
+import { getProtocolView } from '../protocols/registry.js';
+import type { TraceReducers } from './stores/view-store.js';
+
+/**
+ * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
+ * page has joined a room.
+ */
+export const reducers: TraceReducers = {
+  reduceRuns: (protocols, views, batch) =>
+    applyEventsToRunViews(
+      new Map([...protocols].map(([run, protocol]) => [run, getProtocolView(protocol).trace])),
+      views,
+      batch,
+    ),
+  newRecording: (protocol, run) => new TraceRecording(getProtocolView(protocol).trace, run),
+};

@@ -1,0 +1,328 @@
+import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
+import type { ComponentChildren } from 'preact';
+import type { SafetyReport } from '../../api/types.js';
+import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
+import { eventToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
+import { countPartlyDeliveredBroadcasts } from '../../protocols/common/broadcast/headline.js';
+import { describeInvariant } from '../../protocols/common/invariant-text.js';
+import { describeProblem } from '../../protocols/custom/problem.js';
+import { customText } from '../../protocols/custom/text.js';
+import { type Stores, useCluster, useStores } from '../stores/index.js';
+import { Button } from '../../ui/Button.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { Slot } from '../feature.js';
+import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
+import { getDisplayedSafetyReport } from './displayed-safety.js';
+import { safetyText } from './text.js';
+import './invariants.css';
+
+const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
+
+/**
+ * Lists the protocol's safety invariants and whether each holds. A violation comes with an explanation and
+ * links to the trace events that show it.
+ */
+export function InvariantsPanel() {
+  const { cluster, viewStore } = useStores();
+  const safety = getDisplayedSafetyReport({ viewStore });
+  const text = safetyText.value;
+  if (safety === null) return null;
+  const { paperInvariants } = getRunProtocol(cluster);
+  const inPaper = safety.invariants.filter(({ invariant }) => paperInvariants?.names.includes(invariant));
+  const others = safety.invariants.filter((invariant) => !inPaper.includes(invariant));
+  return (
+    <section class="panel safety" aria-label={text.title}>
+      <Head safety={safety} />
+      {safety.disabledRules.length > 0 && (
+        <p class="unsafe-run">{text.unsafe(safety.disabledRules.map((rule) => text.rules[rule]))}</p>
+      )}
+      <Slot name="aboveInvariants" />
+      {paperInvariants !== undefined && (
+        <>
+          <h3 class="invariant-heading">{text.paperInvariants(paperInvariants.figure)}</h3>
+          <InvariantList invariants={inPaper} safety={safety} />
+          <h3 class="invariant-heading">{text.otherInvariants}</h3>
+        </>
+      )}
+      <InvariantList invariants={others} safety={safety} />
+      <p class="muted">
+        {getProtocolKind(cluster) !== 'custom' && text.tolerance(safety.byzantineTolerated)}
+        {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
+      </p>
+    </section>
+  );
+}
+
+function InvariantList({
+  invariants,
+  safety,
+}: Pick<SafetyReport, 'invariants'> & { readonly safety: SafetyReport }) {
+  const cluster = useCluster();
+  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
+    invariants.filter(({ verdict }) => verdict === wanted);
+  return (
+    <ul class="invariant-list">
+      {invariantsWith('violated').map((result) => (
+        <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />
+      ))}
+      {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
+        <li key={result.invariant}>
+          <Verdict invariant={result} />
+          <p class="muted">{describeInvariant(getRunProtocolText(cluster).invariants, result).description}</p>
+        </li>
+      ))}
+      {getProtocolKind(cluster) === 'broadcast' && <BroadcastAgreement />}
+    </ul>
+  );
+}
+
+/** Shows whether every running node has delivered the messages that one of them has delivered. */
+function BroadcastAgreement() {
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
+  const text = safetyText.value.broadcastAgreement;
+  const showsRemark = getRunProtocol(cluster).isNeverRelayed === true;
+  const pending = countPartlyDeliveredBroadcasts(viewStore.panels.value.narration);
+  const verdict = pending === 0 ? 'holds' : 'unchecked';
+  return (
+    <li>
+      <span class={`verdict ${verdict}`}>
+        <span aria-hidden="true">{glyphs[verdict]}</span> <strong>{text.name}</strong> {text.status(pending)}
+      </span>
+      <p class="muted">
+        {text.description} {showsRemark && text.notGuaranteed(getRunProtocolText(cluster).name)}
+      </p>
+    </li>
+  );
+}
+
+function Head(props: { readonly safety: SafetyReport }) {
+  return (
+    <header>
+      <h2>{safetyText.value.title}</h2>
+      <p role="status">
+        <Summary {...props} />
+      </p>
+    </header>
+  );
+}
+
+function Summary({ safety }: { readonly safety: SafetyReport }) {
+  const cluster = useCluster();
+  const text = safetyText.value;
+  const { invariants, missing, reporters, excluded } = safety;
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
+  const isAlone = excluded.length > 0 && reporters < 2;
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
+  const unreported = invariants.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = violated > 0 ? 'violated' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
+  const summary =
+    violated > 0
+      ? text.someViolated(violated, invariants.length)
+      : isAlone
+        ? text.uncheckable
+        : missing > 0
+          ? text.incomplete(missing)
+          : unreported > 0
+            ? text.someHold(invariants.length - unreported, invariants.length)
+            : text.allHold(invariants.length);
+  return (
+    <span class={`verdict ${look}`}>
+      <span aria-hidden="true">{glyphs[look]}</span> {summary}
+      {/* A violated invariant shows this warning in its own line. */}
+      {violated === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
+    </span>
+  );
+}
+
+/** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
+function describeExceededTolerance(
+  { excluded, byzantineTolerated: tolerated }: SafetyReport,
+  cluster: Cluster,
+): string | null {
+  const { voters } = cluster.status.value;
+  if (excluded.length <= tolerated) return null;
+  return safetyText.value.tooMany(
+    excluded.length,
+    voters.length,
+    getRunProtocolText(cluster).name,
+    tolerated,
+  );
+}
+
+type InvariantProps = {
+  readonly invariant: InvariantVerdict;
+  readonly safety: SafetyReport;
+};
+
+function ViolatedInvariant(props: InvariantProps) {
+  const { invariant } = props;
+  // Every faulty program is listed. For other invariants, the first violation is enough.
+  const shown =
+    invariant.kind === 'node-rules'
+      ? invariant.violations.map((each) => ({ ...invariant, violations: [each], count: 1 }))
+      : [invariant];
+  return (
+    <li>
+      <Verdict invariant={props.invariant}>
+        <LikelyCause {...props} />
+      </Verdict>
+      {shown.map((each, i) => (
+        <Reasons key={i} invariant={each} />
+      ))}
+    </li>
+  );
+}
+
+function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
+  const text = safetyText.value;
+  const { verdict, description } = props.invariant;
+  const { name } = describeInvariant(getRunProtocolText(useCluster()).invariants, props.invariant);
+  return (
+    <span class={`verdict ${verdict}`}>
+      <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={description}>{name}</strong>{' '}
+      {text.verdicts[verdict]}
+      {props.children}
+    </span>
+  );
+}
+
+/** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
+function LikelyCause({ invariant, safety }: InvariantProps) {
+  const { cluster, roster } = useStores();
+  const text = safetyText.value;
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
+  if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
+  if (safety.disabledRules.length > 0) return <>: {text.ruleIsOff}</>;
+  if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
+  if (invariant.kind === 'output-safety' || invariant.kind === 'node-rules')
+    return <>: {customText.value.causes[invariant.kind]}</>;
+  const suspects = invariant.unless.map((id) => markUpNodeName(roster.nameOf(id)));
+  // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
+  // cause.
+  const { byzantineTolerated: tolerated } = safety;
+  const { voters } = cluster.status.value;
+  const why = tolerated === 0 ? text.eitherWay(suspects) : text.unless(suspects, tolerated, voters.length);
+  return <Sentence text={`: ${why}`} />;
+}
+
+function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
+  const stores = useStores();
+  const text = safetyText.value;
+  const [found] = invariant.violations;
+  if (found === undefined) return null;
+  const description = reasonOf(invariant, found, stores);
+  return (
+    <div class="reason">
+      <p>
+        <Sentence text={description} />
+        {invariant.count > 1 && <small> {text.andMore(invariant.count - 1)}</small>}
+      </p>
+      <div class="buttons">
+        {found.sides
+          .filter(({ event }, i) => event !== found.sides[i - 1]?.event)
+          .map(({ event }) => (
+            <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
+              {text.show(stores.roster.nameOf(event.node))}
+            </Button>
+          ))}
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
+ * explain.
+ */
+export function explainViolation(
+  invariant: InvariantVerdict,
+  safety: SafetyReport,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
+  const toleranceWarning = describeExceededTolerance(safety, stores.cluster);
+  return toleranceWarning === null ? describeFirstConflict(invariant, stores) : `${toleranceWarning}.`;
+}
+
+/**
+ * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
+ * there is none.
+ */
+export function describeFirstConflict(
+  invariant: InvariantVerdict,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
+  const [found] = invariant.violations;
+  return found === undefined ? '' : reasonOf(invariant, found, stores);
+}
+
+/** Describes one violation of an invariant, with the node names and numbers involved. */
+function reasonOf(
+  { kind }: InvariantVerdict,
+  { subject, sides, problem = {} }: TraceViolation,
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
+  const { reasons } = safetyText.value;
+  const name = (id: string): string => markUpNodeName(roster.nameOf(id));
+  if (kind === 'output-safety' || kind === 'node-rules')
+    return describeProblem(
+      problem,
+      cluster.status.value.voters.map((id) => roster.nameOf(id)),
+    ).why;
+  const [one, other] = sides;
+  if (one === undefined || other === undefined) return '';
+  const last = subject.split(' ').at(-1) ?? '';
+  const [index = '', term = ''] = subject.split(' ');
+  const speakers = sides.map(({ nodes }) => nodes.map(name));
+  const [first = [], second = []] = speakers;
+  const me = name(one.event.node);
+  const { epoch } = getRunProtocolText(cluster).wording;
+  switch (kind) {
+    case 'leads':
+      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'votes':
+      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'fresh-reads':
+      return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
+    case 'one-value':
+      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
+    case 'applied':
+      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
+      return reasons.applied(last, first, second);
+    case 'prepared':
+      return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
+    case 'append-only':
+      return reasons.removed(me, index, term);
+    case 'log-matching':
+      return reasons.mismatch(me, name(other.event.node), index, term);
+    case 'leader-complete':
+      return reasons.incomplete(me, name(other.event.node), index, term);
+    case 'executed-once':
+      return reasons.executedTwice(name(last), one.value, other.value);
+    case 'in-order':
+      return reasons.inOrder(me, other.value, one.value);
+    case 'epoch-monotonic':
+      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
+    case 'delivered-once':
+      return reasons.twice(me, last);
+    case 'same-content':
+      return reasons.content(first, second);
+    case 'fifo':
+      return reasons.fifo(me, other.value, one.value);
+  }
+}
+
+/** Shows the messages and events that led up to a reported event. */
+function jump(
+  { viewStore, navigation, timeline }: Stores<'viewStore' | 'navigation' | 'timeline'>,
+  event: TraceViolation['sides'][number]['event'],
+  description: string,
+): void {
+  const { clock, run } = viewStore.panels.peek();
+  if (run === null) return;
+  const atMs = localToClusterTime(clock, eventToLocalTime(clock, event.node, event.wallMs));
+  timeline.jumpedTo.value = { run, node: event.node, atMs, description };
+  navigation.showPanel('messages');
+  viewStore.requestRedraw();
+}

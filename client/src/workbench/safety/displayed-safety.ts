@@ -1,0 +1,95 @@
+import type { InvariantVerdict } from '@quorate/shared/check';
+import type { EquivocationEvidence as EvidencePiece, SafetyReport } from '../../api/types.js';
+import { getAccusedNodes } from '../../cluster/state/faults/evidence.js';
+import { eventToLocalTime } from '../../cluster/state/view-state/clock.js';
+import { getSafetyReportAtTime } from '../../cluster/state/view-state/safety-at-time.js';
+import { listAgreementViolations } from '../../room/monitor/agreement.js';
+import type { Stores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
+import { safetyText } from './text.js';
+
+/** Returns the status of the invariants as of the displayed time. */
+export function getDisplayedSafetyReport({ viewStore }: Stores<'viewStore'>): SafetyReport | null {
+  const safety = viewStore.safety.value;
+  const past = viewStore.past.shown.value;
+  if (safety === null || past === null) return safety;
+  return getSafetyReportAtTime(safety, past.view.clock, past.localMs);
+}
+
+/**
+ * An invariant violation in which nodes have decided different values. Nothing later in the run can undo it.
+ */
+export type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
+
+/** Returns the agreement violation that had occurred by the displayed time, or null. */
+export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>): AgreementViolation | null {
+  const safety = getDisplayedSafetyReport(stores);
+  const violated = listAgreementViolations(safety);
+  // Conflicting prepared certificates identify the requests. The other invariants only compare digests of
+  // state.
+  const invariant = violated.find(({ kind }) => kind === 'prepared') ?? violated[0];
+  return safety === null || invariant === undefined ? null : { invariant, safety };
+}
+
+/** Returns whether the host's tab has announced that agreement is violated in the displayed run. */
+export function isViolationAnnounced({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
+  return getRoomInfo(room)?.violatedRuns.some((run) => run === cluster.status.value.run) ?? false;
+}
+
+/**
+ * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
+ */
+export function getAccusedNodesAtDisplayedTime({
+  cluster,
+  viewStore,
+}: Stores<'cluster' | 'viewStore'>): ReturnType<typeof getAccusedNodes> {
+  const { run } = cluster.status.value;
+  const past = viewStore.past.shown.value;
+  const isThen = (each: EvidencePiece): boolean =>
+    past === null || eventToLocalTime(past.view.clock, finderOf(each), each.atMs) <= past.localMs;
+  return getAccusedNodes(cluster.evidence.value.filter((each) => each.run === run && isThen(each)));
+}
+
+/**
+ * Returns the time at which the most recently accused node was first shown to be Byzantine, on the clock of
+ * `Cluster.nowMs`. Returns null if there is no evidence against any node.
+ */
+export function findLatestAccusationMs(stores: Stores<'cluster' | 'viewStore'>): number | null {
+  const { cluster, viewStore } = stores;
+  const { clock } = viewStore.panels.value;
+  const evidence = cluster.evidence.value.filter(({ run }) => run === cluster.status.value.run);
+  const accusedAtMs = getAccusedNodesAtDisplayedTime(stores).nodes.map((node) =>
+    Math.min(
+      ...evidence.flatMap((each) =>
+        each.sender === node ? eventToLocalTime(clock, finderOf(each), each.atMs) : [],
+      ),
+    ),
+  );
+  return accusedAtMs.length === 0 ? null : Math.max(...accusedAtMs);
+}
+
+/**
+ * Returns the node that detected the two conflicting messages. The evidence's timestamp is on that node's
+ * clock.
+ */
+function finderOf(evidence: EvidencePiece): string {
+  return evidence.kind === 'signed' ? evidence.foundBy : evidence.claims[1].reportedBy;
+}
+
+/**
+ * Returns a sentence about the nodes that are accused of equivocation. It omits their names while their
+ * identity is secret.
+ */
+export function describeAccusedNodes(stores: Stores<'cluster' | 'viewStore' | 'roster'>): {
+  readonly description: string;
+  readonly isRevealed: boolean;
+} {
+  const { cluster, roster } = stores;
+  const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
+  const byzantineNodes = cluster.byzantineNodes.value;
+  const isRevealed = nodes.every((id) =>
+    byzantineNodes.some(({ node, revealed }) => revealed && node === id),
+  );
+  const names = isRevealed ? nodes.map((id) => roster.nameOf(id)) : null;
+  return { description: safetyText.value.accused[kind](names, nodes.length), isRevealed };
+}

@@ -1,0 +1,213 @@
+import { type Signal, signal } from '@preact/signals';
+import { formatCommandText } from '@quorate/shared/store';
+import { QuorateError } from '../../api/error.js';
+import type { ChosenValue, ClientApi, Command, CommandResult, QuorateErrorCode } from '../../api/types.js';
+import {
+  type Cluster,
+  canControl,
+  getProtocolKind,
+  isRunActive,
+  requireControl,
+} from '../../cluster/cluster.js';
+import type { RoomSignals } from '../../room/index.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { language } from '../../ui/text/language.js';
+import { getTabs, isSpectator } from './room.js';
+import type { Roster } from './roster.js';
+import { onRunChange } from './run-change.js';
+import { errorsText, groupText } from './text.js';
+import type { ViewStore } from './view-store.js';
+
+/** A command submitted from this tab, with its outcome. */
+export type SentCommand = {
+  readonly key: number;
+  readonly text: string;
+  /** When it was submitted or got its outcome, on the clock of `Cluster.nowMs`. */
+  readonly changedMs: number;
+  readonly outcome:
+    | { readonly type: 'waiting' }
+    | { readonly type: 'result'; readonly result: CommandResult }
+    | { readonly type: 'error'; readonly message: string };
+};
+
+/** The last message that this tab broadcast or proposed, with its outcome. */
+export type SentMessage = {
+  readonly text: string;
+  /** When it was submitted or got its outcome, on the clock of `Cluster.nowMs`. */
+  readonly changedMs: number;
+  readonly outcome:
+    | { readonly type: 'waiting' }
+    | { readonly type: 'sent' }
+    | { readonly type: 'chosen'; readonly choice: ChosenValue }
+    | { readonly type: 'error'; readonly message: string };
+};
+
+const maxSentCommands = 5;
+
+/** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
+export class CommandStore {
+  readonly sent: Signal<readonly SentCommand[]> = signal([]);
+  /** The error from the last user action. The next action clears it. */
+  readonly actionError: Signal<string | null> = signal(null);
+  readonly #cluster: Cluster;
+  readonly #room: RoomSignals | null;
+  readonly #viewStore: ViewStore;
+  readonly #roster: Roster;
+  readonly #lastMessage: Signal<SentMessage | null> = signal(null);
+  #cancelScript: (() => void) | null = null;
+  #lastKey = 0;
+
+  constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore, roster: Roster) {
+    this.#cluster = cluster;
+    this.#room = room;
+    this.#viewStore = viewStore;
+    this.#roster = roster;
+    onRunChange(
+      () => cluster.status.value.run,
+      () => {
+        this.sent.value = [];
+        this.#lastMessage.value = null;
+        this.actionError.value = null;
+      },
+    );
+  }
+
+  /** The last message submitted from this tab and its outcome. Null while the user is viewing the past. */
+  get visibleLastMessage(): SentMessage | null {
+    return this.#viewStore.past.shown.value === null ? this.#lastMessage.value : null;
+  }
+
+  /** Returns the client API of the user's own node. Throws if the user has no node. */
+  client(): ClientApi {
+    const { self } = this.#roster;
+    const client = self === undefined ? null : requireControl(this.#cluster).clientOf(self.id);
+    if (client === null) throw new QuorateError('watching', 'This page has no node of its own.');
+    return client;
+  }
+
+  /** Runs a user action and displays any error in the UI's language. */
+  act(action: () => Promise<unknown>): void {
+    this.actionError.value = null;
+    this.actInBackground(action);
+  }
+
+  /**
+   * Runs an action that the user did not start and displays any error. It does not clear an earlier error.
+   */
+  actInBackground(action: () => Promise<unknown>): void {
+    // The async wrapper turns a synchronous throw into a rejection.
+    (async () => action())().catch((error: unknown) => {
+      this.actionError.value = formatErrorMessage(error);
+    });
+  }
+
+  /** Cancels the script that is injecting a fault, if any. `cancel` cancels the one that takes its place. */
+  setScript(cancel: (() => void) | null): void {
+    this.#cancelScript?.();
+    this.#cancelScript = cancel;
+  }
+
+  /** Submits a command through a client, by default that of the user's own node. */
+  submit(command: Command, client?: ClientApi): void {
+    this.#lastKey += 1;
+    const key = this.#lastKey;
+    const settle = (outcome: SentCommand['outcome']): void => {
+      this.sent.value = this.sent.value.map((sent) =>
+        sent.key === key ? { ...sent, outcome, changedMs: this.#cluster.nowMs() } : sent,
+      );
+    };
+    const first: SentCommand = {
+      key,
+      text: formatCommandText(command),
+      outcome: { type: 'waiting' },
+      changedMs: this.#cluster.nowMs(),
+    };
+    this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
+    (async () => (client ?? this.client()).submit(command))().then(
+      (result) => {
+        settle({ type: 'result', result });
+      },
+      (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
+    );
+  }
+
+  /** Broadcasts a message, or proposes it if the protocol chooses a single value. */
+  sendMessage(text: string): void {
+    const first: SentMessage = { text, outcome: { type: 'waiting' }, changedMs: this.#cluster.nowMs() };
+    const settle = (outcome: SentMessage['outcome']): void => {
+      // Ignore the outcome if another message has been sent or another run has started since.
+      if (this.#lastMessage.value === first)
+        this.#lastMessage.value = { text, outcome, changedMs: this.#cluster.nowMs() };
+    };
+    this.#lastMessage.value = first;
+    this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
+      settle({ type: 'error', message: formatErrorMessage(error) }),
+    );
+  }
+
+  /** Under ZAB, a node submits a value by writing it to a znode of its own. Returns null for any other protocol. */
+  toZnodeWrite(node: string, value: string): Command | null {
+    if (this.#cluster.status.value.protocol !== 'zab') return null;
+    const name = this.#roster.nameOf(node).replace(/[^\p{L}\p{N}]/gu, '') || node;
+    return { op: 'put', path: `/menu/${name}`, value };
+  }
+
+  /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
+  hostOnlyReason(): string | null {
+    if (canControl(this.#cluster)) return null;
+    const host = getTabs(this.#room).find((tab) => tab.host);
+    return host === undefined ? errorsText.value['not-host'] : commonText.value.onlyHost(host.name);
+  }
+
+  /** Returns why the cluster controls are disabled, or null if they are enabled. */
+  controlsDisabledReason(): string | null {
+    return this.historyDisabledReason() ?? this.hostOnlyReason();
+  }
+
+  /** Returns why controls are disabled while an earlier time is displayed, or null if the view is live. */
+  historyDisabledReason(): string | null {
+    return this.#viewStore.past.shown.value === null ? null : commonText.value.isPast;
+  }
+
+  /** Returns why this tab cannot submit commands, or null if it can. */
+  sendDisabledReason(): string | null {
+    const text = commonText.value;
+    const historyDisabledReason = this.historyDisabledReason();
+    if (historyDisabledReason !== null) return historyDisabledReason;
+    if (isSpectator(this.#room)) return text.notWatching;
+    if (!isRunActive(this.#cluster)) return text.notRunning;
+    const { isMember, running } = this.#cluster.status.value;
+    if (isMember) return running ? null : text.crashed;
+    return groupText.value.onlyWatches;
+  }
+
+  async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
+    const kind = getProtocolKind(this.#cluster);
+    if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
+    const write = this.toZnodeWrite(this.#roster.self?.id ?? '', text);
+    await (write === null ? this.client().broadcast(text) : this.client().submit(write));
+    return { type: 'sent' };
+  }
+}
+
+/**
+ * Matches a suggested API call, such as `: quorate.start()`, at the end of an error message. The UI strips
+ * it, because its users press buttons instead of calling the API.
+ */
+const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
+
+/**
+ * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
+ * more specific than the text for its code.
+ */
+export function formatErrorMessage(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
+  const known: string | undefined = isCode(code) ? errorsText.peek()[code] : undefined;
+  if (known === undefined) return message;
+  return language.peek() === 'en' && message !== '' ? message.replace(apiCallHint, '') : known;
+}
+
+function isCode(code: string): code is QuorateErrorCode {
+  return Object.hasOwn(errorsText.peek(), code);
+}

@@ -1,0 +1,96 @@
+import type { ReadonlySignal } from '@preact/signals';
+import { QuorateError } from '../../api/error.js';
+import type { QuorateErrorCode } from '../../api/types.js';
+import type { NodeFailure } from '../../node/index.js';
+
+/**
+ * A room and the user name under which this browser joined it earlier. It is stored so that the user can
+ * rejoin.
+ */
+export type StoredIdentity = {
+  readonly room: string;
+  readonly name: string;
+  readonly lastUsedMs: number;
+  /** True if another tab of this browser is using the name. Absent if that cannot be determined. */
+  readonly held?: boolean;
+};
+
+/** An error to show to the user. `code` selects the translated message. */
+export type RoomError = {
+  readonly code: QuorateErrorCode;
+  readonly message: string;
+  /** When the reported event happened, in ms since the Unix epoch, if the message should show it. */
+  readonly atMs?: number | null;
+};
+
+/**
+ * A non-fatal warning for the user, such as that the browser cannot connect to any peer or that another tab
+ * runs a different version.
+ */
+export type RoomNotice =
+  | 'server-upgraded'
+  | 'load-failed'
+  | 'no-links'
+  | 'not-persisted'
+  | 'room-discarded'
+  | 'mixed-versions'
+  | 'packet-too-large';
+
+/** Opens, joins and leaves a room that other devices can join, and reports what goes wrong. */
+export interface RoomConnection {
+  readonly page: ReadonlySignal<'home' | 'joining' | 'room' | 'error'>;
+  readonly problem: ReadonlySignal<RoomError | null>;
+  /** A warning to show at the top of the page while in a room. */
+  readonly notice: ReadonlySignal<RoomNotice | null>;
+  /**
+   * The failure that stopped this tab's node, or null. Absent on pages that run no real node, such as a
+   * simulation.
+   */
+  readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
+  /** A description of what this tab is waiting for while it joins a room, or null if it is not waiting. */
+  readonly progress: ReadonlySignal<string | null>;
+  /** Why this tab cannot join yet. It joins automatically once that changes. */
+  readonly obstacle: ReadonlySignal<JoinObstacle | null>;
+  /**
+   * The room named in the page's URL, with the host's key if the link includes it. Null if the URL names no
+   * room.
+   */
+  readonly invitedTo: { readonly room: string; readonly key: string | null } | null;
+  /**
+   * When this tab was last in the room that it has reopened and found empty, as Unix time in ms. Null unless
+   * the user is being asked whether to continue that room.
+   */
+  readonly reopened: ReadonlySignal<number | null>;
+  /**
+   * The URLs at which other devices can load the page, best first, such as `http://192.168.1.20:3000` or
+   * `https://school.example/quorate/`.
+   */
+  readonly addresses: ReadonlySignal<readonly string[]>;
+  /**
+   * Selects which of the server's URLs is shown in invitations, in this tab and in the browser's other tabs.
+   */
+  chooseAddress?(address: string): void;
+  storedIdentities(): Promise<readonly StoredIdentity[]>;
+  host(name: string): Promise<void>;
+  /**
+   * Joins a room. `key` is the prefix of the host's id from an invitation link, or null if only the room code
+   * is known.
+   */
+  join(code: string, name: string, key: string | null): Promise<void>;
+  watch(code: string, key: string | null): Promise<void>;
+  /** Continues with the old room after the user has reopened it and found it empty. */
+  continueRoom(): void;
+  /** Leaves the empty room that the user has reopened, and opens a new room under the same user name. */
+  openNew(): Promise<void>;
+  leave(): Promise<void>;
+  /** Discards this tab's identity and disk, and joins the room again under the same name. */
+  joinAsNewNode?(): Promise<void>;
+}
+
+/** Returns the connection. Throws on a standalone page, which has none. */
+export function requireConnection(connection: RoomConnection | null): RoomConnection {
+  if (connection === null) throw new QuorateError('no-server', 'This page cannot join a room.');
+  return connection;
+}
+
+export type JoinObstacle = 'unreachable' | 'room-locked' | 'host-away' | 'other-host';

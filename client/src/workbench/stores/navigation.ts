@@ -1,0 +1,75 @@
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { type Cluster, isRunActive } from '../../cluster/cluster.js';
+import { loadPreference, savePreference } from '../../preferences.js';
+import type { RoomSignals } from '../../room/index.js';
+import { getCurrentGroup, getRoomInfo, isSpectator } from './room.js';
+
+/** The names of the main screens inside a room. */
+export type ViewName = 'lobby' | 'cluster';
+
+/** One group's screen, or the comparison of the groups' results for one question. Both are numbered from 1. */
+export type GroupPage = { readonly name: 'group' | 'results' | 'answer'; readonly number: number };
+
+const panelKey = 'quorate.panel';
+/** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
+const screenInHash = /^[^~]*/;
+
+/** Which screen, panel and dialog the page shows. The screen is kept in the URL hash. */
+export class NavigationStore {
+  /**
+   * The view that the user selected. If null, the lobby is shown until a run starts, and then the cluster
+   * view.
+   */
+  readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
+  /** The page that replaces the overview of all groups, or null. */
+  readonly groupPage: Signal<GroupPage | null> = signal(null);
+  /** The name of the open dialog, or null. */
+  readonly overlay: Signal<string | null> = signal(null);
+  /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */
+  readonly panel: Signal<string | null> = signal(loadPreference(panelKey));
+  /** Whether the user has switched this tab to the projector view. */
+  readonly isProjectorMode: Signal<boolean> = signal(false);
+  readonly view: ReadonlySignal<ViewName>;
+  readonly #room: RoomSignals | null;
+
+  constructor(cluster: Cluster, room: RoomSignals | null) {
+    this.#room = room;
+    this.view = computed(() => {
+      const group = getCurrentGroup(room);
+      if (group === null && getRoomInfo(room)?.groupWork && !isRunActive(cluster)) return 'lobby';
+      // The lobby controls the whole room, so a group has none.
+      const chosen = group !== null && this.chosenView.value === 'lobby' ? null : this.chosenView.value;
+      return chosen ?? (isRunActive(cluster) ? 'cluster' : 'lobby');
+    });
+  }
+
+  /** Whether this page is a projector view, which shows no secrets and no controls. */
+  get isProjector(): boolean {
+    return isSpectator(this.#room) || this.isProjectorMode.value;
+  }
+
+  show(view: ViewName): void {
+    this.chosenView.value = view;
+    history.replaceState(history.state, '', location.hash.replace(screenInHash, `#${view}`));
+  }
+
+  /** Selects the panel beside the cluster diagram, and persists the choice. */
+  showPanel(panel: string): void {
+    this.panel.value = panel;
+    savePreference(panelKey, panel);
+  }
+
+  /** Opens a dialog, or closes it if it is already open. */
+  toggleOverlay(name: string): void {
+    this.overlay.value = this.overlay.value === name ? null : name;
+  }
+}
+
+function screenHash(): string {
+  return screenInHash.exec(location.hash)?.[0] ?? '';
+}
+
+function viewOfHash(): ViewName | null {
+  const hash = screenHash().slice(1);
+  return hash === 'lobby' || hash === 'cluster' ? hash : null;
+}

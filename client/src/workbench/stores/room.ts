@@ -1,0 +1,114 @@
+import { QuorateError } from '../../api/error.js';
+import type {
+  CurrentGroup,
+  GroupAssignment,
+  GroupInfo,
+  LessonInfo,
+  RoomInfo,
+  SuggestedCommandValues,
+  TabInfo,
+} from '../../api/types.js';
+import type { RoomSignals } from '../../room/index.js';
+import { commonText } from '../../ui/text/common.text.js';
+
+/* Queries about the room. Each also accepts null, so that a view works on a page that has no room. */
+
+type OptionalRoom = RoomSignals | null;
+
+const none: readonly never[] = [];
+
+/** Returns the room. Throws if the page has none. */
+export function requireRoom(room: OptionalRoom): RoomSignals {
+  if (room === null) throw new QuorateError('not-in-room', 'This page has no room.');
+  return room;
+}
+
+/** Returns the room's state, or null if there is no room or this tab has not joined it yet. */
+export function getRoomInfo(room: OptionalRoom): RoomInfo | null {
+  return room?.info.value ?? null;
+}
+
+export function getTabs(room: OptionalRoom): readonly TabInfo[] {
+  return getRoomInfo(room)?.tabs ?? none;
+}
+
+/** Returns the groups of tabs that each run their own cluster. Empty if the room forms one cluster. */
+export function getGroups(room: OptionalRoom): readonly GroupInfo[] {
+  return room?.groups.value ?? none;
+}
+
+/** Returns the group that this tab's node belongs to, if any. */
+export function getOwnGroup(room: OptionalRoom): GroupInfo | undefined {
+  return getGroups(room).find((group) => group.own);
+}
+
+/** Returns the group that this tab works in or has opened. */
+export function getCurrentGroup(room: OptionalRoom): CurrentGroup | null {
+  return getRoomInfo(room)?.group ?? null;
+}
+
+/** Returns the activity that the groups are working on. */
+export function getAssignment(room: OptionalRoom): GroupAssignment | null {
+  return getRoomInfo(room)?.groupWork?.assignment ?? null;
+}
+
+/** Returns the lesson that the room is being taught, or null if there is none. */
+export function getRoomLesson(room: OptionalRoom): LessonInfo | null {
+  return getRoomInfo(room)?.lesson ?? null;
+}
+
+/** Returns whether this tab displays a lesson or a lab, either the room's or a group's. */
+export function showsLessonOrLab(room: OptionalRoom): boolean {
+  return (getRoomLesson(room) ?? getCurrentGroup(room)?.lesson ?? getGroupLabId(room)) !== null;
+}
+
+/** Returns the id of the lab that the displayed group is working on, or null if there is none. */
+export function getGroupLabId(room: OptionalRoom): string | null {
+  const info = getRoomInfo(room);
+  const activity = info?.group && info.groupWork?.assignment?.activity;
+  return activity?.kind === 'lab' ? activity.id : null;
+}
+
+export function getHostName(room: OptionalRoom): string {
+  return getTabs(room).find((tab) => tab.host)?.name ?? commonText.value.theHost;
+}
+
+export function isHost(room: OptionalRoom): boolean {
+  return getRoomInfo(room)?.host === true;
+}
+
+/** Whether this tab only watches the room and runs no node. */
+export function isSpectator(room: OptionalRoom): boolean {
+  return room?.isSpectator.value === true;
+}
+
+/** Whether this tab may rename and remove tabs and change the students' permissions. */
+export function canManageRoom(room: OptionalRoom): boolean {
+  return isHost(room) || getRoomInfo(room)?.coHost === true;
+}
+
+/** Whether this tab may submit commands through other nodes. */
+export function canActAsAnyNode(room: OptionalRoom): boolean {
+  return room === null || canManageRoom(room) || getCurrentGroup(room)?.own === true;
+}
+
+/** Whether this tab is a teacher's. The host of a study group manages the room, but is an ordinary member. */
+export function isTeacher(room: OptionalRoom): boolean {
+  return canManageRoom(room) && getRoomInfo(room)?.group?.own !== true;
+}
+
+/** Returns the preset messages that users can submit with one press. */
+export function getPresets(room: OptionalRoom): SuggestedCommandValues {
+  return getRoomInfo(room)?.presets ?? commonText.value.defaultPresets;
+}
+
+/** Whether the user may type their own messages and commands instead of choosing presets. */
+export function canTypeFreely(room: OptionalRoom): boolean {
+  return room === null || getPresets(room).allowFreeText || canManageRoom(room);
+}
+
+/** Returns whether the room is a single group that includes the host, and so needs no group number. */
+export function isStudyGroup(room: RoomSignals | null): boolean {
+  const work = getRoomInfo(room)?.groupWork;
+  return work?.includesHost === true && work.groups.length <= 1;
+}

@@ -1,0 +1,70 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import { isNodeUp } from '../../api/availability.js';
+import type { NodeInfo } from '../../api/types.js';
+import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
+import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
+import { abbreviateNames } from '../../ui/abbreviate.js';
+import { commonText } from '../../ui/text/common.text.js';
+import type { ViewStore } from './view-store.js';
+
+/** A simulated node's id is short enough to serve as its name, whereas a tab's is a hash. */
+const maxReadableIdLength = 6;
+
+/** Lists the cluster's nodes for display: their order, their short names and which one is the user's. */
+export class Roster {
+  /** The ids of the displayed run's nodes in ring order, voters first. */
+  readonly nodes: ReadonlySignal<readonly string[]>;
+  readonly #cluster: Cluster;
+  readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
+
+  constructor(cluster: Cluster, viewStore: ViewStore) {
+    this.#cluster = cluster;
+    this.#names = computed(() => {
+      const short = abbreviateNames(this.tabs.map(tabName));
+      return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
+    });
+    this.nodes = computed(() => {
+      const { voters, incoming, learners } = cluster.status.value;
+      const seen = [...viewStore.panels.value.nodes.keys()].sort();
+      if (voters.length === 0) return seen;
+      // Non-voters also take part in a broadcast and learn a chosen value.
+      if (['broadcast', 'decision'].includes(getProtocolKind(cluster)))
+        return [...new Set([...voters, ...seen])];
+      return [...new Set([...voters, ...incoming, ...learners])];
+    });
+  }
+
+  /** Every real or simulated tab, whether or not its node takes part in the run. */
+  get tabs(): readonly NodeInfo[] {
+    return this.#cluster.nodes.value;
+  }
+
+  get self(): NodeInfo | undefined {
+    return this.tabs.find((tab) => tab.self);
+  }
+
+  /**
+   * The ids of the nodes that submit commands to the cluster without being one of its servers.
+   */
+  get clients(): readonly string[] {
+    return getEligibleVoterTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
+  }
+
+  tab(id: string): NodeInfo | undefined {
+    return this.tabs.find((tab) => tab.id === id);
+  }
+
+  isUp(id: string): boolean {
+    return this.tabs.some((tab) => tab.id === id && isNodeUp(tab));
+  }
+
+  /** Returns the shortest form of a node's name that is unique in the cluster, or a placeholder until it is known. */
+  nameOf(id: string): string {
+    return this.#names.value.get(id) ?? (id.length > maxReadableIdLength ? '…' : id);
+  }
+}
+
+/** Returns a tab's display name. Spectators have no name and get a generic label. */
+export function tabName(tab: NodeInfo): string {
+  return tab.watching ? commonText.value.watcher : tab.name;
+}

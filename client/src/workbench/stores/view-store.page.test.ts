@@ -1,0 +1,242 @@
+import { signal } from '@preact/signals';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { createLargeEvent } from '../../../testing/api/large-event.js';
+import { fakeTabInfo } from '../../../testing/api/tab.js';
+import type { NodeInfo } from '../../api/types.js';
+import { wallNowMs } from '../../browser/wall-clock.js';
+import type { Cluster } from '../../cluster/cluster.js';
+import { reducers } from '../reducers.js';
+import { ErrorGuard } from '../../ui/platform/error-guard.js';
+import type { TraceReducers } from './view-store.js';
+import { type RenderFrame, ViewStore } from './view-store.js';
+
+const envelope = {
+  node: 'n1',
+  incarnation: 1,
+  count: 1,
+  run: 'r',
+  instance: 'server',
+  clock: 1,
+  atMs: 1,
+  wallMs: 1,
+};
+const good: TraceEvent = { ...envelope, seq: 1, type: 'started', recovered: false };
+/** An event that the schema would reject, which stands in for the result of a bug. */
+const broken = {
+  ...envelope,
+  seq: 2,
+  type: 'state',
+  observation: null,
+  timers: null,
+} as unknown as TraceEvent;
+
+let frames: (() => void)[] = [];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  frames = [];
+  vi.stubGlobal('requestAnimationFrame', (run: () => void) => frames.push(run));
+  return () => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  };
+});
+
+/** Resolves in a later task of the event loop, even with fake timers. */
+const nextTask = (): Promise<void> =>
+  new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port2.onmessage = () => {
+      port2.close();
+      resolve();
+    };
+    port1.postMessage(null);
+  });
+
+/** Creates a store whose animation frames the test triggers one at a time. */
+function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
+  const reported: unknown[] = [];
+  let emit: (events: readonly TraceEvent[]) => void = () => undefined;
+  const nodes = signal<readonly NodeInfo[]>([]);
+  const status = signal({ run: 'r', protocol: 'raft' } as Cluster['status']['value']);
+  const cluster = {
+    nodes,
+    status,
+    faults: signal([]),
+    nowMs: wallNowMs,
+    readStatus: () => status.value,
+    onTrace: (listener: typeof emit) => {
+      emit = listener;
+      return () => undefined;
+    },
+  };
+  const store = new ViewStore(
+    cluster as unknown as Cluster,
+    loaded,
+    new ErrorGuard((cause) => reported.push(cause)),
+  );
+  const draw = async (): Promise<void> => {
+    vi.advanceTimersByTime(1_000);
+    for (const run of frames.splice(0)) run();
+    // The end of a frame is signalled by a posted message, which arrives within two tasks.
+    for (let i = 0; i < 2; i += 1) await nextTask();
+  };
+  const selectRun = (run: string): void => {
+    status.value = { ...status.value, run };
+  };
+  return { store, nodes, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
+}
+
+test('reports only the first error of a drawing callback that throws in every frame', async () => {
+  const { store, reported, draw } = makeStore();
+  const failure = new Error('simulated painter failure');
+  store.onFrame(() => {
+    throw failure;
+  });
+  const painted: RenderFrame[] = [];
+  store.onFrame((frame) => painted.push(frame));
+  for (let i = 0; i < 3; i += 1) await draw();
+  expect(painted).toHaveLength(3);
+  expect(reported).toEqual([failure]);
+});
+
+test('reports a drawing callback’s error again if the callback has succeeded since its last failure', async () => {
+  const { store, reported, draw } = makeStore();
+  let frame = 0;
+  store.onFrame(() => {
+    frame += 1;
+    if (frame !== 2) throw new Error(`frame ${frame}`);
+  });
+  for (let i = 0; i < 3; i += 1) await draw();
+  expect(reported).toEqual([new Error('frame 1'), new Error('frame 3')]);
+});
+
+test('drops a batch of trace events that makes the reducer throw, and still shows later batches', async () => {
+  const { store, reported, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
+  store.onFrame((frame) => painted.push(frame));
+  emit(broken);
+  await draw();
+  emit(good);
+  await draw();
+  expect(reported).toHaveLength(1);
+  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
+});
+
+test('queues events until the reducers have loaded and then shows them', async () => {
+  const loaded = signal<TraceReducers | null>(null);
+  const { store, draw, emit } = makeStore(loaded);
+  emit(good);
+  await draw();
+  expect(store.now.value.nodes.size).toBe(0);
+  loaded.value = reducers;
+  await draw();
+  expect(store.now.value.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
+});
+
+test('shows a node as crashed after its tab is removed from the room', async () => {
+  const { store, nodes, draw, emit } = makeStore();
+  const withTabs = (...ids: string[]) => ids.map((id) => fakeTabInfo(id));
+  nodes.value = withTabs('n1', 'n2');
+  emit(good, { ...good, node: 'n2' });
+  await draw();
+  nodes.value = withTabs('n2');
+  store.requestRedraw();
+  await draw();
+  expect([...store.panels.value.nodes.values()]).toMatchObject([
+    { nodeState: 'crashed' },
+    { nodeState: 'running' },
+  ]);
+});
+
+test('shows the current state of another run as soon as it is selected', async () => {
+  const { store, draw, emit, selectRun } = makeStore();
+  emit(good, { ...good, node: 'n2', run: 'other' });
+  await draw();
+  expect([...store.panels.value.nodes.keys()]).toEqual(['n1']);
+  expect(frames).toEqual([]);
+  selectRun('other');
+  await draw();
+  expect([...store.panels.value.nodes.keys()]).toEqual(['n2']);
+  emit({ ...good, node: 'n3', run: 'other' });
+  await draw();
+  expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
+});
+
+test('delays the next frame after a slow one at real-time speed, but not in slow motion', async () => {
+  for (const [speed, rests] of [
+    [1, true],
+    [0.01, false],
+  ] as const) {
+    const { store, draw, emit } = makeStore();
+    let isSlow = false;
+    store.onFrame(() => {
+      if (isSlow) vi.advanceTimersByTime(100);
+    });
+    emit(good, { ...good, seq: 2, type: 'speed', speed, paused: false } as TraceEvent);
+    await draw();
+    isSlow = true;
+    await draw();
+    vi.advanceTimersByTime(50);
+    expect(frames).toHaveLength(rests ? 0 : 1);
+    vi.advanceTimersByTime(500);
+    expect(frames).toHaveLength(1);
+    frames = [];
+  }
+});
+
+test('draws a single frame for several redraw requests, and stops drawing while the run is paused', async () => {
+  const { store, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
+  store.onFrame((frame) => painted.push(frame));
+  for (let i = 0; i < 8; i += 1) {
+    emit({ ...good, seq: i + 1 });
+    store.requestRedraw();
+    emit({ ...good, seq: i + 1, node: 'n2' });
+    await draw();
+  }
+  expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
+  expect(painted).toHaveLength(8);
+  emit({ ...good, seq: 9, type: 'speed', speed: 1, paused: true } as TraceEvent);
+  // Let the last markers fade.
+  for (let i = 0; i < 8; i += 1) await draw();
+  const still = painted.length;
+  for (let i = 0; i < 8; i += 1) await draw();
+  expect(painted).toHaveLength(still);
+  store.requestRedraw();
+  for (let i = 0; i < 8; i += 1) await draw();
+  expect(painted).toHaveLength(still + 1);
+});
+
+test('processes queued trace events without waiting for an animation frame if they are very large', () => {
+  const reduceRuns = vi.fn(reducers.reduceRuns);
+  const { emit } = makeStore(signal<TraceReducers | null>({ ...reducers, reduceRuns }));
+  emit(...new Array<TraceEvent>(20).fill(createLargeEvent('r')));
+  emit(good);
+  expect(reduceRuns).toHaveBeenCalledOnce();
+});
+
+test('dates a crash by the trace if the page has never seen the node running', async () => {
+  const { store, nodes, draw, emit } = makeStore();
+  emit(good, { ...good, node: 'n2' });
+  await draw();
+  const lastEventMs = wallNowMs();
+  nodes.value = [{ ...fakeTabInfo('n1'), nodeState: 'crashed' }, fakeTabInfo('n2')];
+  store.requestRedraw();
+  await draw();
+  expect(store.now.value.narration.events).toMatchObject([
+    { kind: 'crashed', seenMs: expect.closeTo(lastEventMs, -2) },
+  ]);
+});
+
+test('draws for a new callback without waiting for a postponed frame', async () => {
+  const { store, draw, emit } = makeStore();
+  await draw();
+  emit({ ...envelope, seq: 1, type: 'gap', missing: 1, reports: 0 });
+  expect(frames).toHaveLength(0);
+  store.onFrame(() => undefined);
+  expect(frames).toHaveLength(1);
+  vi.advanceTimersByTime(1_000);
+  expect(frames).toHaveLength(1);
+});

@@ -1,0 +1,376 @@
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { RunId } from '@quorate/shared/core';
+import {
+  indicatesBusyNode,
+  maxTraceDelayMs,
+  sumTraceEventWeights,
+  type TraceEvent,
+} from '@quorate/shared/trace';
+import { hasCrashed } from '../../api/availability.js';
+import type { ActiveFault, NodeInfo, SafetyReport } from '../../api/types.js';
+import { wallNowMs } from '../../browser/wall-clock.js';
+import type { Cluster } from '../../cluster/cluster.js';
+import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
+import type { TraceRecording } from '../../cluster/state/view-state/recording.js';
+import type { MultiRunEventBatch, RunViews } from '../../cluster/state/view-state/reduce-runs.js';
+import { emptyViewState, maxRecordedItems, type ViewState } from '../../cluster/state/view-state/state.js';
+import { FrameRateLimiter } from '../../ui/frame-rate-limiter.js';
+import { ErrorGuard } from '../../ui/platform/error-guard.js';
+import { TimeTravel } from './time-travel.js';
+
+/** The input for drawing one animation frame: the view state and the displayed time. */
+export type RenderFrame = {
+  readonly view: ViewState;
+  readonly nowMs: number;
+  readonly clusterMs: number;
+};
+
+/** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
+const panelUpdateIntervalMs = 100;
+/**
+ * Maximum total size of the queued trace events, as measured by `sumTraceEventWeights`. A larger queue is
+ * processed without waiting for an animation frame, because a hidden tab gets no frames.
+ */
+const maxPendingWeight = 4000;
+/**
+ * Interval between frames, in ms, while nodes are so overloaded that they drop trace events. Drawing less
+ * often helps such a node if it runs on this machine.
+ */
+const overloadFrameIntervalMs = 250;
+const overloadHoldMs = 1000;
+/** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
+const idleAfterMs = 3000;
+/**
+ * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms.
+ * It must be less than `idleAfterMs`, because a paused page stops drawing after that time.
+ */
+const reconnectGraceMs = 2000;
+
+/** The functions that turn trace events into view state. */
+export type TraceReducers = {
+  /**
+   * Applies a batch of trace events to the view state of each run. `protocols` maps run ids to protocol
+   * names.
+   */
+  reduceRuns(protocols: ReadonlyMap<string, string>, views: RunViews, batch: MultiRunEventBatch): RunViews;
+  newRecording(protocol: string, run: string): TraceRecording;
+};
+
+/** The reducers, or null until their lazy chunk has loaded. */
+export const loadedReducers = signal<TraceReducers | null>(null);
+
+/**
+ * Builds the view state from trace events once per animation frame, and calls the drawing callbacks.
+ * - `panels` is the state at the displayed time, which may be in the past.
+ * - `now` is always the live state.
+ * Both signals lag by at most `panelUpdateIntervalMs`.
+ */
+export class ViewStore {
+  readonly panels: ReadonlySignal<ViewState>;
+  readonly now: ReadonlySignal<ViewState>;
+  readonly past = new TimeTravel(() => this.requestRedraw());
+  /** The state from which the timeline is drawn: the live run, or the whole run if a recording is loaded. */
+  readonly timelineView: ReadonlySignal<ViewState>;
+  /** The faults that are active at the displayed time. */
+  readonly faults: ReadonlySignal<readonly ActiveFault[]>;
+  /** The status of each invariant, according to the trace so far. Null if the run has no invariants. */
+  readonly safety: ReadonlySignal<SafetyReport | null>;
+  readonly #now = signal(emptyViewState(null));
+  readonly #cluster: Cluster;
+  readonly #seenRunning = new Set<string>();
+  readonly #reducers: ReadonlySignal<TraceReducers | null>;
+  readonly #painters = new Set<(frame: RenderFrame) => void>();
+  #views: RunViews = new Map();
+  /** The state of the displayed run, or of the last run after it has stopped. */
+  #view = emptyViewState(null);
+  #shown: RunId | null = null;
+  /**
+   * The latest run of the room (null) and of each group that this page has displayed. A teacher who returns to a
+   * group does not receive its earlier events again.
+   */
+  readonly #groupRuns = new Map<string | null, readonly [run: RunId, protocol: string]>();
+  /** The protocol of each of the room's current runs and of the run displayed last. */
+  #protocols: ReadonlyMap<RunId, string> = new Map();
+  #pending: TraceEvent[] = [];
+  #pendingWeight = 0;
+  readonly #frameLimiter = new FrameRateLimiter(() => this.#drawn());
+  readonly #guard: ErrorGuard;
+  #isFrameScheduled = false;
+  /** The timer that postpones the scheduled frame, if any. */
+  #frameDelay: ReturnType<typeof setTimeout> | null = null;
+  #lastFrame: ReturnType<typeof setTimeout> | undefined;
+  /** Whether another frame was requested while the current one is being drawn. */
+  #isNextDue = false;
+  #panelsAtMs = 0;
+  #overloadedUntilMs = 0;
+  #busyUntilMs = 0;
+  /**
+   * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
+   */
+  #lastActivityMs = 0;
+  #nodesSeen: readonly NodeInfo[] | null = null;
+  readonly #seenTabs = new Set<string>();
+  /** When this page first received the room's list of tabs. */
+  #joinedAtMs: number | null = null;
+
+  /**
+   * Creates a store for the cluster's trace events. They are queued until the lazily loaded `reducers` are
+   * available.
+   */
+  constructor(
+    cluster: Cluster,
+
+    reducers: ReadonlySignal<TraceReducers | null>,
+    guard = new ErrorGuard(),
+  ) {
+    this.#cluster = cluster;
+    this.#reducers = reducers;
+    this.#guard = guard;
+    if (cluster.stoppedRun != null) {
+      this.#shown = cluster.stoppedRun.run;
+      this.#protocols = new Map([[this.#shown, cluster.stoppedRun.protocol]]);
+    }
+    this.now = this.#now;
+    this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
+    this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
+    this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
+    effect(() => this.past.recordFaults(cluster.faults.value, cluster.nowMs()));
+    this.safety = computed(() => {
+      // Subscribe to everything that changes when a new report can change the verdict.
+      void [this.panels.value, cluster.nodes.value, cluster.status.value];
+      const safety = cluster.safety();
+      return safety === null || safety.invariants.length === 0 ? null : safety;
+    });
+    cluster.onTrace((events) => this.#enqueue(events));
+    // A long trace has been reduced by now. Publishing it saves rendering an empty cluster first.
+    this.#now.value = this.#view;
+    // A tab can close while no node emits an event.
+    const crashed = computed(() => cluster.nodes.value.map((tab) => `${tab.id} ${hasCrashed(tab)}`).join());
+    crashed.subscribe(() => {
+      if (this.#shown !== null) this.#scheduleFrame();
+    });
+    const shown = computed(() => cluster.status.value.run);
+    effect(() => {
+      // Subscribe only until the reducers have loaded, or their signal would keep every store in memory.
+      const isLoaded = (reducers.peek() ?? reducers.value) !== null;
+      // Redraw when the displayed run changes, because the new run may emit no events.
+      if (isLoaded && shown.value !== this.#shown) this.#scheduleFrame();
+    });
+    // A node that goes down emits no event, and neither may the others.
+    const down = computed(() => cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? tab.id : [])).join());
+    effect(() => {
+      if (down.value !== [...this.#view.down].join()) this.#scheduleFrame();
+    });
+  }
+
+  /** Whether the displayed run has ended and was loaded as a whole, so that it has no live view. */
+  get isFinished(): boolean {
+    return this.past.finished.value !== null;
+  }
+
+  /**
+   * Registers a drawing callback for animation frames. Frames are skipped when drawing takes too much time.
+   * Returns an unsubscribe function.
+   */
+  onFrame(painter: (frame: RenderFrame) => void): () => void {
+    this.#painters.add(painter);
+    this.#scheduleFrame();
+    // A new picture, such as a lesson's next step, does not wait for the limit on the frame rate.
+    if (this.#frameDelay !== null) this.#requestFrame();
+    return () => {
+      this.#painters.delete(painter);
+      this.#guard.forget(painter);
+    };
+  }
+
+  /** Requests a frame even if the run is paused, because something other than the trace has changed. */
+  requestRedraw(): void {
+    this.#scheduleFrame();
+  }
+
+  /** Returns the time that the screen shows, in ms on the cluster's clock, which can be slowed and paused. */
+  displayedClusterMs(): number {
+    return this.past.shown.peek()?.clusterMs ?? this.liveMs();
+  }
+
+  /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
+  liveMs(): number {
+    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, this.#cluster.nowMs());
+  }
+
+  /**
+   * Returns the time that the screen shows, in ms on the clock of `Cluster.nowMs`.
+   * It stops while the cluster is paused, so that temporary messages stay on screen during a class
+   * discussion.
+   */
+  localNowMs(): number {
+    const { paused, segments } = this.#view.clock;
+    const pausedAtMs = paused ? segments.at(-1)?.localMs : undefined;
+    return this.past.shown.peek()?.localMs ?? pausedAtMs ?? this.#cluster.nowMs();
+  }
+
+  #enqueue(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      this.#pending.push(event);
+      if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
+      if (indicatesBusyNode(event)) this.#busyUntilMs = wallNowMs() + maxTraceDelayMs;
+    }
+    this.#pendingWeight += sumTraceEventWeights(events);
+    if (this.#pendingWeight > maxPendingWeight) this.#reduce(this.#cluster.nowMs());
+    this.#scheduleFrame();
+  }
+
+  #scheduleFrame(): void {
+    if (this.#isFrameScheduled) return;
+    if (this.#frameLimiter.isDrawing) {
+      this.#isNextDue = true;
+      return;
+    }
+    this.#isFrameScheduled = true;
+    const { speed } = this.#view.clock;
+    // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
+    const waitMs =
+      speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#frameLimiter.waitMs(speed);
+    // Without a painter, a frame before the next update of the panels would change nothing.
+    const delayMs = Math.max(
+      waitMs,
+      this.#painters.size > 0 ? 0 : this.#panelsAtMs + panelUpdateIntervalMs - wallNowMs(),
+    );
+    if (delayMs > 0) this.#frameDelay = setTimeout(() => this.#requestFrame(), delayMs);
+    else this.#requestFrame();
+  }
+
+  #requestFrame(): void {
+    if (this.#frameDelay !== null) clearTimeout(this.#frameDelay);
+    this.#frameDelay = null;
+    requestAnimationFrame(() => this.#paint());
+  }
+
+  #drawn(): void {
+    if (!this.#isNextDue) return;
+    this.#isNextDue = false;
+    this.#scheduleFrame();
+  }
+
+  /**
+   * Returns whether nodes have recently dropped trace events, in which case the display is only a summary and
+   * needs fewer frames.
+   */
+  #isOverloaded(): boolean {
+    return wallNowMs() < this.#overloadedUntilMs;
+  }
+
+  #paint(): void {
+    this.#isFrameScheduled = false;
+    this.#frameLimiter.beginFrame();
+    const [nowMs, realMs] = [this.#cluster.nowMs(), wallNowMs()];
+    if (this.#pending.length > 0) this.#lastActivityMs = realMs;
+    // Reduce without events too, because stale items must still expire.
+    const mayExpire = this.#view.clock.paused || this.#painters.size === 0;
+    const isOther = this.#hasRunChanged();
+    if (this.#pending.length > 0 || mayExpire || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
+      this.#reduce(nowMs);
+    const intervalMs = realMs < this.#busyUntilMs ? maxTraceDelayMs : panelUpdateIntervalMs;
+    if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= intervalMs)) {
+      this.#panelsAtMs = realMs;
+      this.#guard.run('panels', () => {
+        this.#now.value = this.#view;
+      });
+    }
+    const past = this.past.shown.peek();
+    const frame =
+      past === null
+        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs) }
+        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs };
+    for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
+    const isIdle = (past !== null || this.#view.clock.paused) && realMs - this.#lastActivityMs > idleAfterMs;
+    if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
+    // One more frame after the last event discards the messages whose end was never reported.
+    clearTimeout(this.#lastFrame);
+    if (realMs - this.#lastActivityMs < idleAfterMs)
+      this.#lastFrame = setTimeout(() => this.#scheduleFrame(), idleAfterMs);
+  }
+
+  /** Returns whether the cluster has switched to a different run than the displayed one. */
+  #hasRunChanged(): boolean {
+    const { run } = this.#cluster.status.peek();
+    return run !== null && run !== this.#shown;
+  }
+
+  #isStale(): boolean {
+    return this.#now.peek() !== this.#view;
+  }
+
+  /**
+   * Returns the tabs that have been in the room but are absent now, including removed tabs, which the room no
+   * longer lists.
+   */
+  #down(): readonly string[] {
+    const tabs = this.#cluster.nodes.peek();
+    this.#nodesSeen = tabs;
+    if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
+    const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
+    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
+    const there = new Set(tabs.filter((tab) => !hasCrashed(tab)).map(({ id }) => id));
+    for (const id of there) this.#seenRunning.add(id);
+    return [...this.#seenTabs].filter((id) => !there.has(id));
+  }
+
+  #takePending(): readonly TraceEvent[] {
+    this.#pendingWeight = 0;
+    return this.#pending.splice(0);
+  }
+
+  #reduce(nowMs: number): void {
+    const reducers = this.#reducers.peek();
+    if (reducers === null) {
+      // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
+      if (this.#pendingWeight > maxRecordedItems) this.#takePending();
+      return;
+    }
+    const events = this.#takePending();
+    this.#updateProtocols();
+    // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
+    this.#guard.run('reduce', () => {
+      const { hasSharedClock } = this.#cluster;
+      // Stopping a run makes its crashed nodes idle, and the status signal may report the stop only later.
+      const hasStopped = this.#view.down.size > 0 && this.#cluster.readStatus().run === null;
+      this.#views = reducers.reduceRuns(this.#protocols, this.#views, {
+        events,
+        nowMs,
+        down: this.#down(),
+        stoppedRun: hasStopped ? this.#shown : null,
+        hasSharedClock,
+        nodeClocks: this.#cluster.readNodeClocks?.(),
+      });
+    });
+    this.#shown = this.#cluster.status.peek().run ?? this.#shown;
+    const shown = this.#shown;
+    const before = this.#view;
+    this.#view = (shown === null ? undefined : this.#views.get(shown)?.view) ?? this.#view;
+    this.#guard.run('record', () => {
+      const protocol = shown === null ? undefined : this.#protocols.get(shown);
+      if (protocol !== undefined)
+        this.past.selectRun(this.#view.run, (run) => reducers.newRecording(protocol, run));
+      // A node that this page has never seen running crashed before the page opened.
+      const backdatesCrashes =
+        this.#cluster.hasSharedClock ||
+        [...this.#view.down].some((node) => !before.down.has(node) && !this.#seenRunning.has(node));
+      const correction = this.past.record(before, this.#view, events, nowMs, backdatesCrashes);
+      if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
+    });
+  }
+
+  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
+    this.#view = { ...this.#view, ...correction };
+    this.#views = new Map(this.#views).set(run, { view: this.#view, backlog: [] });
+  }
+
+  #updateProtocols(): void {
+    const last = [...this.#protocols].filter(([run]) => run === this.#shown);
+    const { run, protocol, group } = this.#cluster.status.peek();
+    if (run === null || protocol === null) this.#groupRuns.delete(group);
+    else this.#groupRuns.set(group, [run, protocol]);
+    this.#protocols = new Map([...last, ...this.#groupRuns.values()]);
+  }
+}

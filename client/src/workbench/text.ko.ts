@@ -1,0 +1,87 @@
+import type { devicesText } from './text.js';
+import type { linkText } from './text.js';
+import type { nodeStateText } from './text.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import type { byzantineStateText, membershipStatusText, offlineText } from './text.js';
+
+export const offline: typeof offlineText.value = {
+  translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
+  youVoted:
+    '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',
+  host: (name) =>
+    `호스트 ${appendKoreanParticle(name, '이/가')} 오프라인입니다. 돌아올 때까지 실행을 시작하거나 종료할 수 없습니다.`,
+  youHosted:
+    '이름이 같은 호스트가 오프라인입니다. 본인이라면 이 브라우저가 호스트 키를 저장하지 않은 것입니다(시크릿 창 등).',
+  coHosts: (who) => `${appendKoreanParticle(summarizeNames(who), '이/가')} 호스트를 대신할 수 있습니다.`,
+  pageGone: '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
+};
+
+export const membershipStatus: typeof membershipStatusText.value = {
+  learner: '학습자, 아직 투표권 없음',
+  joining: '투표 노드로 추가 중',
+  leaving: '투표 노드에서 제외 중',
+};
+
+export const byzantineState: typeof byzantineStateText.value = {
+  strategies: {
+    silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
+    delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
+    equivocating: {
+      name: '모순된 메시지',
+      text: '노드마다 서로 다른 내용을 보냅니다(equivocation).',
+    },
+    'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
+    'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },
+    'forge-votes': { name: '투표 위조', text: '다른 노드를 사칭해 같은 메시지를 보냅니다.' },
+    replay: { name: '리플레이', text: '전에 보낸 메시지를 다시 보냅니다(replay).' },
+    'corrupt-view-change': { name: '상태 은폐', text: '리더가 바뀔 때 자기 상태를 거짓으로 보고합니다.' },
+    'corrupt-checkpoint': { name: '거짓 체크포인트', text: '어느 노드에도 없는 상태를 보고합니다.' },
+    'corrupt-replies': { name: '거짓 응답', text: '클라이언트에 거짓 결과를 돌려줍니다.' },
+    targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
+    colluding: {
+      name: '공모',
+      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 함께 모순된 메시지를 보냅니다.',
+    },
+    manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
+    random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
+  },
+  byzantine: '비잔틴',
+  was: (how) => `비잔틴이었음: ${how}`,
+};
+
+export const nodeState: typeof nodeStateText.value = {
+  unknown: '아직 보고 없음',
+  running: '',
+  candidate: '후보',
+  leader: '리더',
+  'stale-leader': '이전 리더',
+  cut: '고립됨',
+  silent: '응답 없음',
+  crashed: '다운',
+  left: '나감',
+  stopped: '종료',
+};
+
+export const link: typeof linkText.value = {
+  otherBrowser: '브라우저',
+  self: '이 탭',
+  connecting: '연결 중',
+  direct: '직접',
+  turn: 'TURN 경유',
+  relayed: '서버 경유',
+  backoff: '재연결 중',
+  silent: '응답 없음',
+  indirect: '다른 탭 경유',
+  closed: '끊김',
+  hidden: '백그라운드',
+  crashed: '닫힘 또는 절전',
+  left: '나감',
+  watching: '관람 화면',
+};
+
+export const devices: typeof devicesText.value = {
+  laptop: '노트북',
+  phone: '휴대폰',
+  tablet: '태블릿',
+};

@@ -1,0 +1,92 @@
+import { defineText } from '../ui/text/language.js';
+import { summarizeNames } from '../ui/text/names.en.js';
+
+/**
+ * Text about tabs that are offline, and about tabs that rejoin as a new node because their browser
+ * lost the previous node's identity.
+ */
+export const offlineText = defineText('offline', {
+  translated: 'Browser translation stops this page from updating. Turn it off and reload this tab.',
+  youVoted:
+    'A voter with your name is offline. If that was you, this browser did not store your node, as in a private window. The host can make you a voter again.',
+  host: (name: string) =>
+    `The host, ${name}, is offline. Runs can’t be started or stopped until ${name} returns.`,
+  youHosted:
+    'The host has your name and is offline. If that was you, this browser did not store the host key, as in a private window.',
+  coHosts: (who: readonly string[]) => `${summarizeNames(who)} can act for the host.`,
+  pageGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
+});
+
+/** Labels for a node whose membership is changing. */
+export const membershipStatusText = defineText('membershipStatus', {
+  learner: 'learner, no vote yet',
+  joining: 'becoming a voter',
+  leaving: 'leaving the voters',
+});
+
+/** Labels for Byzantine nodes and their strategies. */
+export const byzantineStateText = defineText('byzantineState', {
+  strategies: {
+    silent: { name: 'Stay silent', text: 'Sends no messages.' },
+    delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
+    equivocating: {
+      name: 'Equivocate',
+      text: 'Sends conflicting messages to different nodes.',
+    },
+    'corrupt-digest': { name: 'Corrupt digests', text: 'Refers to requests and positions that don’t exist.' },
+    'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
+    'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
+    replay: { name: 'Replay', text: 'Resends its earlier messages.' },
+    'corrupt-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
+    'corrupt-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
+    'corrupt-replies': { name: 'False replies', text: 'Returns false results to clients.' },
+    targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
+    colluding: {
+      name: 'Collude',
+      text: 'Breaks agreement if more than f nodes choose it, including the primary or leader.',
+    },
+    manual: { name: 'Played by hand', text: 'A person chooses each message.' },
+    random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
+  },
+  byzantine: 'Byzantine',
+  was: (how: string) => `was Byzantine: ${how}`,
+});
+
+/** Labels for the state of a node. */
+export const nodeStateText = defineText('nodeState', {
+  unknown: 'no report yet',
+  running: '',
+  candidate: 'candidate',
+  leader: 'leader',
+  'stale-leader': 'stale leader',
+  cut: 'partitioned',
+  silent: 'not responding',
+  crashed: 'crashed',
+  left: 'left',
+  stopped: 'stopped',
+});
+
+/** Labels for the state of the link to a tab. */
+export const linkText = defineText('link', {
+  otherBrowser: 'Browser',
+  self: 'this tab',
+  connecting: 'connecting',
+  direct: 'direct',
+  turn: 'via TURN',
+  relayed: 'via the server',
+  backoff: 'reconnecting',
+  silent: 'not responding',
+  indirect: 'via other tabs',
+  closed: 'closed',
+  hidden: 'in background',
+  crashed: 'closed or asleep',
+  left: 'left',
+  watching: 'watch-only',
+});
+
+/** Labels for the device type that a tab reports. */
+export const devicesText = defineText('devices', {
+  laptop: 'laptop',
+  phone: 'phone',
+  tablet: 'tablet',
+} as { readonly [device: string]: string });
