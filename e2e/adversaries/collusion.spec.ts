@@ -3,7 +3,7 @@ import { reducedMotionOptions, test } from '../support/live.js';
 import { chooseBehaviour, getByzantineNodes, openPanel } from '../support/screens/cluster-view.js';
 import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
 
-const phone = { width: 390, height: 844 };
+const phone = { width: 390, height: 664 };
 
 /**
  * Checks the layout of the dialog that shows evidence of equivocation. The two conflicting messages must

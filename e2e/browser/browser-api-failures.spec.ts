@@ -149,7 +149,7 @@ test('a node loses no data when IndexedDB transactions abort, as they do when a 
   server,
 }) => {
   const browser = await chromium.launch(withPlainHost(launchOptions));
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+  const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
   const context = await browser.newContext({ ...reducedMotionOptions, ...phone, bypassCSP: true });
   const call = 'IDBDatabase.prototype.transaction';
   // In the worker, the failing transaction is a log write.

@@ -6,7 +6,7 @@ import { repositoryRoot } from '../support/root.js';
 import { startWebKit } from '../support/safari.js';
 import { generousRaftTimeouts, getHostTab, openRoom, waitForStoresToAgree } from '../support/tabs.js';
 
-const phone = { width: 390, height: 844 };
+const phone = { width: 390, height: 664 };
 
 test("no chunk imports the node worker's entry script, which WebKit would execute twice", () => {
   const folder = path.join(repositoryRoot, 'client/dist/assets');

@@ -17,7 +17,7 @@ import {
   readQrLink,
 } from './network-check.js';
 
-const phone = { viewport: { width: 390, height: 844 } };
+const phone = { viewport: { width: 390, height: 664 } };
 const heading = (): string | undefined => document.querySelector('h1')?.textContent;
 
 test("a teacher opens the network check from the home page, sees a phone's results and prints them on one page @full", async ({

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import type { LinkPath } from '../../client/src/api/types.js';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
+import { expectLinksInInspector } from '../support/screens/cluster-view.js';
 import {
   getHostTab,
   getItemOrThrow,
@@ -20,7 +21,7 @@ const noUdp = 'meta l4proto udp';
  */
 async function expectPath(tabs: readonly Tab[], path: LinkPath): Promise<void> {
   await waitForLinks(tabs, path, 120_000);
-  await expect(getHostTab(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
+  await expectLinksInInspector(getHostTab(tabs).page, path === 'relayed' ? 'via the server' : path);
 }
 
 declare global {

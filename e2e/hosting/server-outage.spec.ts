@@ -80,7 +80,7 @@ async function drivenFirefox(): Promise<Driven> {
 
 for (const [name, start] of [
   ['Firefox', drivenFirefox],
-  ['Safari’s engine', (): Promise<Driven> => startWebKit(390, 844)],
+  ['Safari’s engine', (): Promise<Driven> => startWebKit(390, 664)],
 ] as const) {
   test(`${name} can restart its node while the server is down, using the code that the page has already loaded @full`, async ({
     context,

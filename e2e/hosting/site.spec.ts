@@ -77,7 +77,7 @@ test('the static site runs lessons and the editor under a sub-path, and explains
 }) => {
   const problems = collectProblems(page, site);
   await page.goto(site);
-  await page.locator('.disc').first().waitFor();
+  await page.locator('.nodes-picture svg').waitFor();
   await expect(page.getByLabel('Room code or link')).toBeHidden();
   await page.getByRole('link', { name: 'Host a class' }).click();
   await expect(page.locator(':target')).toContainText('Host a class');
@@ -92,7 +92,7 @@ test('the static site runs lessons and the editor under a sub-path, and explains
   await expect(page.locator('pre')).toContainText('function advanceCommit');
   await page.goBack();
   await page.getByRole('link', { name: 'Open the app' }).click();
-  await page.locator('.disc').first().waitFor();
+  await page.locator('.nodes-picture svg').waitFor();
   expect(problems).toEqual([]);
 });
 

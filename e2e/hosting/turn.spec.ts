@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { createSignalingServer } from '@quorate/signaling-server';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
+import { expectLinksInInspector } from '../support/screens/cluster-view.js';
 import { getHostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
 import { turnServerHostname } from './coturn.js';
 import { openRoomOnLaptops } from './machines.js';
@@ -56,7 +57,7 @@ if (canCreateNetworkNamespaces()) {
       const load = new ReadWriteWorkload(tabs);
       await load.waitForCommands(40);
       await load.end();
-      await expect(getHostTab(tabs).page.locator('.links .turn')).toHaveCount(10);
+      await expectLinksInInspector(getHostTab(tabs).page, 'via TURN');
       for (const tab of tabs) expect(await transportsOf(tab)).toEqual(Array(4).fill(transport));
     });
   }

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { blockWebSocket, disableWebRtc } from '../support/connections.js';
 import { test } from '../support/live.js';
 import { interceptRelay, type RelayPacket } from '../support/malicious-server.js';
+import { expectLinksInInspector } from '../support/screens/cluster-view.js';
 import { startServer } from '../support/server.js';
 import { openTab, startRaft, waitForJoin, waitForLinks, waitForStoresToAgree } from '../support/tabs.js';
 
@@ -20,7 +21,7 @@ test('browsers without WebRTC work as full nodes through the relay, with or with
   await startRaft(tabs);
   expect(await jun.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   await waitForStoresToAgree(tabs);
-  await expect(ada.page.locator('.links .relayed')).toHaveCount(3);
+  await expectLinksInInspector(ada.page, 'via the server');
 });
 
 test('the relay works over long polling when WebSocket is blocked @full', async ({ context, server }) => {

@@ -22,7 +22,7 @@ Takes the screenshots for the README and the documentation from a simulated room
 const [laptop, projector, phone] = [
   { width: 1440, height: 900 },
   { width: 1920, height: 1080 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
 ];
 /**
  * Settings for recording an animated image of a leader election: size, frame interval, maximum number of

@@ -1,7 +1,14 @@
 import { expect, type Page } from '@playwright/test';
 import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
-import { chooseFromNodeMenu, openPanel, showRoom, typeCommand } from '../support/screens/cluster-view.js';
+import {
+  chooseFromNodeMenu,
+  getHeadline,
+  getLog,
+  getNodeRows,
+  showRoom,
+  typeCommand,
+} from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import { getHostTab, getItemOrThrow } from '../support/tabs.js';
@@ -23,24 +30,23 @@ async function startFromLobby(name: string): Promise<Page> {
   return page;
 }
 
-/** Returns the messages that the cluster view lists as delivered by the named node, from top to bottom. */
-function column(page: Page, name: string): Promise<string[]> {
-  const panel = page.locator('.delivery-column').filter({ has: page.locator(`h3:text-is("${name}")`) });
-  return panel.locator('ol .delivery > .clip').allInnerTexts();
+/** Returns the messages that the cluster view lists as delivered by the named node, in order. */
+async function readLog(page: Page, name: string): Promise<string[]> {
+  return (await getLog(page, name).innerText())
+    .split('; ')
+    .filter((entry) => entry !== '' && !entry.includes('no-op'));
 }
 
 test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
   const page = await startFromLobby('Best-effort broadcast');
   await typeCommand(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
-    await expect.poll(() => column(page, name)).toEqual(['good morning']);
-  await expect(page.getByText('same on every node')).toBeVisible();
+    await expect.poll(() => readLog(page, name)).toEqual(['good morning']);
+  await expect(getHeadline(page)).toHaveText('All delivered “good morning”.');
   await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
-  await expect(page.getByText('1 delivery missing')).toBeVisible();
-  const lacking = page.locator('.delivery-column ul');
-  await expect(lacking).toHaveCount(1);
-  await expect(lacking.getByText('not delivered here')).toHaveCount(1);
+  await expect(getHeadline(page)).toContainText('1 has not');
+  await expect(getNodeRows(page).filter({ hasText: 'not delivered' })).toHaveCount(1);
 });
 
 test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
@@ -53,7 +59,7 @@ test('reliable broadcast: when the sender crashes midway, a receiver relays the 
     if (paused) await page.evaluate(() => window.quorate.resume());
   };
   for (const name of ['jun', 'minji', 'sora'])
-    await expect.poll(() => resumeIfPaused().then(() => column(page, name))).toEqual(['hello']);
+    await expect.poll(() => resumeIfPaused().then(() => readLog(page, name))).toEqual(['hello']);
 });
 
 test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
@@ -66,32 +72,28 @@ test('best-effort broadcast: a node with a delayed link delivers two messages in
   const [from, to] = [await first.id(), await listener.id()];
   await setFaultsAndWait(tabs, [{ kind: 'delay', from, to, ms: 8_000 }]);
   await first.page.evaluate(() => window.quorate.broadcast('one'));
-  for (const name of ['ada', 'jun', 'minji']) await expect.poll(() => column(page, name)).toEqual(['one']);
+  for (const name of ['ada', 'jun', 'minji']) await expect.poll(() => readLog(page, name)).toEqual(['one']);
   await second.page.evaluate(() => window.quorate.broadcast('two'));
-  await expect.poll(() => column(page, 'sora')).toEqual(['two', 'one']);
+  await expect.poll(() => readLog(page, 'sora')).toEqual(['two', 'one']);
   for (const name of ['ada', 'jun', 'minji'])
-    await expect.poll(() => column(page, name)).toEqual(['one', 'two']);
-  await expect(page.getByText('1 delivery in a different order')).toBeVisible();
+    await expect.poll(() => readLog(page, name)).toEqual(['one', 'two']);
 });
 
 test('broadcasts through Raft appear in the same order on every node, without duplicates after a restart @full', async () => {
   const page = await startFromLobby('Raft');
   await expect.poll(() => page.evaluate(() => window.quorate.status().leader)).not.toBeNull();
-  const field = page.getByPlaceholder('put /class/a 42');
-  await field.fill('good morning');
-  await field.press('Enter');
+  await typeCommand(page, 'good morning');
   await Promise.all(
     tabs.slice(1).map((tab, i) => tab.page.evaluate((text) => window.quorate.broadcast(text), `word ${i}`)),
   );
-  await openPanel(page, 'Logs');
-  await expect.poll(async () => (await column(page, 'ada')).length).toBe(4);
-  const order = await column(page, 'ada');
-  expect(order).toContain('good morning');
-  for (const name of ['jun', 'minji', 'sora']) await expect.poll(() => column(page, name)).toEqual(order);
-  await expect(page.getByText('same on every node')).toBeVisible();
+  await expect.poll(async () => (await readLog(page, 'ada')).length).toBe(4);
+  await expect(getLog(page, 'ada')).not.toContainText('uncommitted');
+  const order = await readLog(page, 'ada');
+  expect(order.join()).toContain('good morning');
+  for (const name of ['jun', 'minji', 'sora']) await expect.poll(() => readLog(page, name)).toEqual(order);
   const back = getItemOrThrow(tabs, 2);
   await back.page.evaluate(() => window.quorate.crash());
   await back.page.evaluate(() => window.quorate.restart());
   await back.page.waitForFunction(() => window.quorate.status().commitIndex > 0);
-  await expect.poll(() => column(page, 'minji')).toEqual(order);
+  await expect.poll(() => readLog(page, 'minji')).toEqual(order);
 });

@@ -1,7 +1,7 @@
-import { type BrowserContext, expect } from '@playwright/test';
+import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import type { ChosenValue } from '../../client/src/api/types.js';
 import { reducedMotionOptions, test } from '../support/live.js';
-import { openPanel, showCluster, typeCommand } from '../support/screens/cluster-view.js';
+import { openPanel, typeCommand } from '../support/screens/cluster-view.js';
 import { getHostTab, getItemOrThrow, openRoom, type Tab } from '../support/tabs.js';
 
 let context: BrowserContext;
@@ -20,6 +20,10 @@ async function start(tabs: readonly Tab[]): Promise<void> {
 
 function propose({ page }: Tab, value: string): Promise<ChosenValue> {
   return page.evaluate((given) => window.quorate.propose(given), value);
+}
+
+function getLearnedValues(page: Page): Locator {
+  return page.getByRole('table', { name: 'Learned value' }).getByRole('cell');
 }
 
 test('concurrent proposers get the same chosen value, a restarted node learns it, and the screen shows it @full', async ({
@@ -41,11 +45,8 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   expect(await away.errorCodeOf("quorate.broadcast('x')")).toBe('unsupported');
 
   const { page } = getHostTab(tabs);
-  await showCluster(page);
-  const panel = page.getByRole('region', { name: 'Ballots' });
-  await expect(panel.getByRole('status')).toHaveText(
-    /^.+’s “value \d” is chosen\. Every running node has learned it\.$/,
-  );
+  await openPanel(page, 'Store');
+  await expect(getLearnedValues(page)).toHaveText(tabs.map(() => String(chosen?.value)));
   await typeCommand(page, 'something else');
   const answer = page.getByRole('heading', { level: 1 });
   await expect(answer).toHaveText(/^(\w+’s )?“value \d” is chosen[.,]/);
@@ -70,9 +71,7 @@ test('an equivocating proposer gets two values chosen, and correct nodes detect 
   await openPanel(page, 'Safety');
   const broken = page.getByRole('region', { name: 'Safety' }).getByRole('listitem');
   await expect(broken.filter({ hasText: 'One value chosen (violated)' })).toBeVisible();
-  await openPanel(page, 'Logs');
-  await expect(page.getByRole('region', { name: 'Ballots' }).getByRole('status')).toHaveText(
-    /^Nodes have learned two different values/,
-  );
+  await openPanel(page, 'Store');
+  await expect.poll(async () => new Set(await getLearnedValues(page).allInnerTexts()).size).toBe(2);
   await expect.poll(() => page.evaluate(() => window.quorate.evidence().length)).toBeGreaterThan(0);
 });

@@ -43,7 +43,7 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   const verdict = await group.playRound(async () => {
     await getSolution('break-pbft', 3)(group);
     for (const page of group.openPages) {
-      await expect(page.locator('.cluster-scene, .panels, .timeline, .open-panels')).toHaveCount(0);
+      await expect(page.locator('.cluster-scene, .panels, .timeline')).toHaveCount(0);
       await expect(page).not.toHaveTitle(/Byzantine/);
     }
   });

@@ -27,7 +27,7 @@ const { tabs, ids } = room;
 
 // The students use phones, whose screens also cost less to draw.
 test.beforeAll(async () => {
-  for (const { page } of tabs.slice(1)) await page.setViewportSize({ width: 390, height: 844 });
+  for (const { page } of tabs.slice(1)) await page.setViewportSize({ width: 390, height: 664 });
 });
 
 test.beforeEach(() => room.reset());

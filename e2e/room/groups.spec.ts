@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
+import { getNodeRows } from '../support/screens/cluster-view.js';
 import { getItemOrThrow, openTab, Tab, waitForJoin } from '../support/tabs.js';
 
 const phone = { width: 390, height: 664 };
@@ -64,8 +65,8 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   await expect(lea.getByRole('status').getByText('Prof has paused every group.')).toBeVisible();
   await press(teacher, 'Resume all');
   await press(teacher, 'Group 2');
-  await expect(teacher.getByRole('button', { name: /^(Lea|Oto|Sam).*, leader/ })).toBeVisible();
-  await expect(teacher.locator('.disc', { hasText: 'Ada' })).toHaveCount(0);
+  await expect(teacher.getByRole('row', { name: /^(Lea|Oto|Sam) leader/ })).toBeAttached();
+  await expect(getNodeRows(teacher).filter({ hasText: 'Ada' })).toHaveCount(0);
   await press(teacher, '← All groups');
 
   for (const page of students.slice(4)) await page.close();

@@ -6,7 +6,7 @@ import { openParticipant } from '../support/screens/lobby.js';
 import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
 
 const names = ['kim', 'ada', 'jun', 'minji', 'tomas'];
-const phone = { width: 390, height: 844 };
+const phone = { width: 390, height: 664 };
 
 /**
  * Waits until the status headline names a leader. This can take long, because an overloaded machine may cause

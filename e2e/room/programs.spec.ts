@@ -289,7 +289,7 @@ test('a student without a program is shown a link to the editor while the other 
   const { tabs, host, ids } = await openClass(browser, server.url, 'election', ['', source, source, '']);
   const student = getItemOrThrow(tabs, 3);
   await student.page.evaluate(() => localStorage.removeItem('quorate.draft.election/election'));
-  await student.page.setViewportSize({ width: 390, height: 844 });
+  await student.page.setViewportSize({ width: 390, height: 664 });
   await host.page.getByRole('combobox', { name: /protocol/i }).selectOption('custom');
   await host.page.getByRole('combobox', { name: 'Assignment' }).selectOption('election');
   await host.page.getByRole('button', { name: 'Start Custom protocol' }).click();

@@ -7,7 +7,9 @@ import {
   causeStaleRead,
   chooseFromNodeMenu,
   crashLeader,
+  getHeadline,
   getNode,
+  getNodeRows,
   getResumeButton,
   openNodeInspector,
   openPanel,
@@ -84,7 +86,7 @@ test('a message can be inspected by keyboard, delayed and dropped @full', async 
 });
 
 test('a phone shows the whole partitioned cluster and the whole menu of a node', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, 'slow=5&commands=0');
   await partitionLeader(page);
   await expect(getResumeButton(page)).toBeVisible();
@@ -96,7 +98,7 @@ test('a phone shows the whole partitioned cluster and the whole menu of a node',
 test('on a phone, the playground keeps the keyboard focus, and the inspector leaves the upper half visible @full', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await places.playground(page);
   await page.getByLabel('Number of nodes').selectOption('3');
   await expect(page.getByLabel(/is a voter$/)).toHaveCount(3);
@@ -109,7 +111,7 @@ test('on a phone, the playground keeps the keyboard focus, and the inspector lea
   await openNodeInspector(page, 'Kim');
   const inspector = page.getByRole('complementary');
   await expect(inspector).toBeFocused();
-  expect((await inspector.boundingBox())?.y).toBeGreaterThanOrEqual(844 / 2);
+  expect((await inspector.boundingBox())?.y).toBeGreaterThanOrEqual(664 / 2);
 });
 
 test('a violated invariant is reported until the user dismisses it @full', async ({ page }) => {
@@ -127,35 +129,32 @@ test('a violated invariant is reported until the user dismisses it @full', async
   await expect(alert).not.toContainText('A stale read occurred.');
 });
 
-test('all five Paxos acceptors are visible below the chosen value on a small laptop @full', async ({
+test('all five Paxos acceptors are visible with the chosen value on a small laptop @full', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'tabs=9&fixture=paxos');
-  const ballots = page.getByRole('region', { name: 'Ballots' });
-  await expect(ballots.getByRole('status')).toContainText('is chosen');
-  await expect(ballots.getByRole('button', { name: 'Lea' })).toBeInViewport({ ratio: 1 });
+  await expect(getHeadline(page)).toContainText('is chosen');
+  const logs = page.locator('.logs-picture');
+  await expect(logs.getByText('red', { exact: true })).toHaveCount(5);
+  await expect(logs).toBeInViewport({ ratio: 1 });
 });
 
-test('the diagram draws the client that submitted the newest command @full', async ({ page }) => {
-  await open(page, 'tabs=6&voters=5&slow=5&commands=0');
-  await page.evaluate(() => window.dev.sim.tab(5).quorate.broadcast('tea'));
-  await expect(page.locator('.client-box')).toHaveText(/^\S+ client$/);
+test('a client sees itself in the picture, beside the voters @full', async ({ page }) => {
+  await open(page, 'tabs=6&voters=5&host=0&tab=5&slow=5&commands=0');
+  await expect(getNodeRows(page)).toHaveCount(5);
+  await expect(page.locator('.nodes-picture svg').getByText('client', { exact: true })).toBeVisible();
 });
 
 test('a phone shows the first entry of each branch of a forked log @full', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, 'tabs=9&fixture=two-leaders');
   await page.locator('body[data-fixture=ready]').waitFor();
   await getResumeButton(page).click();
   await page.evaluate(() => window.dev.sim.tab(3).quorate.broadcast('noodles'));
-  await expect(page.locator('.branches')).toContainText('noodles');
-  const branches = page.locator('.branches > li');
-  await expect(branches).toHaveCount(2);
-  for (const branch of await branches.all()) {
-    await branch.scrollIntoViewIfNeeded();
-    await expect(branch.locator('.log-index').first()).toBeInViewport();
-  }
+  const logs = page.locator('.logs-picture');
+  for (const entry of ['noodles', 'pizza', 'bulgogi'])
+    await expect(logs.getByText(entry).first()).toBeInViewport({ ratio: 1 });
 });
 
 test('the projector shows the partition and the logs with a poll about them @full', async ({ page }) => {
@@ -169,8 +168,12 @@ test('the projector shows the partition and the logs with a poll about them @ful
     }),
   );
   await page.keyboard.press('w');
-  await expect(page.locator('.projector-poll .partition')).toHaveCount(2);
-  await expect(page.locator('.projector-poll .branches')).toBeInViewport({ ratio: 1 });
+  const cutLinks = page.locator('.projector-poll .nodes-picture [data-paint=dashed-line]');
+  await expect(cutLinks).not.toHaveCount(0);
+  for (const entry of ['pizza', 'bulgogi'])
+    await expect(page.locator('.projector-poll .logs-picture').getByText(entry).last()).toBeInViewport({
+      ratio: 1,
+    });
 });
 
 test('a message’s menu pauses the run until it is dismissed, and offers to drop the message', async ({

@@ -8,6 +8,7 @@ import { expect, type Page } from '@playwright/test';
 import { serveFolder } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
+import { openPanel } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 
 const clientDir = path.join(repositoryRoot, 'client/dist');
@@ -86,7 +87,7 @@ test('a playground state is embedded with its panel, and a damaged link is expla
   server,
 }) => {
   await page.goto(`${server.url}/playground/?lesson=network-partition&open=playground`);
-  await page.locator('.panel-select').selectOption('invariants');
+  await openPanel(page, 'Safety');
   await chooseFromTopBarMenu(page, 'Export figure…');
   await expectPng(page);
   const headline = await page.locator('.headline h1').innerText();

@@ -1,6 +1,7 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
+import { findNodeName, getNode } from '../support/screens/cluster-view.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { waitForJoin } from '../support/tabs.js';
 
@@ -10,15 +11,16 @@ test('a click crashes the leader of the simulated cluster, and another restarts 
 }) => {
   await page.goto(server.url);
   const demo = page.getByRole('region', { name: 'A simulated Raft cluster' });
-  const leader = demo.getByRole('button', { name: /, leader/ });
-  const node = demo.locator(`[data-node="${await leader.getAttribute('data-node')}"]`);
+  const name = await findNodeName(page, 'leader');
+  const node = getNode(page, name);
+  const row = demo.getByRole('row', { name: new RegExp(`^${name} `) });
   // These tests prefer reduced motion, so the cluster waits for the first click.
   await expect(demo.getByRole('button', { name: 'Resume' })).toBeVisible();
-  await node.locator('.fill').click();
-  await expect(node).toHaveAccessibleName(/crashed/);
-  await expect(leader).toBeVisible({ timeout: 60_000 });
+  await node.click();
+  await expect(row).toHaveAccessibleName(/crashed/);
+  await expect(demo.locator('tr[data-look=leader]')).toBeAttached({ timeout: 60_000 });
   await node.press('Enter');
-  await expect(node).toHaveAccessibleName(/follower/);
+  await expect(row).toHaveAccessibleName(/follower/);
 });
 
 test('hosting takes one click even if the lazy chunks fail, and reuses the name that the host chose', async ({
@@ -45,7 +47,7 @@ test('the home page is accessible, and all its links lead to pages that exist @f
   server,
 }) => {
   await page.goto(server.url);
-  await page.locator('.disc').first().waitFor();
+  await page.locator('.nodes-picture svg').waitFor();
   await page.getByRole('region', { name: 'Lessons' }).waitFor();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   for (const url of await page.evaluate(() => [...document.links].map(({ href }) => href)))

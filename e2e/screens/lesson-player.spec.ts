@@ -5,7 +5,7 @@ import { repositoryRoot } from '../support/root.js';
 
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
-test.use({ viewport: { width: 390, height: 844 } });
+test.use({ viewport: { width: 390, height: 664 } });
 
 test('a keycap chooses its answer, and a wrong prediction shows the right one', async ({ page }) => {
   await page.goto(`${file}?lesson=election-restriction&step=2`);

@@ -24,7 +24,7 @@ import { locateOwnRow } from '../support/screens/labs.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
-const phone = { width: 390, height: 844 };
+const phone = { width: 390, height: 664 };
 
 test.use({ viewport: phone, offline: true, reducedMotion: 'reduce' });
 

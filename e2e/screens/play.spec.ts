@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { readExample } from '../../shared/testing/programs.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
+import { getNodeRows } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { getCodeEditor, pasteCode } from '../support/screens/editor.js';
 
@@ -29,11 +30,10 @@ for (const isOffline of [false, true])
     await press('Play');
     for (const name of ['Send a request…', 'Submit', 'Close']) await press(name);
     await page.evaluate('quorate.advance(10_000)');
-    const decisions = page.locator('.program-output', { hasText: 'pizza' });
+    const decisions = getNodeRows(page).filter({ hasText: 'pizza' });
     await expect(decisions).toHaveCount(5);
-    await expect(page.locator('.legend').getByText('message', { exact: true })).toBeVisible();
     await chooseFromTopBarMenu(page, 'Undo…', 'Undo last action');
-    await expect(page.getByText('No output yet')).toHaveCount(5);
+    await expect(getNodeRows(page).filter({ hasNotText: 'pizza' })).toHaveCount(5);
     await page.reload();
     await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
     await chooseFromTopBarMenu(page);

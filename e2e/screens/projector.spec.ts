@@ -19,9 +19,8 @@ test('the projector shows each panel that the host selects, in large type and wi
   ] as const) {
     await openPanel(page, label);
     await page.keyboard.press('w');
-    await expect(page.locator('.projector .results-pane')).toContainText(text);
-    await expect(page.locator('.projector .results-pane button:visible')).toHaveCount(0);
-    await expect(page.locator('.projector-panes > .legend')).toContainText('heartbeat');
+    await expect(page.locator('.projector .panel-content')).toContainText(text);
+    await expect(page.locator('.projector .panel-content button:visible')).toHaveCount(0);
     expect(await findSmallText(page, true)).toEqual([]);
     await page.keyboard.press('w');
   }
@@ -32,10 +31,10 @@ test('a projector on another machine follows the host’s panel, and ignores an 
 }) => {
   await open(page, 'tabs=9&fixture=leader-elected&watch=1');
   await page.locator('body[data-fixture=ready]').waitFor();
-  const pane = page.locator('.projector .results-pane');
+  const pane = page.locator('.projector .panel-content');
   for (const [name, text] of [
     ['messages', /Append|stored/],
-    ['no-such-panel', 'Replicated log'],
+    ['no-such-panel', /index.*kimbap/],
   ] as const) {
     await page.evaluate((panel) => window.dev.sim.host.room.projector.setProjectorPanel(panel), {
       name,
@@ -110,7 +109,7 @@ test('a poll of moderate length fits on the projector together with the cluster 
   const fill = (length: number): string => english.repeat(5).slice(0, length);
   const poll = { topic: 'own', about: [fill(60), fill(100)], choices: Array(6).fill(fill(40)) };
   await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
-  await expect(page.locator('.projector-poll .diagram')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.projector-poll .nodes-picture')).toBeInViewport({ ratio: 0.99 });
   for (const choice of await page.locator('.projected-choice').all())
     await expect(choice).toBeInViewport({ ratio: 0.99 });
 });

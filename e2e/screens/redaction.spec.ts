@@ -115,7 +115,8 @@ async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[])
 
 test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
   await openDemoCase(open, page, 'two-leaders', 'host');
-  const history = page.getByRole('region', { name: 'Replicated log' });
+  await openPanel(page, 'Store');
+  const history = page.getByRole('region', { name: 'Store' }).getByRole('table').last();
   const word = history.getByRole('button', { name: 'bulgogi' });
   await word.click();
   await expect(page.getByText('bulgogi')).toHaveCount(0);
@@ -158,7 +159,7 @@ test('no panel on the projector reveals a node that the host has secretly made B
   });
   await page.waitForFunction(() => window.dev.cluster.byzantineNodes.value.length === 1);
   await visitAllPanels(page, async () => {
-    await expect(page.locator('.projector .disc')).toHaveCount(4);
+    await expect(page.locator('.projector tr[data-look]')).toHaveCount(4);
     await expect(getByzantineNodes(page)).toHaveCount(0);
     await expect(page.locator('.projector')).not.toContainText(/silent|secret/i);
   });

@@ -8,7 +8,7 @@ import { useSimulatedRoom } from '../support/simulated-room.js';
 const open = useSimulatedRoom();
 
 const laptop = { width: 1366, height: 768 };
-const phone = { width: 390, height: 844 };
+const phone = { width: 390, height: 664 };
 const viewports = { host: laptop, projector: { width: 1280, height: 720 }, voter: phone, client: phone };
 
 type Screenshot = {

@@ -6,6 +6,8 @@ import {
   chooseFromNodeMenu,
   crashLeader,
   getActionBar,
+  getByzantineNodes,
+  getNodeRows,
   getPanelTabs,
   getResumeButton,
   openNodeInspector,
@@ -36,7 +38,8 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
-  const [name, , term] = await next.locator('th, td').allInnerTexts();
+  const [name, state] = await next.locator('th, td').allInnerTexts();
+  const term = state?.match(/term (\d+)/)?.[1];
   await openPanel(page, 'Messages');
   await expect(
     page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
@@ -49,24 +52,18 @@ test('the gossip view shows the overlay network and how a broadcast spreads thro
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
-  const legend = page.locator('.cluster .legend');
+  // A connected overlay of nine nodes has at least eight links.
+  await expect(page.locator('.nodes-picture [data-paint=guide]').nth(7)).toBeAttached();
   const passiveView = page
     .locator('dl > *')
     .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
     .getByRole('definition');
-  for (const name of ['Ada', 'Jun']) {
-    await openNodeInspector(page, name);
-    await expect(legend.getByText(`${name}’s passive view`)).toBeVisible();
-    // Retry, because the passive view changes from time to time.
-    await expect(async () => {
-      const known = (await passiveView.innerText()).split(', ');
-      expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
-    }).toPass();
-  }
-  await openPanel(page, 'Logs');
-  const spread = await page.getByText(/“good morning”: 9 nodes, .* copies; redundancy/).innerText();
-  const [, copies, redundancy] = /(\d+) copies; redundancy (.+)/.exec(spread) ?? [];
-  expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
+  await openNodeInspector(page, 'Ada');
+  await expect(passiveView).toHaveText(/\p{Lu}/u);
+  await openPanel(page, 'Store');
+  await expect(page.getByRole('region', { name: 'Store' })).toContainText(
+    /good morning.*delivered by 9 \(hops: \d, copies: \d+\)/,
+  );
 });
 
 test('isolating a node adds an entry to the fault list, which counts the affected messages and can be cleared', async ({
@@ -260,7 +257,7 @@ test('the buttons for delay and link faults toggle their fault @full', async ({ 
   await expect(page.getByText('Cut: Ada ↔ Jun')).toBeVisible();
 });
 
-test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({
+test("the picture marks Byzantine nodes, and the inspector gives each strategy's name in both languages @full", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -269,6 +266,7 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
     await window.quorate.start({ protocol: 'pbft' });
     await window.quorate.pause();
   });
+  await openNodeInspector(page, 'Jun');
   for (const strategy of byzantineStrategies) {
     await page.evaluate(async (how) => {
       const { quorate } = window;
@@ -279,10 +277,9 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
       };
       await Promise.all(quorate.status().voters.map(makeByzantine));
     }, strategy);
+    await expect(getByzantineNodes(page)).toHaveCount(4);
     for (const names of [byzantineStateText.value.strategies, koreanByzantineState.strategies]) {
-      // The label may wrap onto several lines.
-      const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
-      await expect(page.locator('.ring .byzantine .label').filter({ hasText: words })).toHaveCount(4);
+      await expect(page.getByRole('complementary')).toContainText(`· ${names[strategy].name}`);
       await page.keyboard.press('l');
     }
   }
@@ -336,7 +333,7 @@ test('the lobby starts the selected protocol with the selected voters', async ({
   await expect(page.getByText('Two voters tolerate no crashes', { exact: false }).last()).toBeVisible();
   await setVoter(page, 'Lea', true);
   await page.getByRole('button', { name: 'Start Raft' }).click();
-  await expect(page.locator('tr[data-look]')).toHaveCount(3);
+  await expect(getNodeRows(page)).toHaveCount(3);
   expect(await readOptions(page)).toMatchObject({ preVote: false, checkQuorum: false });
 });
 
@@ -365,7 +362,7 @@ test('the home page asks for a room code and then for a name, and accepts an inv
 });
 
 for (const [width, height] of [
-  [390, 844],
+  [390, 664],
   [1280, 720],
   [1600, 1000],
 ] as const) {

@@ -18,7 +18,7 @@ export const representativeCases: readonly string[] = [
 ];
 
 type Size = { readonly width: number; readonly height: number };
-const phone: Size = { width: 390, height: 844 };
+const phone: Size = { width: 390, height: 664 };
 
 /**
  * The URL query and viewport sizes for each kind of viewer. For the projector, tests open the host's page and

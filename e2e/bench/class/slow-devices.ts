@@ -31,7 +31,7 @@ async function openSlowDevice(
 /** Taps each choice of a lesson's poll on a throttled phone. Returns the ms from each tap until it is drawn as chosen. */
 export function measureTaps(url: string): Promise<readonly number[]> {
   return withClassroom(url, tabs, async (classroom) => {
-    const phone = await openSlowDevice(classroom, 'name=Minji', { width: 390, height: 844 });
+    const phone = await openSlowDevice(classroom, 'name=Minji', { width: 390, height: 664 });
     const tookMs: number[] = [];
     await teachLesson(classroom, async () => {
       await phone.waitForSelector('.step-question button', waitOptions);

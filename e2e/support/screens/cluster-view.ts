@@ -36,7 +36,18 @@ export async function openPanel(page: Page, name: string): Promise<void> {
 }
 
 export function getNode(page: Page, name: string): Locator {
-  return page.locator('.nodes-picture').getByRole('button', { name: new RegExp(`^${name}(,|$)`) });
+  return page.locator('.nodes-picture').getByRole('button', { name, exact: true });
+}
+
+/** Returns the nodes' rows in the picture's table for screen readers. */
+export function getNodeRows(page: Page): Locator {
+  return page.locator('tr[data-look]');
+}
+
+/** Returns the cell of that table that lists a node's log, with semicolons between the entries. */
+export function getLog(page: Page, name: string): Locator {
+  const has = page.getByRole('rowheader', { name, exact: true });
+  return getNodeRows(page).filter({ has }).getByRole('cell').last();
 }
 
 /** Opens a node's menu, presses these buttons in turn, and returns the menu. */
@@ -57,8 +68,18 @@ export async function openNodeInspector(page: Page, name: string): Promise<void>
   await page.getByRole('complementary').getByRole('heading', { name, exact: true }).waitFor();
 }
 
+/** Checks that the inspector of every other node describes this tab's link to it with these words. */
+export async function expectLinksInInspector(page: Page, words: string): Promise<void> {
+  const names = getNodeRows(page).filter({ hasNotText: '· you' }).getByRole('rowheader');
+  await expect(names).not.toHaveCount(0);
+  for (const name of await names.allTextContents()) {
+    await openNodeInspector(page, name);
+    await expect(page.getByRole('complementary')).toContainText(`· ${words}`);
+  }
+}
+
 /** Waits for a node in this state, and returns its name. */
-async function findNodeName(page: Page, look: 'leader' | 'running'): Promise<string> {
+export async function findNodeName(page: Page, look: 'leader' | 'running'): Promise<string> {
   return (await page.locator(`tr[data-look=${look}] th`).first().textContent()) ?? '';
 }
 
@@ -116,7 +137,7 @@ export function getHeadline(page: Page): Locator {
 
 /** Returns the nodes that the screen marks as Byzantine. */
 export function getByzantineNodes(page: Page): Locator {
-  return page.locator('tr[data-look]').filter({ hasText: /(?<!was )Byzantine/ });
+  return getNodeRows(page).filter({ hasText: /(?<!was )Byzantine/ });
 }
 
 /** Presses an item of the action bar's Byzantine menu. */
