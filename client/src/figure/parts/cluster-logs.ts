@@ -1,5 +1,5 @@
 import type { Panel } from '../figure.js';
-import { type Box, clamp, estimateWidth, fitName, lineHeight } from '../shapes.js';
+import { type Box, estimateWidth, fitName, lineHeight } from '../shapes.js';
 import { figureText } from '../text.js';
 import { type LogCell, type LogRow, logRowHeight, logs, overwrittenWidth } from './logs.js';
 
@@ -52,32 +52,50 @@ export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
   return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
 }
 
-/** Returns consecutive columns that end with the newest entry, and that start at index 1 for as long as possible. */
+/**
+ * Returns consecutive columns that end with the newest entry, and that start at index 1 for as long as possible.
+ * As many as fit are wide enough for text: the newest, then those in which the logs differ, then those with a value.
+ */
 function chooseColumns(rows: ClusterLogs['rows'], available: number) {
   const capacity = Math.max(1, Math.floor(available / widths.text));
   const length = Math.max(1, ...rows.map((row) => row.length));
-  const getWidth = (index: number): number =>
-    widths.text + (rows.some((row) => row.getCell(index).overwritten !== undefined) ? overwrittenWidth : 0);
-  const wide: { index: number; width: number }[] = [];
-  let free = available;
-  const add = (index: number, reserved: number): boolean => {
-    const width = getWidth(index);
-    if (wide.length > 0 && width + reserved > free) return false;
-    wide.push({ index, width });
-    free -= width;
-    return true;
+  const minWide = Math.ceil(0.7 * capacity);
+  const count = Math.min(
+    length,
+    minWide + Math.max(0, Math.floor((available - minWide * widths.text) / widths.colour)),
+  );
+  const columns = Array.from({ length: count }, (_, i) =>
+    describeColumn(rows, length - count + 1 + i, length),
+  );
+  const wide = new Set<number>();
+  let free = available - count * widths.colour;
+  for (const { index, width } of columns.toSorted((a, b) => b.priority - a.priority || b.index - a.index)) {
+    if (wide.size > 0 && width - widths.colour > free) continue;
+    wide.add(index);
+    free -= width - widths.colour;
+  }
+  for (let index = length + 1; wide.size === columns.length && free >= widths.text; index += 1) {
+    columns.push({ index, width: widths.text, priority: 0 });
+    wide.add(index);
+    free -= widths.text;
+  }
+  return columns.map(({ index, width }, i) =>
+    wide.has(index)
+      ? { index, width: width + free / wide.size, label: `${index}` }
+      : { index, width: widths.colour, label: index < 10 || (i === 0 && index < 100) ? `${index}` : '' },
+  );
+}
+
+function describeColumn(rows: ClusterLogs['rows'], index: number, length: number) {
+  const cells = rows.map((row) => row.getCell(index));
+  const isOverwritten = cells.some(({ overwritten }) => overwritten !== undefined);
+  const differs = isOverwritten || new Set(cells.flatMap(({ tone }) => tone ?? [])).size > 1;
+  const hasValue = cells.some(({ tone }) => typeof tone === 'number');
+  return {
+    index,
+    width: widths.text + (isOverwritten ? overwrittenWidth : 0),
+    priority: [hasValue, differs, index === length].lastIndexOf(true),
   };
-  let older = length;
-  while (older > 0 && add(older, Math.min((older - 1) * widths.colour, available / 4))) older -= 1;
-  wide.reverse();
-  for (let index = length + 1; older === 0 && index <= capacity; index += 1) if (!add(index, 0)) break;
-  const count = clamp(Math.floor(free / widths.colour), 0, older);
-  const narrow = Array.from({ length: count }, (_, i) => {
-    const index = older - count + 1 + i;
-    return { index, width: widths.colour, label: older < 10 || (i === 0 && index < 100) ? `${index}` : '' };
-  });
-  const extra = (free - count * widths.colour) / wide.length;
-  return [...narrow, ...wide.map(({ index, width }) => ({ index, width: width + extra, label: `${index}` }))];
 }
 
 function fitRows(rows: readonly LogRow[], capacity: number): readonly LogRow[] {

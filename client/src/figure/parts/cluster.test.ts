@@ -74,3 +74,13 @@ test('merges equal logs if there are too many nodes, except for the viewer’s',
   const texts = listTexts(clusterLogs({ heading: '', rows }), { ...phone, height: measureClusterLogs(30) });
   expect(texts.filter((text) => text.startsWith('n'))).toEqual(['n7', 'n0 +18', 'n20 +9']);
 });
+
+test('keeps an overwritten entry legible after later entries', () => {
+  const row = createRow('Ada', 6);
+  const getCell = (index: number) => ({
+    ...row.getCell(index),
+    overwritten: index === 2 ? 'tea' : undefined,
+  });
+  const texts = listTexts(clusterLogs({ heading: '', rows: [{ ...row, getCell }] }));
+  expect(texts).toEqual(expect.arrayContaining(['tea', 'v2', 'v6']));
+});

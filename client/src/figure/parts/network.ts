@@ -102,6 +102,9 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     ]);
   const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
   const obstacles = [
+    ...(spec.mayOmitLabels ? cuts : [])
+      .flatMap(findLine)
+      .map(({ from, to }) => centreBox(interpolate(from, to, 0.5), { width: 8, height: 8 })),
     ...placed.flatMap(({ body, caption }) => [body, caption]),
     ...background.flatMap((shape) =>
       shape.type === 'text' ? centreBox(shape, { width: estimateWidth(shape.text), height: lineHeight }) : [],

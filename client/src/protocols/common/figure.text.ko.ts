@@ -12,6 +12,7 @@ export const figureLabels: typeof labelsText.value = {
   stored: (index) => `${index}번 저장함`,
   commit: (index) => `하트비트, ${index}번 커밋`,
   chosen: (slot) => `하트비트, ${slot}번 선택됨`,
+  duplicate: '중복',
   bogus: '지어낸 값',
   counts: {
     votes: (tally) => `득표 ${tally}`,

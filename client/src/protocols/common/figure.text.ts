@@ -13,6 +13,7 @@ export const labelsText = defineText('figureLabels', {
   stored: (index: number) => `stored ${index}`,
   commit: (index: number) => `heartbeat, commit ${index}`,
   chosen: (slot: number) => `heartbeat, ${slot} chosen`,
+  duplicate: 'duplicate',
   bogus: 'made-up value',
   /** The counts towards a quorum. `tally` is a fraction such as 2/3. */
   counts: {

@@ -1,6 +1,6 @@
 import { affectsLink } from '@quorate/shared/faults';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import type { Arrow } from '../../figure/parts/arrow.js';
+import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { type Interval, truncate } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
@@ -72,8 +72,8 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
         : arrow.fate,
     }),
   );
-  const held = convert(state.held.values()).map(
-    ({ tracked: _, ...arrow }): Arrow => ({ ...arrow, fate: 'held' }),
+  const held = convert(state.held.values()).map(({ tracked: _, ...arrow }) =>
+    markIfNotSentYet({ ...arrow, fate: 'held' }),
   );
   const notable = [
     ...convert(figure.listTrail?.(source) ?? []),

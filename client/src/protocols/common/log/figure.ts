@@ -57,7 +57,8 @@ export function getEntryLog(
         };
     return {
       ...cell,
-      isSkipped: isCommitted && run.state.narration.duplicates.has(index),
+      ...(isCommitted &&
+        run.state.narration.duplicates.has(index) && { text: labelsText.value.duplicate, tone: 'muted' }),
       overwritten: lost?.text === command?.text ? undefined : lost?.text,
     };
   };
