@@ -25,7 +25,8 @@ test('during a run, the top bar has five controls, and a menu that works by keyb
 });
 
 test('the protocol changes in two taps, or after a warning if that erases work', async ({ page }) => {
-  await open(page, 'slow=5&commands=0');
+  await open(page, 'page=lobby&tabs=4');
+  await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
   await page.getByLabel('Protocol: Raft').click();
   await page.getByRole('button', { name: 'PBFT' }).click();
   await page.getByLabel('Protocol: PBFT').waitFor();
