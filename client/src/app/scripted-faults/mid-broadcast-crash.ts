@@ -1,8 +1,8 @@
 import { maxRoomSizeForClientTraces } from '../../api/limits.js';
 import { canControl, getProtocolKind } from '../../cluster/cluster.js';
 import { chooseReceivers, crashMidBroadcast } from '../../course/broadcast/mid-broadcast-crash.js';
-import { type Action } from '../../workbench/actions/action.js';
-import { type Stores } from '../../workbench/stores/index.js';
+import type { Action } from '../../workbench/actions/action.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { canActAsAnyNode } from '../../workbench/stores/room.js';
 import { runScript } from './run-script.js';
 import { text } from './text.js';
