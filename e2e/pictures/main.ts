@@ -42,9 +42,9 @@ const browser = await chromium.launch(browserOptions());
 /** Opens a simulated room in which two tabs have submitted a value. */
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
-  await openSimulatedRoom(server, page, `tabs=9&voters=5&textbook=1&slow=20&commands=0&${query}`);
+  await openSimulatedRoom(server, page, `tabs=9&voters=5&history=0&textbook=1&slow=20&commands=0&${query}`);
   await page.locator('.headline h1').first().waitFor();
-  await submitValue(page, 1, 'kimbap');
+  await submitValue(page, 1, 'pizza');
   await submitValue(page, 3, 'tea');
   await page.waitForTimeout(7_000);
   return page;
@@ -96,10 +96,10 @@ async function recordElection(): Promise<void> {
 async function screenshotPartition(): Promise<void> {
   const page = await open(laptop, 'light', '');
   await partitionLeader(page);
-  await submitValue(page, 0, 'pizza');
-  await submitValue(page, 4, 'bulgogi');
+  await submitValue(page, 0, 'soup');
+  await submitValue(page, 4, 'rice');
   if (await page.evaluate(isPaused)) await getResumeButton(page).click();
-  await page.getByRole('heading', { level: 1, name: /bulgogi.* is committed/ }).waitFor();
+  await page.getByRole('heading', { level: 1, name: /rice.* is committed/ }).waitFor();
   await page
     .getByRole('button', { name: /^Pause|^Resume/ })
     .first()

@@ -15,7 +15,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  * - `page=home|lobby|error`, `host=0`, `watch=1` and `tab=8` select the page and this tab's role and index.
  * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room. `textbook=1` uses the lobby's Raft options.
  * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
- *   commands per second.
+ *   commands per second. `history=12` sets the commands in each earlier term.
  * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
  *   afterwards.
  * - `random=1` shows a random run of any `protocol` with that seed. `randomRun.step()` advances it.
@@ -92,7 +92,7 @@ async function raft(sim: SimulatedRoom): Promise<void> {
   await sim.waitFor(host.quorate.start({ protocol: 'raft', options, voters: voters.map(({ id }) => id) }));
   for (const leader of [sim.tab(1), host]) {
     // Concurrent commands would be batched into one log entry.
-    for (let value = 0; value < 12; value++) await sim.waitFor(put(value));
+    for (let value = 0; value < number('history', 12); value++) await sim.waitFor(put(value));
     await sim.waitFor(host.quorate.transferLeadership(leader.id));
   }
   await sim.waitFor(host.quorate.speed.set(1 / number('slow', 40)));
