@@ -243,7 +243,7 @@ test("a student can start and stop their own node's Byzantine behaviour in the U
   await expect(getHeadline(host)).toContainText('jun sent nothing about “tea”');
   await chooseBehaviour(page, 'Follow protocol');
   await expect(getByzantineNodes(host)).toHaveCount(0);
-  await page.close();
+  await page.close({ runBeforeUnload: true });
   await expect(getHeadline(host)).toHaveText('jun has crashed.');
 });
 

@@ -58,6 +58,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
       peers: new Set(),
       isPartial,
       isPresent: () => true,
+      recordLinkDown: () => undefined,
       isInScope: () => true,
       isInAudience: () => true,
     },

@@ -34,6 +34,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
       tabCount,
       isLargeRoom: tabCount > 12,
       isPresent: () => true,
+      hasVanished: () => false,
       isConfirmed: () => true,
       isInScope: () => true,
       isSilent: () => false,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { emptyViewState, findCurrentLeader, type NodeView, type ViewState } from '../view-state/state.js';
 
 function viewOf(
-  ...nodes: readonly (readonly [id: NodeId, role: string, epoch: number, leader: NodeId])[]
+  ...nodes: readonly (readonly [id: NodeId, role: string, epoch: number, leader: NodeId | null])[]
 ): ViewState {
   const views = nodes.map(([id, role, epoch, leader]): [NodeId, NodeView] => [
     id,

@@ -183,6 +183,8 @@ export class TraceRecording {
     for (let i = this.#items.length - 1; i >= 0; i--) {
       const { what, localMs = 0 } = this.#items[i] ?? {};
       if (what === undefined || localMs < sinceMs) break;
+      // A connection that was lost after the node's restart says nothing about its crash.
+      if ('event' in what && what.event.node === node && localMs > sinceMs) missedMs = null;
       if (!('event' in what) || what.event.type !== 'peer' || what.event.peer !== node) continue;
       if (what.event.up) restored.add(what.event.node);
       else if (!restored.has(what.event.node)) missedMs = localMs;
