@@ -127,13 +127,14 @@ test('the host can hide a word and show it again, with the pointer or the keyboa
   await expect(word).toBeVisible();
   // A hidden word that is no longer on screen must still be restorable.
   await word.click();
+  await page.keyboard.press('Escape');
   await showRoom(page);
   await openSettings(page);
   await page.getByRole('button', { name: 'Preset words…' }).click();
   await page.getByRole('button', { name: 'Unhide: bulgogi' }).click();
   await expect(page.getByRole('button', { name: /^Unhide/ })).toHaveCount(0);
   await closeSettings(page);
-  await showCluster(page);
+  await openPanel(page, 'Store');
   await expect(word).toBeVisible();
 });
 
