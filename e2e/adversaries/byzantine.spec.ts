@@ -233,7 +233,7 @@ test("a student can start and stop their own node's Byzantine behaviour in the U
   server,
 }) => {
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
-  await start(voters);
+  await startAs('backup', getItemOrThrow(voters, 1));
   const { page } = getItemOrThrow(tabs, 1);
   const host = getHostTab(tabs).page;
   await chooseBehaviour(page, 'Stay silent');
@@ -243,7 +243,8 @@ test("a student can start and stop their own node's Byzantine behaviour in the U
   await expect(getHeadline(host)).toContainText('jun sent nothing about “tea”');
   await chooseBehaviour(page, 'Follow protocol');
   await expect(getByzantineNodes(host)).toHaveCount(0);
-  await page.close({ runBeforeUnload: true });
+  // On a busy machine, a closing page may not get to send its goodbye.
+  await page.goto('about:blank');
   await expect(getHeadline(host)).toHaveText('jun has crashed.');
 });
 
