@@ -61,7 +61,9 @@ test('the on-screen headline keeps reporting an agreement violation after later 
     / but .*\(2 of 4\)/.test(headline(stores)),
   );
   const shown = headline(stores);
-  expect(shown).toMatch(/^Agreement violated\. At number \d+, \S.* has “pizza” but .+ has a null request/);
+  expect(shown).toMatch(
+    /^Agreement violated\. 2 nodes are Byzantine, but this cluster tolerates f = 1\. At number \d+, \S.* has “pizza” but .+ has a null request/,
+  );
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');
   expect(await headlinesDuring(stores, 60)).toEqual([shown]);

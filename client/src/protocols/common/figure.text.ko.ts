@@ -13,7 +13,7 @@ export const figureLabels: typeof labelsText.value = {
   commit: (index) => `하트비트, ${index}번 커밋`,
   chosen: (slot) => `하트비트, ${slot}번 선택됨`,
   duplicate: '중복',
-  bogus: '지어낸 값',
+  bogus: '가짜 요청',
   counts: {
     votes: (tally) => `득표 ${tally}`,
     copies: (tally) => `복제 ${tally}`,

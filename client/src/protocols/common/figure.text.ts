@@ -14,7 +14,7 @@ export const labelsText = defineText('figureLabels', {
   commit: (index: number) => `heartbeat, commit ${index}`,
   chosen: (slot: number) => `heartbeat, ${slot} chosen`,
   duplicate: 'duplicate',
-  bogus: 'made-up value',
+  bogus: 'fake request',
   /** The counts towards a quorum. `tally` is a fraction such as 2/3. */
   counts: {
     votes: (tally: string) => `${tally} votes`,

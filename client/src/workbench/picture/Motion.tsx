@@ -8,6 +8,9 @@ type Props = { readonly shapes: readonly Shape[]; readonly size: Size; readonly 
 
 /** Minimum time between frames. At 30 frames a second, a message moves less than its own width in each. */
 const frameIntervalMs = 28;
+/** A late frame means that the page is busy. The next one then waits, because the nodes' reports need this thread. */
+const backoffFactor = 4;
+const maxFrameIntervalMs = 1_000;
 /** Above this speed, a message arrives within a few frames, and a timer's ring would only flicker. */
 const maxAnimatedSpeed = 1 / 4;
 
@@ -15,7 +18,7 @@ const maxAnimatedSpeed = 1 / 4;
 export function Motion({ shapes, size, scale }: Props) {
   const viewStore = useViewStore();
   const ref = useRef<HTMLCanvasElement>(null);
-  const last = useRef({ paintedMs: 0, isBlank: true });
+  const last = useRef({ nextMs: 0, isBlank: true });
   const { paused, speed } = viewStore.panels.value.clock;
   const isFrozen = paused || viewStore.past.shown.value !== null;
   const isAnimated = !isFrozen && !reducedMotion.value;
@@ -26,23 +29,22 @@ export function Motion({ shapes, size, scale }: Props) {
     const context = ref.current?.getContext('2d');
     if (!context) return undefined;
     let [timer, frame] = [0, 0];
-    const paint = (): void => {
+    const paint = (lateMs = 0): void => {
       const nowMs = viewStore.displayedClusterMs();
       const active = moving.filter(({ during }) => isFrozen || during.untilMs > nowMs);
       if (active.length === 0 && last.current.isBlank) return;
-      last.current = { paintedMs: performance.now(), isBlank: active.length === 0 };
+      const waitMs = clamp(backoffFactor * (lateMs - frameIntervalMs), frameIntervalMs, maxFrameIntervalMs);
+      last.current = { nextMs: performance.now() + waitMs, isBlank: active.length === 0 };
       context.setTransform(density * scale, 0, 0, density * scale, 0, 0);
       context.clearRect(0, 0, size.width, size.height);
       for (const shape of active) paintShape(context, shape, nowMs, isAnimated || isFrozen);
       if (isAnimated) schedule();
     };
     const schedule = (): void => {
-      timer = window.setTimeout(
-        () => {
-          frame = requestAnimationFrame(paint);
-        },
-        last.current.paintedMs + frameIntervalMs - performance.now(),
-      );
+      const dueMs = Math.max(last.current.nextMs, performance.now());
+      timer = window.setTimeout(() => {
+        frame = requestAnimationFrame(() => paint(performance.now() - dueMs));
+      }, dueMs - performance.now());
     };
     if (isAnimated) schedule();
     else paint();

@@ -14,6 +14,9 @@ import { pictureText } from './text.js';
 /** Minimum real time for which a message is drawn, in ms. */
 const minDisplayMs = 1_300;
 
+/** The log of a node that has not reported, which must not look empty. */
+const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted' }) };
+
 /** Returns the picture of the displayed run. */
 export function usePicture(): Picture {
   return getPicture(useStores());
@@ -28,7 +31,7 @@ export function getPicture(stores: Stores) {
   const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
   const rows = members.map((member) => {
     const report = findReport(member);
-    const log: LogSource = report ? figure.getLog(report, source) : { length: 0, getCell: () => ({}) };
+    const log: LogSource = report ? figure.getLog(report, source) : unknownLog;
     return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
   });
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;

@@ -67,6 +67,12 @@ function describeDisagreement(stores: Stores, { invariant, safety }: AgreementVi
   const limit = toleratesByzantine(cluster)
     ? text.limit(safety.byzantineTolerated)
     : text.crashesOnly(protocol.name);
+  // A phone shows only the first sentence. The logs show the conflict, but not its cause.
+  if (toleratesByzantine(cluster) && safety.excluded.length > safety.byzantineTolerated)
+    return {
+      text: `${text.title} ${text.tooMany(safety.excluded.length, safety.byzantineTolerated)}`,
+      why: `${conflict} ${byzantine}`,
+    };
   return {
     text: `${text.title} ${conflict}`,
     why: safety.excluded.length === 0 ? reason : `${byzantine} ${limit}`,

@@ -61,6 +61,7 @@ export const safety: typeof safetyText.value = {
       `순번 ${formatNumber(sequence)}에서 ${first.nodes.join(', ')}의 요청은 ${listCommands(first.commands)}, ${second.nodes.join(', ')}의 요청은 ${listCommands(second.commands)}입니다.`,
     byzantine: (names, all) => `비잔틴 노드: ${names.join(', ')}(${all}개 중 ${names.length}개).`,
     limit: (tolerated) => `n ≥ 3f + 1이므로 허용 한도는 f = ${tolerated}입니다.`,
+    tooMany: (count, tolerated) => `비잔틴 노드가 ${count}개인데 허용 한도는 f = ${tolerated}입니다.`,
     crashesOnly: (protocol) => `${protocol}에서는 노드 다운만 견딜 수 있습니다.`,
   },
   broadcastAgreement: {

@@ -83,6 +83,8 @@ export const safetyText = defineText('safety', {
       `Byzantine: ${joinNames(names)} (${names.length} of ${all}).`,
     limit: (tolerated: number) =>
       `With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
+    tooMany: (count: number, tolerated: number) =>
+      `${formatCount(count, 'node is', 'nodes are')} Byzantine, but this cluster tolerates f = ${tolerated}.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
   /**

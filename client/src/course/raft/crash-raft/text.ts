@@ -29,7 +29,7 @@ export const text = defineText('crashRaftLab', {
     },
     steps: {
       atLeader: ({ pizza }: RaftFacts) => ({
-        body: `The [leader](leader) has the crown. Watch it submit ${pizza}.`,
+        body: `The [leader](leader) has the crown. When its owner submits ${pizza}, watch the logs.`,
         turns: { submit: `You are the [leader](leader). Submit ${pizza}.` },
         hint: 'The leader sends heartbeats to all the others. Only its screen has a Submit button.',
       }),

@@ -1,4 +1,4 @@
-import type { Epoch, Index } from '@quorate/shared/core';
+import type { Epoch, Index, NodeId } from '@quorate/shared/core';
 import type { LogSource } from '../../../figure/parts/cluster-logs.js';
 import type { Detail } from '../../../figure/parts/details.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
@@ -29,6 +29,11 @@ function findCommand(
   );
 }
 
+/** Returns the word that a node applied at an index. Unlike `findCommand`, it does not need the leader's trace. */
+function findDelivery({ state }: DrawnRun, node: NodeId, index: Index): string | undefined {
+  return state.deliveries.get(node)?.shown.findLast(({ id }) => id.endsWith(`/${index}`))?.preview;
+}
+
 function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | undefined): string | undefined {
   const kinds = state.narration.internalEntries.get(index);
   const kind = epoch === undefined ? [...(kinds?.values() ?? [])].at(-1) : kinds?.get(epoch);
@@ -37,7 +42,7 @@ function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | unde
 
 /** Returns a node's log. `formatId` returns what precedes an entry's command, such as its term. */
 export function getEntryLog(
-  { observation, overwritten }: ReportedNode,
+  { id: node, observation, overwritten }: ReportedNode,
   run: DrawnRun,
   formatId: (epoch: Epoch, index: Index) => string,
 ): LogSource {
@@ -47,9 +52,10 @@ export function getEntryLog(
     if (epoch === undefined && index >= observation.firstIndex) return { overwritten: lost?.text };
     const isCommitted = index <= observation.commitIndex;
     const id = epoch === undefined ? '' : formatId(epoch, index);
-    const command = findCommand(run, index, epoch);
+    const command =
+      findCommand(run, index, epoch)?.text ?? (isCommitted ? findDelivery(run, node, index) : undefined);
     const cell: LogCell = command
-      ? createValueCell(command.text, isCommitted, id)
+      ? createValueCell(command, isCommitted, id)
       : {
           text: `${id} ${findInternalName(run, index, epoch) ?? unknownValue}`.trim(),
           tone: 'muted',
@@ -59,18 +65,21 @@ export function getEntryLog(
       ...cell,
       ...(isCommitted &&
         run.state.narration.duplicates.has(index) && { text: labelsText.value.duplicate, tone: 'muted' }),
-      overwritten: lost?.text === command?.text ? undefined : lost?.text,
+      overwritten: lost?.text === command ? undefined : lost?.text,
     };
   };
   return { length: Math.max(getLogLength(observation), ...(overwritten?.keys() ?? [])), getCell };
 }
 
 /** Returns the last command that a node has applied. */
-export function findAppliedValue({ observation }: ReportedNode, run: DrawnRun): string | undefined {
+export function findAppliedValue({ id, observation }: ReportedNode, run: DrawnRun): string | undefined {
   let last = 0;
   for (const index of run.state.narration.committed.keys())
     if (index <= observation.appliedIndex) last = Math.max(last, index);
-  return findCommand(run, last, findEntryEpoch(observation, last))?.text;
+  return (
+    findDelivery(run, id, observation.appliedIndex) ??
+    findCommand(run, last, findEntryEpoch(observation, last))?.text
+  );
 }
 
 /** Returns how many voters a leader knows to store its first uncommitted entry, or undefined if it has none. */

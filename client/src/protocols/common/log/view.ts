@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../api/availability.js';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { getStoreContents } from '../../../cluster/state/narration/store-contents.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
@@ -46,7 +47,7 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     headline,
     describeRun: (run) => {
       const current = computeHeadline(headline, run.state.narration, run.quorum, run.nowMs);
-      if (current === null) return null;
+      if (current === null || (current.kind === 'no-quorum' && isAwaitingReports(run))) return null;
       const usual = describeHeadline(run, text.value, current);
       const { kind, seenMs } = current;
       const why = explainHeadline?.(run, current) ?? usual.why;
@@ -59,6 +60,14 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     },
     listStored,
   };
+}
+
+/** Returns whether a voter is up but has not reported yet, so that the number of running voters is unknown. */
+function isAwaitingReports({ quorum, state, tabOf }: NarratedRun): boolean {
+  return quorum.voters.some((voter) => {
+    const tab = tabOf(voter);
+    return !state.narration.members.has(voter) && tab !== undefined && isNodeUp(tab);
+  });
 }
 
 function listStored({ state: { narration }, text, nameOf }: NarratedRun): readonly StoredTable[] {
