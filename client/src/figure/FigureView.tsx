@@ -73,7 +73,7 @@ function getKey(shape: Shape): string {
     case 'text':
       return `${shape.x} ${shape.y} ${shape.text}`;
     case 'target':
-      return `${shape.box.x} ${shape.box.y}`;
+      return shape.subject.message ? `button ${shape.subject.message.id}` : `${shape.box.x} ${shape.box.y}`;
     case 'marker':
       return shape.key;
     case 'moving':

@@ -60,6 +60,6 @@ export type MessageDescription = {
   readonly routine?: 'heartbeat' | 'background';
   /** True for a client's request. The trace does not say which value it carries. */
   readonly isRequest?: boolean;
-  /** True if no correct node would send this message. */
-  readonly isFaulty?: boolean;
+  /** Says what is wrong with a message that no correct node would send. */
+  readonly fault?: string;
 };

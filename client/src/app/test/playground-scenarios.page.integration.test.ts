@@ -89,6 +89,29 @@ test.each([
   },
 );
 
+test('Raft: the picture shows the damage that an equivocating leader does', async () => {
+  const { stage, stores } = await openStage('raft');
+  const leader = await stage.untilLeader();
+  await stage.control(({ byzantine }) => byzantine.add(leader, 'equivocating'));
+  for (const value of ['pizza', 'tea']) await stage.submit(leader, value);
+  await stage.sleep(3_000);
+  await drawFrames();
+  expect(readLabels(stores)).toContain('store differs');
+});
+
+test('PBFT: a false vote is marked only once its sender is known to be Byzantine', async () => {
+  const { stage, stores } = await openStage('pbft');
+  const [primary = '', backup = ''] = stage.status.voters;
+  const hasRedMessage = () =>
+    stores.viewStore.now.value.completed.map(getPicture(stores).toArrow).some(({ tone }) => tone === 'fault');
+  await stage.control(({ byzantine }) => byzantine.add(backup, 'corrupt-digest'));
+  await stage.submit(primary, 'tea');
+  await drawFrames();
+  expect(hasRedMessage()).toBe(false);
+  await stage.control((control) => control.reveal(backup));
+  expect(hasRedMessage()).toBe(true);
+});
+
 test('Raft: the headline names all candidates of the same term', async () => {
   const { stage, stores } = await openStage('raft');
   const leader = await stage.untilLeader();

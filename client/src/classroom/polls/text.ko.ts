@@ -34,7 +34,7 @@ export const polls: typeof pollsText.value = {
   noneIsRight: '정해진 답은 없습니다. 함께 이야기해 보세요.',
   correctCount: (last, of) => `${formatNumber(of)}명 중 ${formatNumber(last)}명이 맞혔습니다.`,
   correctBeforeDiscussion: (first) => `토론 전에는 ${formatNumber(first)}명이었습니다.`,
-  back: '내 노드로',
+  back: '클러스터로',
   newPoll: '설문 만들기…',
   saveResults: '설문 결과 저장',
   saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',

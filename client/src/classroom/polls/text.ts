@@ -36,7 +36,7 @@ export const pollsText = defineText('polls', {
   correctCount: (last: number, of: number) =>
     `${formatNumber(last)} of ${formatNumber(of)} answered correctly.`,
   correctBeforeDiscussion: (first: number) => `Before the discussion: ${formatNumber(first)}.`,
-  back: 'Back to my node',
+  back: 'Back to the cluster',
   newPoll: 'New poll…',
   saveResults: 'Save poll results',
   saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',

@@ -21,6 +21,8 @@ const nameWidth = 68;
 const widths = { text: 72, colour: 12 };
 /** Rows beyond this number get no space of their own where space is short. */
 const maxReservedRows = 5;
+/** Maximum number of columns in which only one other node has entries. */
+const maxLead = 4;
 const maxRowHeight = logRowHeight + 6;
 
 /** Returns the height that `clusterLogs` needs for this many nodes. */
@@ -58,7 +60,7 @@ export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
  */
 function chooseColumns(rows: ClusterLogs['rows'], available: number) {
   const capacity = Math.max(1, Math.floor(available / widths.text));
-  const length = Math.max(1, ...rows.map((row) => row.length));
+  const length = findLastColumn(rows);
   const minWide = Math.ceil(0.7 * capacity);
   const count = Math.min(
     length,
@@ -84,6 +86,12 @@ function chooseColumns(rows: ClusterLogs['rows'], available: number) {
       ? { index, width: width + free / wide.size, label: `${index}` }
       : { index, width: widths.colour, label: index < 10 || (i === 0 && index < 100) ? `${index}` : '' },
   );
+}
+
+/** Returns the end of the longest log. One other node's log cannot push the rest out of view, however long it is said to be. */
+function findLastColumn(rows: ClusterLogs['rows']): number {
+  const [longest = 0, second = longest] = rows.map(({ length }) => length).sort((a, b) => b - a);
+  return Math.max(1, Math.min(longest, second + maxLead), rows.find(({ isSelf }) => isSelf)?.length ?? 0);
 }
 
 function describeColumn(rows: ClusterLogs['rows'], index: number, length: number) {

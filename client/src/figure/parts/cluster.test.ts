@@ -84,3 +84,8 @@ test('keeps an overwritten entry legible after later entries', () => {
   const texts = listTexts(clusterLogs({ heading: '', rows: [{ ...row, getCell }] }));
   expect(texts).toEqual(expect.arrayContaining(['tea', 'v2', 'v6']));
 });
+
+test('still shows the other logs if one node reports a huge log', () => {
+  const rows = [createRow('Ada', 1), createRow('Jun', 1), createRow('Eve', 2 ** 40)];
+  expect(listTexts(clusterLogs({ heading: '', rows }))).toContain('1');
+});

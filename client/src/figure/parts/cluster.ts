@@ -1,3 +1,4 @@
+import { redact } from '../../ui/redaction/redact.js';
 import type { Panel } from '../figure.js';
 import { type Box, estimateWidth, fitName, truncate } from '../shapes.js';
 import { figureText } from '../text.js';
@@ -69,6 +70,6 @@ function formatName({ name, isSelf }: ClusterActor, others: readonly string[], m
 function fitDetail(detail: Detail, maxWidth: number): Detail {
   if (measureDetail(detail) <= maxWidth) return detail;
   const { icon: _, text, ...style } = detail;
-  const [head = ''] = text.split(', ');
+  const [head = ''] = redact(text).split(', ');
   return { ...style, text: estimateWidth(text) <= maxWidth ? text : truncate(head, maxWidth) };
 }

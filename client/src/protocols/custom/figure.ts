@@ -4,6 +4,8 @@ import { labelsText } from '../common/figure.text.js';
 import type { ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getProgramId } from './problem.js';
 
+const maxSearchedLength = 200;
+
 export const customFigure: ProtocolFigure = {
   describeNode(node, run) {
     const { role, epoch } = node.observation;
@@ -37,6 +39,10 @@ function listOutputs({ observation }: ReportedNode): readonly string[] {
 }
 
 function findLastString(text: string): string | undefined {
-  const literal = text.match(/"(?:[^"\\]|\\.)*"/g)?.at(-1);
+  // The search takes quadratic time, and the text is another tab's.
+  const literal = text
+    .slice(0, maxSearchedLength)
+    .match(/"(?:[^"\\]|\\.)*"/g)
+    ?.at(-1);
   return literal && String(parseValueText(literal));
 }

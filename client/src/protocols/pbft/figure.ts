@@ -128,5 +128,5 @@ function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): Me
     info.kind !== 'PrePrepare' &&
     countMissingEvents(tallies).reports === 0 &&
     [...narration.proposals.values()].some((each) => each.sequence === sequence && each.epoch === info.epoch);
-  return isMadeUp ? { label: `${label}, ${labelsText.value.bogus}`, isFaulty: true } : { label };
+  return isMadeUp ? { label, fault: labelsText.value.bogus } : { label };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { getProtocolKind } from '../../cluster/cluster.js';
+import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { useStores } from '../stores/index.js';
 import { getPresets } from '../stores/room.js';
@@ -101,9 +101,9 @@ export function ValueLabel({ value }: { readonly value: string }) {
 }
 
 function OwnFaultButtons() {
-  const { commands } = useStores();
+  const { cluster, commands } = useStores();
   const member = useClusterMembers().find(({ isSelf }) => isSelf);
-  if (member === undefined)
+  if (member === undefined || !isRunActive(cluster))
     return <p class="hint">{commands.sendDisabledReason() ?? actionText.value.client}</p>;
   return (
     <div class="own-faults">

@@ -31,7 +31,7 @@ export function ByzantineMenu({ member }: Props) {
   );
 }
 
-/** The same choices in a node's menu, where a host can also keep them secret. */
+/** The same choices in a node's menu, where a host can also keep them secret. Here, several can be combined. */
 export function ByzantineSubmenu({ member }: Props) {
   const stores = useStores();
   const [isSecret, setSecret] = useState(listBehaviours(stores, member.id).some(({ revealed }) => !revealed));
@@ -43,12 +43,16 @@ export function ByzantineSubmenu({ member }: Props) {
           {byzantineText.value.keepSecret}
         </label>
       )}
-      <Behaviours member={member} isSecret={isSecret} />
+      <Behaviours member={member} isSecret={isSecret} isAdded />
     </Submenu>
   );
 }
 
-function Behaviours({ member, isSecret }: Props & { readonly isSecret: boolean }) {
+function Behaviours({
+  member,
+  isSecret,
+  isAdded = false,
+}: Props & { readonly isSecret: boolean; readonly isAdded?: boolean }) {
   const { cluster } = useStores();
   const text = byzantineText.value;
   const [showsAll, setShowsAll] = useState(false);
@@ -63,7 +67,7 @@ function Behaviours({ member, isSecret }: Props & { readonly isSecret: boolean }
   const renderStrategy = (strategy: ByzantineStrategy) => {
     const general = byzantineStateText.value.strategies[strategy];
     return (
-      <ActionButton key={strategy} action={adoptStrategy(member.id, strategy, isSecret)}>
+      <ActionButton key={strategy} action={adoptStrategy(member.id, strategy, isSecret, isAdded)}>
         <span class="strategy">
           <strong>{general.name}</strong> <small>{descriptions?.[strategy] ?? general.text}</small>
         </span>

@@ -25,8 +25,13 @@ export function listBehaviours({ cluster }: Stores, id: string): readonly Byzant
   );
 }
 
-/** Makes a strategy the node's only Byzantine behaviour, and announces it unless it is secret. */
-export function adoptStrategy(id: string, strategy: ByzantineStrategy, isSecret = false): Action {
+/** Gives a node a Byzantine behaviour, and announces it unless it is secret. It replaces the others unless `isAdded`. */
+export function adoptStrategy(
+  id: string,
+  strategy: ByzantineStrategy,
+  isSecret = false,
+  isAdded = false,
+): Action {
   return {
     label: () => byzantineStateText.value.strategies[strategy].name,
     isPressed: (stores) => listBehaviours(stores, id).some((each) => each.strategy === strategy),
@@ -39,7 +44,7 @@ export function adoptStrategy(id: string, strategy: ByzantineStrategy, isSecret 
         )
       )
         throw new Error(byzantineText.value.unavailable);
-      const before = listBehaviours(stores, id).map((each) => each.strategy);
+      const before = isAdded ? [] : listBehaviours(stores, id).map((each) => each.strategy);
       // Add first, so that the node is not correct in between.
       await control.byzantine.add(id, strategy, { run });
       for (const each of before)

@@ -95,8 +95,8 @@ function describeLog({ length, getCell }: LogSource): string {
   const count = Math.min(length, maxSpokenEntries);
   const cells = Array.from({ length: count }, (_, i) => getCell(length - count + 1 + i));
   const entries = cells.flatMap((cell) => [
-    cell.overwritten && overwritten(cell.overwritten),
-    cell.text && (cell.isCommitted ? cell.text : uncommitted(cell.text)),
+    cell.overwritten && overwritten(redact(cell.overwritten)),
+    cell.text && (cell.isCommitted ? redact(cell.text) : uncommitted(redact(cell.text))),
   ]);
-  return redact(entries.filter(Boolean).join('; '));
+  return entries.filter(Boolean).join('; ');
 }

@@ -20,6 +20,7 @@ export type PictureSource = DrawnRun & {
   readonly figure: ProtocolFigure;
   readonly members: readonly Member[];
   readonly faults: readonly ActiveFault[];
+  readonly isAgreementViolated: boolean;
   /** Returns the value that a node is submitting. Only its own page knows it before a leader has logged it. */
   findPendingValue(node: string): string | undefined;
 };
@@ -75,7 +76,17 @@ function describeRole(
   return { text: [role, own.epoch].filter(Boolean).join(', ') };
 }
 
-function describeFault({ id, clockRate }: Member, { members, faults }: PictureSource): Detail | undefined {
+/** Returns whether a node's store differs from that of at least half of the nodes that have applied as many entries. */
+function hasDiverged({ node }: Member, { members, isAgreementViolated }: PictureSource): boolean {
+  if (!isAgreementViolated || node?.digest == null) return false;
+  const peers = members.filter(
+    (each) => each.node?.observation?.appliedIndex === node.observation?.appliedIndex,
+  );
+  return 2 * peers.filter((each) => each.node?.digest === node.digest).length <= peers.length;
+}
+
+function describeFault(member: Member, source: PictureSource): Detail | undefined {
+  const [{ id, clockRate }, { members, faults }] = [member, source];
   const text = pictureText.value;
   const labels = [
     ...(isNodeIsolated(
@@ -85,6 +96,7 @@ function describeFault({ id, clockRate }: Member, { members, faults }: PictureSo
     )
       ? [text.faults.cut]
       : []),
+    ...(hasDiverged(member, source) ? [text.diverged] : []),
     ...(clockRate === 1 ? [] : [clockRate < 1 ? text.slowClock : text.fastClock]),
     ...faults.flatMap(({ fault }) =>
       fault.kind !== 'clock' && fault.kind !== 'cut' && fault.from === id ? text.faults[fault.kind] : [],

@@ -27,7 +27,7 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
   const {
     label,
     routine,
-    isFaulty,
+    fault,
     isRequest,
     value = isRequest ? source.findPendingValue(from) : undefined,
   } = isBackgroundProcess(tracked.instance)
@@ -35,12 +35,17 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
     : source.figure.describeMessage(tracked, source);
   const text =
     truncate(label, maxWidths.label) + (value === undefined ? '' : `, ${truncate(value, maxWidths.value)}`);
-  const isForged = reason === 'forged';
+  // The class is meant to find a secretly Byzantine node itself.
+  const isExposed = source.members.some(
+    (each) => each.id === from && (each.byzantineStrategies !== null || each.pastStrategies.length > 0),
+  );
+  const faulty = reason === 'forged' ? pictureText.value.forged(text) : fault && `${text}, ${fault}`;
+  const warning = isExposed ? faulty : undefined;
   return {
     ...{ id, from, to, tracked },
     fate: end === 'delivered' || end === 'lost' ? end : 'inFlight',
-    label: isForged ? pictureText.value.forged(text) : text,
-    tone: isFaulty || isForged ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
+    label: warning ?? text,
+    tone: warning ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
     isFaint: routine !== undefined,
     isHeartbeat: routine === 'heartbeat',
   };

@@ -11,6 +11,7 @@ export const picture: typeof pictureText.value = {
   byzantine: (role) => `비잔틴, ${role}`,
   forged: (label) => `위조된 ${label}`,
   faults: { cut: '링크 끊김', delay: '링크 지연', drop: '메시지 유실', duplicate: '메시지 중복' },
+  diverged: '저장소 다름',
   slowClock: '느린 시계',
   fastClock: '빠른 시계',
 };

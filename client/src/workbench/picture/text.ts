@@ -11,6 +11,7 @@ export const pictureText = defineText('picture', {
   byzantine: (role: string) => `Byzantine, ${role}`,
   forged: (label: string) => `forged ${label}`,
   faults: { cut: 'links cut', delay: 'slow links', drop: 'lossy links', duplicate: 'duplicates' },
+  diverged: 'store differs',
   slowClock: 'slow clock',
   fastClock: 'fast clock',
 });

@@ -1,3 +1,4 @@
+import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Panel } from '../../figure/figure.js';
@@ -81,6 +82,8 @@ function getSource(stores: Stores): PictureSource {
     figure: getRunProtocol(cluster).figure,
     findPendingValue: (node) =>
       node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
+    isAgreementViolated:
+      stores.navigation.view.value === 'cluster' && findAgreementViolation(stores) !== null,
     faults: viewStore.faults.value,
     members: getClusterMembers(stores)
       .filter(({ id, isSelf }) => !hidesLearners || isSelf || voters.includes(id))

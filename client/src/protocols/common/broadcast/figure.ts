@@ -57,7 +57,10 @@ function findCarried({ from, info }: TrackedMessage, { state }: DrawnRun): Track
   const { broadcasts } = state.narration;
   const { message, origin = from, sequence } = info.summary;
   if (typeof message === 'string') return broadcasts.get(message);
-  return [...broadcasts].findLast(([id, each]) => each.origin === origin && id.endsWith(`/${sequence}`))?.[1];
+  let carried: TrackedBroadcast | undefined;
+  for (const [id, each] of broadcasts)
+    if (each.origin === origin && id.endsWith(`/${sequence}`)) carried = each;
+  return carried;
 }
 
 function describeSuspects({ observation }: ReportedNode, { state, nameOf }: DrawnRun): Detail | undefined {

@@ -29,7 +29,7 @@ function findCommand(
   );
 }
 
-/** Returns the word that a node applied at an index. Unlike `findCommand`, it does not need the leader's trace. */
+/** Returns the word that a node applied at an index. The leader's trace may be missing or, if it is Byzantine, false. */
 function findDelivery({ state }: DrawnRun, node: NodeId, index: Index): string | undefined {
   return state.deliveries.get(node)?.shown.findLast(({ id }) => id.endsWith(`/${index}`))?.preview;
 }
@@ -53,7 +53,7 @@ export function getEntryLog(
     const isCommitted = index <= observation.commitIndex;
     const id = epoch === undefined ? '' : formatId(epoch, index);
     const command =
-      findCommand(run, index, epoch)?.text ?? (isCommitted ? findDelivery(run, node, index) : undefined);
+      (isCommitted ? findDelivery(run, node, index) : undefined) ?? findCommand(run, index, epoch)?.text;
     const cell: LogCell = command
       ? createValueCell(command, isCommitted, id)
       : {
