@@ -46,9 +46,6 @@ const idleAfterMs = 3000;
  */
 const reconnectGraceMs = 2000;
 
-/** Panels are paced as at this speed or faster, which leaves a slow phone most of its time for the nodes' reports. */
-const panelPacing = 1 / 2;
-
 /** The functions that turn trace events into view state. */
 export type TraceReducers = {
   /**
@@ -233,9 +230,7 @@ export class ViewStore {
     const { speed } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
     const waitMs =
-      speed >= 1 && this.#isOverloaded()
-        ? overloadFrameIntervalMs
-        : this.#frameLimiter.waitMs(this.#painters.size > 0 ? speed : Math.max(speed, panelPacing));
+      speed >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#frameLimiter.waitMs(speed);
     // Without a painter, a frame before the next update of the panels would change nothing.
     const delayMs = Math.max(
       waitMs,
