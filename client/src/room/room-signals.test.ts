@@ -40,11 +40,6 @@ test('exposes the room’s state as reactive signals and throttles status update
   const before = traceBatches;
   sim.advance(1_000);
   expect(traceBatches).toBe(before);
-
-  host.room.flash(1);
-  sim.advanceUntil(() => signals.flashed.value?.node === host.id);
-  // The highlight expires, so a cluster view opened later does not show it.
-  sim.advanceUntil(() => signals.flashed.value === null);
 });
 
 test('stops updating the reactive signals while the page is hidden, and catches up when it becomes visible', async () => {

@@ -29,12 +29,6 @@ const refreshEveryMs = (): number => 200;
 /** Number of consecutive updates about a lesson's or a lab's progress that need not wait for that interval. */
 const progressBurst = (): number => 16;
 
-/**
- * How long a node stays highlighted after its user asks to locate it. It is long enough to switch to the
- * screen that draws the nodes.
- */
-const flashMs = 5_000;
-
 /** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
 export class RoomSignals {
   /** The room's state, or null until this tab has joined. */
@@ -43,8 +37,6 @@ export class RoomSignals {
   readonly groups: Signal<readonly GroupInfo[]> = signal([]);
   readonly faults: Signal<readonly ActiveFault[]> = signal([]);
   readonly evidence: Signal<readonly EquivocationEvidence[]> = signal([]);
-  /** The node whose user last asked for it to be highlighted. `serial` tells repeated requests apart. */
-  readonly flashed: Signal<{ readonly node: string; readonly serial: number } | null> = signal(null);
   /** Whether any tab in the room runs a different version of Quorate. */
   readonly isMixed = signal(false);
   /** Whether this tab only watches the room and runs no node. */
@@ -53,7 +45,6 @@ export class RoomSignals {
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
   #room: Room | null = null;
   #shown: TraceScope = 'own';
-  #flashSerial = 0;
 
   constructor(api: Quorate) {
     this.api = api;
@@ -83,12 +74,6 @@ export class RoomSignals {
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;
     this.#room?.trace.setScope(shown);
-  }
-
-  /** Briefly highlights this tab's node in every cluster view ("Where am I?"). */
-  flash(): void {
-    this.#flashSerial += 1;
-    this.#room?.flash(this.#flashSerial);
   }
 
   /** Makes every projector view replay part of a run, or return to live if null. Host and co-hosts only. */
@@ -141,14 +126,6 @@ export class RoomSignals {
       if (isNewRun()) this.#refresh(room);
       else reading.request();
       this.#traced.emit(events);
-    });
-    room.onFlash((node, serial) => {
-      const flashed = { node, serial };
-      this.flashed.value = flashed;
-      // Clear the highlight, or it would repeat whenever a cluster view is opened.
-      scheduler.after(flashMs, () => {
-        if (this.flashed.value === flashed) this.flashed.value = null;
-      });
     });
     this.#room = room;
     this.isSpectator.value = room.nodeHandle === null;

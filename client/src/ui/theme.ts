@@ -6,13 +6,8 @@ export type Theme = 'dark' | 'light';
 /** The colours for drawing on a canvas, read from the style sheet's custom properties. */
 export type Palette = {
   readonly epochs: readonly string[];
-  readonly background: string;
-  readonly panel: string;
-  readonly line: string;
-  readonly text: string;
   readonly muted: string;
   readonly faint: string;
-  readonly onEpoch: string;
   readonly fault: string;
 };
 
@@ -44,13 +39,8 @@ export function getCurrentPalette(): Palette {
   const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const found: Palette = {
     epochs: Array.from({ length: epochColourCount }, (_, i) => colour(`epoch-${i}`)),
-    background: colour('background'),
-    panel: colour('panel'),
-    line: colour('line'),
-    text: colour('text'),
     muted: colour('muted'),
     faint: colour('faint'),
-    onEpoch: colour('on-epoch'),
     fault: colour('fault'),
   };
   cached = { of, palette: found };

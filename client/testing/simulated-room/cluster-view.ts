@@ -31,7 +31,7 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
  * Extracts the parts of a view state that do not depend on when the events were received, so that two views
  * can be compared.
  */
-export const toComparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
+export const toComparableViewState = ({ nodes, deliveries, tallies, eventLog }: ViewState) => ({
   nodes: [...nodes.values()]
     .map(({ id, incarnation, nodeState, observation, digest }) => ({
       id,
@@ -41,7 +41,6 @@ export const toComparableViewState = ({ nodes, stores, deliveries, tallies, even
       digest,
     }))
     .sort((a, b) => (a.id < b.id ? -1 : 1)),
-  stores,
   deliveries,
   tallies: new Map([...tallies].sort()),
   // The view may merge near-simultaneous events or commits into one line, so expand them before comparing.

@@ -29,8 +29,7 @@ test.each([1, 1 / 20])(
         nowMs: cluster.nowMs(),
         hasSharedClock: true,
       });
-      // The message rate is measured over the last batches, so it depends on their size.
-      expect(view).toEqual({ ...uncached, traffic: view.traffic });
+      expect(view).toEqual(uncached);
       return view.narration.events;
     };
     const [one, other] = [await branch(), await branch()];

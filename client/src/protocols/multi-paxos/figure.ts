@@ -1,5 +1,4 @@
 import type { Detail } from '../../figure/parts/details.js';
-import type { TimeSpan } from '../../cluster/state/view-state/lease-spans.js';
 import {
   countTowardsQuorum,
   countVotes,
@@ -77,8 +76,8 @@ function describeLease(
   { state, clusterMs }: DrawnRun,
 ): Detail | undefined {
   const text = labelsText.value;
-  const isValid = (spans: readonly TimeSpan[]): boolean => (spans.at(-1)?.untilMs ?? 0) > clusterMs;
-  if (!isValid(leases.held)) return isValid(leases.granted) ? { text: text.grantedLease } : undefined;
+  if (leases.heldUntilMs <= clusterMs)
+    return leases.grantedUntilMs > clusterMs ? { text: text.grantedLease } : undefined;
   const isReplaced = state.narration.events.some(
     (event) => event.kind === 'elected' && event.epoch > observation.epoch,
   );

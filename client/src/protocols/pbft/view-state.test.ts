@@ -3,11 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import { getNodeAppearance } from '../../cluster/state/membership/node-appearance.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
-import {
-  emptyViewState,
-  findCurrentLeader,
-  findLatestLedEpoch,
-} from '../../cluster/state/view-state/state.js';
+import { emptyViewState, findLatestLedEpoch } from '../../cluster/state/view-state/state.js';
 import { protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
@@ -54,7 +50,6 @@ describe('display of PBFT views', () => {
       votes: { b: 'yes' },
     } as const;
     const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
-    expect(findCurrentLeader(view)).toBe('a');
     const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view) };
     expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
     expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');

@@ -27,7 +27,7 @@ test('a cluster view opened late in a long run reaches the same state from under
   const lateView = observeViewState(late);
   await sim.waitFor(host.quorate.pause());
   sim.advance(3_000);
-  const known = (view: ViewState) => [toComparableViewState(view).nodes, view.stores, committedTexts(view)];
+  const known = (view: ViewState) => [toComparableViewState(view).nodes, committedTexts(view)];
   expect(known(lateView())).toEqual(known(view()));
   expect(readComparableSafety(late)).toEqual(readComparableSafety(always));
   expect(late.quorate.safety()?.missing).toBe(0);

@@ -67,4 +67,3 @@ export const useRoster = () => useStores().roster;
 export const useCommands = () => useStores().commands;
 export const useNavigation = () => useStores().navigation;
 export const useSelection = () => useStores().selection;
-export const useTimeline = () => useStores().timeline;

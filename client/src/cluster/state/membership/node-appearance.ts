@@ -67,19 +67,3 @@ export function isNodeIsolated(
     cuts.some((cut) => affectsLink(cut, id, other) || affectsLink(cut, other, id)),
   );
 }
-
-/**
- * Returns the node's timer named `only` or, if that is null, the timer that expires next. Returns null if
- * there is no such timer.
- */
-export function findNextTimer(
-  node: NodeView | undefined,
-  only: string | null,
-): { readonly name: string; readonly setMs: number; readonly dueMs: number } | null {
-  let next: { name: string; setMs: number; dueMs: number } | null = null;
-  for (const [name, timer] of Object.entries(node?.timers ?? {})) {
-    if (only !== null && name !== only) continue;
-    if (next === null || timer.dueMs < next.dueMs) next = { name, ...timer };
-  }
-  return next;
-}

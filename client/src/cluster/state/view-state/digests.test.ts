@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  addNodeDigests,
-  findDivergentNodes,
-  findFirstDivergence,
-  findNodesWithDivergentStore,
-  maxDigestsPerNode,
-  type NodeDigests,
-} from './digests.js';
+import { addNodeDigests, findDivergentNodes, maxDigestsPerNode, type NodeDigests } from './digests.js';
 
 const nodes = ['a', 'b', 'c', 'd'];
 const held = (...digests: readonly string[]): NodeDigests =>
@@ -24,26 +17,6 @@ test('reports the nodes whose digest differs from the majority and ignores nodes
 
 test('treats the first node’s digest as the majority when two digests are equally common', () => {
   expect([...findDivergentNodes(held('x', 'y', 'y', 'x'), nodes, 7)]).toEqual(['b', 'c']);
-});
-
-test('keeps reporting a divergent store at later indexes until the node reports a new digest', () => {
-  const all = held('x', 'x', 'y', 'x');
-  expect([...findNodesWithDivergentStore(all, nodes, 9)]).toEqual(['c']);
-  const others = ['a', 'b'].reduce((so, node) => addNodeDigests(so, node, [[8, 'z']]), all);
-  expect([...findNodesWithDivergentStore(others, nodes, 8)]).toEqual(['c']);
-  const later = nodes.reduce((so, node) => addNodeDigests(so, node, [[8, 'same']]), all);
-  expect(findNodesWithDivergentStore(later, nodes, 9).size).toBe(0);
-  expect(findNodesWithDivergentStore(all, nodes, 6).size).toBe(0);
-});
-
-test('finds the first position at which digests differ, in whichever order the digests arrive', () => {
-  const later = addNodeDigests(held('x', 'x', 'y', 'x'), 'b', [[3, 'p']]);
-  expect(findFirstDivergence(later, nodes)).toEqual({ position: 7, nodes: ['c'] });
-  expect(findFirstDivergence(addNodeDigests(later, 'a', [[3, 'q']]), nodes)).toEqual({
-    position: 3,
-    nodes: ['b'],
-  });
-  expect(findFirstDivergence(held('x', 'x'), nodes)).toBeNull();
 });
 
 test('ignores repeated digests and evicts the oldest ones', () => {

@@ -3,7 +3,7 @@ import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
 import { protocolViews } from '../../../protocols/registry.js';
 import { localToClusterTime } from './clock.js';
-import { findFirstDivergence } from './digests.js';
+import { findDivergentNodes } from './digests.js';
 import { getInboxMessages } from './flights.js';
 import { applyEventsToViewState } from './reduce.js';
 import {
@@ -324,13 +324,6 @@ describe('applyEventsToViewState', () => {
     expect(feed(emptyViewState('r1'), events).eventLog).toEqual([]);
   });
 
-  it('excludes the failure detector’s heartbeats from the message rate', () => {
-    const sent = (instance: string, message: string) =>
-      event('a', { type: 'sent', message, to: 'b', info, bytes: 9 }, { instance });
-    const all = [sent('server', 'm'), sent('detector', 'p'), sent('detector', 'q')];
-    expect(feed(emptyViewState('r1'), all, 1_000).traffic.perSecond).toBe(1);
-  });
-
   it('assigns a queued message to the inbox of the process that receives it', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 }, { instance: 'client' });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 30 });
@@ -485,15 +478,10 @@ const replica = (
   return { type: 'state', observation: { ...observation, slots }, timers: {} };
 };
 
-test('records each node’s store and batch digests by position for comparison with other nodes', () => {
+test('records each node’s batch digests by position for comparison with other nodes', () => {
   const state = feed(emptyViewState('r1'), [
-    event('a', { type: 'applied', first: 1, last: 3, digest: 'z', earlier: [[2, 'y']] }),
     event('a', replica(1, { 1: 'p' })),
     event('a', replica(2, { 2: 'q' })),
-  ]);
-  expect([...(state.stores.get('a') ?? [])]).toEqual([
-    [2, 'y'],
-    [3, 'z'],
   ]);
   expect([...(state.batches.get('a') ?? [])]).toEqual([
     [1, 'p'],
@@ -502,28 +490,28 @@ test('records each node’s store and batch digests by position for comparison w
 });
 
 test('shows a replica with a conflicting batch as divergent until it installs a newer snapshot', () => {
-  const nodes = ['a', 'b', 'd'];
-  const divergence = { position: 7, nodes: ['d'] };
+  const listDivergent = ({ batches }: ViewState) =>
+    [7, 16].flatMap((position) => [...findDivergentNodes(batches, ['a', 'b', 'd'], position)]);
   const reported = feed(emptyViewState('r1'), [
     event('d', replica(6, { 7: 'another' }, 0)),
     ...['a', 'b'].map((node) => event(node, replica(7, { 7: 'batch' }))),
     ...['a', 'b'].map((node) => event(node, replica(16, { 16: 'last' }))),
   ]);
-  expect(findFirstDivergence(reported.batches, nodes)).toEqual(divergence);
+  expect(listDivergent(reported)).toEqual(['d']);
   // The replica has discarded its batches for a stable checkpoint but has not fetched the state yet.
   const fetching = feed(reported, [event('d', replica(6, {}))]);
-  expect(findFirstDivergence(fetching.batches, nodes)).toEqual(divergence);
+  expect(listDivergent(fetching)).toEqual(['d']);
   const installed = { type: 'snapshot', phase: 'installed', index: 16, peer: null, bytes: 1 } as const;
   // If the checkpoint is not stable yet, the replica still holds its old batches.
   for (const left of [{}, { 7: 'another', 16: 'another' }]) {
     const caughtUp = feed(fetching, [event('d', installed), event('d', replica(16, left, 0))]);
-    expect(findFirstDivergence(caughtUp.batches, nodes)).toBeNull();
+    expect(listDivergent(caughtUp)).toEqual([]);
     expect([...(caughtUp.batches.get('a')?.keys() ?? [])]).toEqual([7, 16]);
   }
   // A replica that executes faster than it reports has skipped nothing, so its earlier digests remain.
   const faster = feed(reported, [event('a', replica(40, { 40: 'later' }))]);
   expect([...(faster.batches.get('a')?.keys() ?? [])]).toEqual([7, 16, 40]);
-  expect(findFirstDivergence(faster.batches, nodes)).toEqual(divergence);
+  expect(listDivergent(faster)).toEqual(['d']);
 });
 
 test('a page opened during a pause shows the correct remaining time on each timer, even if traces arrive late', () => {

@@ -9,7 +9,6 @@ import {
 import type { TraceEvent } from '@quorate/shared/trace';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
-import { isBackgroundProcess } from './background-process.js';
 import {
   type DisplayClock,
   eventToLocalTime,
@@ -22,10 +21,10 @@ import { addDeliveredMessage } from './deliveries.js';
 import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
-import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
+import { endLeases, noLeases, updateLeases } from './leases.js';
 import { trackOverwrites } from './log-entries.js';
 import { recordBroadcastCopy } from './spread-stats.js';
-import { emptyViewState, type NodeView, type TrafficRate, type ViewState } from './state.js';
+import { emptyViewState, type NodeView, type ViewState } from './state.js';
 import { alignPausedTimers, convertTimers } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
@@ -105,7 +104,6 @@ class ViewStateDraft {
   readonly #flights: InFlightMessageTracker;
   readonly #nowMs: number;
   readonly #historyBeforeMs: number;
-  #sent = 0;
   #tallies: Map<string, TallyOf> | null = null;
 
   constructor(rules: TraceRules, state: ViewState, nowMs: number, historyBeforeMs: number) {
@@ -166,7 +164,6 @@ class ViewStateDraft {
       ...state,
       ...this.#flights.finish(this.#nowMs, clusterMs, state.clock.paused),
       nodes: state.clock.paused ? alignPausedTimers(nodes, clusterMs) : nodes,
-      traffic: countTraffic(state.traffic, this.#sent, this.#nowMs),
       tallies: this.#tallies ?? state.tallies,
     };
   }
@@ -182,7 +179,6 @@ class ViewStateDraft {
   #takeMessage(event: TraceEvent, atMs: number, seenMs: number): boolean {
     switch (event.type) {
       case 'sent':
-        if (!isBackgroundProcess(event.instance)) this.#sent += 1;
         this.#flights.sent(event, atMs, seenMs);
         return true;
       case 'held':
@@ -247,7 +243,6 @@ class ViewStateDraft {
         return;
       case 'applied':
         this.#change(event, (node) => ({ ...node, digest: event.digest }));
-        this.#takeStore(event);
         return;
       case 'started':
         this.#change(event, (node) => ({ ...node, ...this.#startStateOf(node, event), sinceMs: atMs }));
@@ -279,11 +274,6 @@ class ViewStateDraft {
     if (item === null) return;
     const data = { ...item.data, nodes: event.node };
     this.#state = addEventLogItem(this.#rules, this.#state, { ...item, data, node: event.node, atMs });
-  }
-
-  #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
-    const stores = addNodeDigests(this.#state.stores, node, [...earlier, [last, digest]]);
-    if (stores !== this.#state.stores) this.#state = { ...this.#state, stores };
   }
 
   /**
@@ -348,7 +338,7 @@ class ViewStateDraft {
         incarnation: event.incarnation,
         sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
         overwritten: trackOverwrites(node, change.observation),
-        leases: updateLeaseSpans(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
+        leases: updateLeases(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
       };
     });
   }
@@ -375,11 +365,4 @@ class ViewStateDraft {
 export function newNodeView(id: NodeId, incarnation: number): NodeView {
   const unknown = { observation: null, digest: null, timers: {}, leases: noLeases };
   return { id, incarnation, nodeState: 'running', sinceMs: 0, ...unknown };
-}
-
-function countTraffic(traffic: TrafficRate, sent: number, nowMs: number): TrafficRate {
-  const counted = traffic.counted + sent;
-  const elapsedMs = nowMs - traffic.sinceMs;
-  if (elapsedMs < 1000) return { ...traffic, counted };
-  return { sinceMs: nowMs, counted: 0, perSecond: Math.round((counted * 1000) / elapsedMs) };
 }

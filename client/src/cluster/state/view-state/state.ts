@@ -1,12 +1,11 @@
-import type { InstanceName, MessageDisplayInfo, Observation, RunId } from '@quorate/shared/core';
-import { findLeader, type NodeId } from '@quorate/shared/core';
+import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
 import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
 import type { Narration } from '../narration/narration-state.js';
 import { emptyNarration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode } from './deliveries.js';
 import type { NodeDigests } from './digests.js';
-import type { LeaseSpans } from './lease-spans.js';
+import type { LeaseDeadlines } from './leases.js';
 import type { SpreadByBroadcast } from './spread-stats.js';
 import type { TraceCounts } from './trace-counts.js';
 
@@ -27,7 +26,7 @@ export type NodeView = {
   readonly timerShiftMs?: number;
   /** The node's own cluster time while it is paused. */
   readonly pausedAtMs?: number | undefined;
-  readonly leases: LeaseSpans;
+  readonly leases: LeaseDeadlines;
   /** The epochs of the entries that the node has most recently overwritten or truncated, by log index. */
   readonly overwritten?: ReadonlyMap<number, number> | undefined;
 };
@@ -73,12 +72,6 @@ export type EventLogItem = {
   readonly count: number;
 };
 
-/**
- * The protocol's message rate in real time, without auxiliary traffic such as the failure detector's. `counted`
- * is the number of messages since `sinceMs`, from which the next `perSecond` is computed.
- */
-export type TrafficRate = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
-
 /** The state from which the cluster view is drawn, derived from the trace events of one run. */
 export type ViewState = {
   readonly run: RunId | null;
@@ -91,14 +84,11 @@ export type ViewState = {
   /** The messages that were delivered or lost, oldest first. */
   readonly completed: readonly TrackedMessage[];
   readonly deliveries: DeliveriesByNode;
-  /** The digest of each node's store after each log entry. */
-  readonly stores: NodeDigests;
   readonly batches: NodeDigests;
   readonly spread: SpreadByBroadcast;
   readonly narration: Narration;
   /** The event log, oldest first. */
   readonly eventLog: readonly EventLogItem[];
-  readonly traffic: TrafficRate;
   /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */
   readonly down: ReadonlySet<NodeId>;
   /** Counts of the trace events that the nodes emitted and of those that reached this tab. */
@@ -124,24 +114,13 @@ export function emptyViewState(run: RunId | null): ViewState {
     held: new Map(),
     completed: [],
     deliveries: new Map(),
-    stores: new Map(),
     batches: new Map(),
     spread: new Map(),
     narration: emptyNarration,
     eventLog: [],
-    traffic: { sinceMs: 0, counted: 0, perSecond: 0 },
     down: new Set(),
     tallies: new Map(),
   };
-}
-
-/** Returns the current leader according to the running nodes, or null if there is none. */
-export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
-  return findLeader(
-    [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
-      nodeState === 'running' && observation !== null ? [[id, observation]] : [],
-    ),
-  );
 }
 
 /** Returns the highest epoch that is known to have had a leader, even if that leader is down now. */

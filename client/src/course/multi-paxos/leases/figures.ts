@@ -92,7 +92,7 @@ function findRenewal(run: TracedRun) {
 }
 
 function getLeaseEndMs(run: TracedRun): number {
-  return run.view.nodes.get(run.voters[0] ?? '')?.leases.held.at(-1)?.untilMs ?? 0;
+  return run.view.nodes.get(run.voters[0] ?? '')?.leases.heldUntilMs ?? 0;
 }
 
 function getClockRate({ faults }: TracedRun): number {
