@@ -1,7 +1,8 @@
 // The code samples of CONTRIBUTING.md, for the compiler to check. scripts/site/samples.test.mjs compares the two.
+
+import { defineText } from '../src/ui/text/language.js';
 import { type Action, ActionButton, controlRun } from '../src/workbench/actions/action.js';
 import type { Feature } from '../src/workbench/feature.js';
-import { defineText } from '../src/ui/text/language.js';
 
 export const greetingText = defineText('greeting', {
   hello: (tabs: number) => `Hello to ${tabs} tabs`,

@@ -1,12 +1,12 @@
-import { commonText } from '../ui/text/common.text.js';
 import type { FunctionComponent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ActionButton } from '../workbench/actions/action.js';
 import { HomePage, InvitationPage } from '../classroom/home/HomePage.js';
 import { homeText } from '../classroom/home/text.js';
+import { commonText } from '../ui/text/common.text.js';
+import { completeTranslations } from '../ui/text/language.js';
+import { ActionButton } from '../workbench/actions/action.js';
 import { requireConnection } from '../workbench/stores/connection.js';
 import { useConnection } from '../workbench/stores/index.js';
-import { completeTranslations } from '../ui/text/language.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
 const loadContents = async () => (await import('./contents/TableOfContents.js')).TableOfContents;

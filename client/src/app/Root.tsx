@@ -1,7 +1,14 @@
-import { commonText } from '../ui/text/common.text.js';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { errorPageText, joiningText } from '../classroom/home/text.js';
 import { canControl } from '../cluster/cluster.js';
+import { loadFonts } from '../ui/mount-page.js';
+import { Notice } from '../ui/Notice.js';
+import { keepScreenAwake } from '../ui/platform/keep-awake.js';
+import { formatRoute, parseRoute } from '../ui/platform/routes.js';
+import { commonText } from '../ui/text/common.text.js';
+import { formatDateTime } from '../ui/text/format-time.js';
+import { followStoredLanguage, language } from '../ui/text/language.js';
 import type { Action } from '../workbench/actions/action.js';
 import { ActionButton } from '../workbench/actions/action.js';
 import { leaveRoom } from '../workbench/actions/page-actions.js';
@@ -10,17 +17,10 @@ import { NodeFailureNotice } from '../workbench/frame/NodeFailureNotice.js';
 import { Overlay } from '../workbench/frame/Overlay.js';
 import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../workbench/frame/text.js';
-import { errorPageText, joiningText } from '../classroom/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
 import { useConnection, useStores } from '../workbench/stores/index.js';
 import { isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
 import { errorsText, noticesText } from '../workbench/stores/text.js';
-import { loadFonts } from '../ui/mount-page.js';
-import { Notice } from '../ui/Notice.js';
-import { keepScreenAwake } from '../ui/platform/keep-awake.js';
-import { formatRoute, parseRoute } from '../ui/platform/routes.js';
-import { formatDateTime } from '../ui/text/format-time.js';
-import { followStoredLanguage, language } from '../ui/text/language.js';
 import { loadRunScreens } from './load-run-screens.js';
 
 /** A page that replaces the top bar and the screens. `name` becomes the document's `data-screen` attribute. */

@@ -1,13 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import { getInvitation } from '../classroom/lobby/invite/invite.js';
+import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
+import { lobbyText } from '../classroom/lobby/text.js';
+import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
+import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
-import { useStores } from '../workbench/stores/index.js';
-import {
-  canManageRoom,
-  getCurrentGroup,
-  getRoomInfo,
-  isTeacher,
-  showsLessonOrLab,
-} from '../workbench/stores/room.js';
 import { Button } from '../ui/Button.js';
 import { useIsLarge, useIsNarrow } from '../ui/hooks/useIsNarrow.js';
 import { Menu } from '../ui/Menu.js';
@@ -22,18 +19,21 @@ import {
   toggleShortcutHelp,
 } from '../workbench/actions/page-actions.js';
 import { clearFaults, replaySlowly } from '../workbench/actions/run-actions.js';
-import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
 import { runControlsText } from '../workbench/controls.text.js';
 import { Slot, useIsPageReplaced } from '../workbench/feature.js';
-import { getInvitation } from '../classroom/lobby/invite/invite.js';
-import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
-import { lobbyText } from '../classroom/lobby/text.js';
-import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
-import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
 import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
+import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
+import { useStores } from '../workbench/stores/index.js';
+import {
+  canManageRoom,
+  getCurrentGroup,
+  getRoomInfo,
+  isTeacher,
+  showsLessonOrLab,
+} from '../workbench/stores/room.js';
 import '../workbench/frame/bar.css';
 
 /** What an activity that controls the run itself shows in place of the run's controls. */

@@ -6,13 +6,13 @@ import { plans } from '../classroom/plans/feature.js';
 import { polls } from '../classroom/polls/feature.js';
 import { participation } from '../classroom/polls/participation-feature.js';
 import { curriculum } from '../course/curriculum.js';
-import { byzantine } from '../workbench/byzantine/feature.js';
-import { membership } from '../workbench/membership/feature.js';
-import { playground } from './playground/feature.js';
 import { programs } from '../editor/programs/feature.js';
-import { raftExtensions } from '../workbench/setup/raft-extensions/feature.js';
-import { recordings } from '../workbench/recordings/feature.js';
+import { byzantine } from '../workbench/byzantine/feature.js';
 import type { Feature } from '../workbench/feature.js';
+import { membership } from '../workbench/membership/feature.js';
+import { recordings } from '../workbench/recordings/feature.js';
+import { raftExtensions } from '../workbench/setup/raft-extensions/feature.js';
+import { playground } from './playground/feature.js';
 import { runScreensFeature } from './room-screens.js';
 import { scriptedFaults } from './scripted-faults/feature.js';
 

@@ -1,7 +1,7 @@
 import type { RoomSignals } from '../room/index.js';
+import { completeTranslations, loadTranslations } from '../ui/text/language.js';
 import { didFeaturesFail, features } from '../workbench/feature.js';
 import { loadedReducers } from '../workbench/stores/view-store.js';
-import { completeTranslations, loadTranslations } from '../ui/text/language.js';
 
 /**
  * Lazily imports the screens that show a running protocol. Keep this a separate function: if it is inlined,

@@ -1,9 +1,9 @@
 import { effect } from '@preact/signals';
-import { RecordedPage, type RecordingLoader } from '../workbench/recordings/RecordedPage.js';
-import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
-import { getPageActions } from '../workbench/actions/page-actions.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { enableRedaction } from '../ui/redaction/redact.js';
+import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
+import { getPageActions } from '../workbench/actions/page-actions.js';
+import { RecordedPage, type RecordingLoader } from '../workbench/recordings/RecordedPage.js';
 import { loadRunScreens } from './load-run-screens.js';
 
 /** Renders the recording viewer into an element. */

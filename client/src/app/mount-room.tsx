@@ -1,5 +1,5 @@
-import { createStores, type Stores } from '../workbench/stores/index.js';
 import { deferTranslations } from '../ui/text/language.js';
+import { createStores, type Stores } from '../workbench/stores/index.js';
 import { Home } from './Home.js';
 import { mountCluster } from './mount.js';
 import { followTraceScope } from './trace-scope.js';

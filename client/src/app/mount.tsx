@@ -1,11 +1,11 @@
 import { type ComponentChildren, render } from 'preact';
-import { PlaygroundContext, type PlaygroundState } from './playground/context.js';
+import { mountPage } from '../ui/mount-page.js';
 import type { Action } from '../workbench/actions/action.js';
 import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
 import { getPageActions } from '../workbench/actions/page-actions.js';
 import { findReplacementActions } from '../workbench/feature.js';
 import { type Stores, StoresProvider } from '../workbench/stores/index.js';
-import { mountPage } from '../ui/mount-page.js';
+import { PlaygroundContext, type PlaygroundState } from './playground/context.js';
 import { type CustomPage, Root } from './Root.js';
 
 /** The optional, page-specific content and state that `mountCluster` renders along with the cluster. */

@@ -1,16 +1,10 @@
-import { commonText } from '../ui/text/common.text.js';
 import { type AnyProtocol, quorateVersion } from '@quorate/shared/core';
 import { h } from 'preact';
 import { readPlaygroundScript } from '../browser/drafts.js';
+import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { findLab, findLesson, findQuiz } from '../course/curriculum.js';
-import { Playground } from './playground/playground.js';
-import { hasRunSavedFromClass, hasUnsupportedRun } from '../workbench/setup/playground-url.js';
-import { createReplayProgressBar } from './playground/replay-progress.js';
-import { branchesText } from './playground/text.js';
-import { chooseOptions, chooseProtocol } from '../workbench/setup/protocol-choice.js';
-import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import {
@@ -20,11 +14,17 @@ import {
   type Route,
   setCurrentFolder,
 } from '../ui/platform/routes.js';
+import { commonText } from '../ui/text/common.text.js';
 import { restoreLanguage } from '../ui/text/language.js';
+import { hasRunSavedFromClass, hasUnsupportedRun } from '../workbench/setup/playground-url.js';
+import { chooseOptions, chooseProtocol } from '../workbench/setup/protocol-choice.js';
 import { ContentsPage } from './contents/ContentsPage.js';
 import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
+import { Playground } from './playground/playground.js';
+import { createReplayProgressBar } from './playground/replay-progress.js';
+import { branchesText } from './playground/text.js';
 import { startLab } from './start-lab.js';
 import { openLessonInPlayground, startLesson } from './start-lesson.js';
 

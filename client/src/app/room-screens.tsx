@@ -1,14 +1,4 @@
 import type { JSX } from 'preact';
-import { useStores } from '../workbench/stores/index.js';
-import { canManageRoom, getGroupLabId, isSpectator, isTeacher } from '../workbench/stores/room.js';
-import { runActions } from '../workbench/actions/run-actions.js';
-import { ClusterView } from '../workbench/ClusterView.js';
-import { Panels } from '../workbench/panels/Panels.js';
-import { CommandDialog } from '../workbench/commands/CommandDialog.js';
-import { type Feature, Slot } from '../workbench/feature.js';
-import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
-import { TabTitle } from '../workbench/frame/TabTitle.js';
-import { TopBar } from './TopBar.js';
 import { RoomCodeDialog } from '../classroom/lobby/invite/InvitePanel.js';
 import { Lobby } from '../classroom/lobby/Lobby.js';
 import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
@@ -19,6 +9,16 @@ import { UnloadGuard, UnsavedDataDialog } from '../classroom/notices/UnsavedData
 import { ProjectorPanelSender } from '../classroom/projector/ProjectedPanel.js';
 import { ProjectorReplaySync } from '../classroom/projector/ProjectorReplaySync.js';
 import { ProjectorView } from '../classroom/projector/ProjectorView.js';
+import { runActions } from '../workbench/actions/run-actions.js';
+import { ClusterView } from '../workbench/ClusterView.js';
+import { CommandDialog } from '../workbench/commands/CommandDialog.js';
+import { type Feature, Slot } from '../workbench/feature.js';
+import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
+import { TabTitle } from '../workbench/frame/TabTitle.js';
+import { Panels } from '../workbench/panels/Panels.js';
+import { useStores } from '../workbench/stores/index.js';
+import { canManageRoom, getGroupLabId, isSpectator, isTeacher } from '../workbench/stores/room.js';
+import { TopBar } from './TopBar.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
   code: () => <RoomCodeDialog />,

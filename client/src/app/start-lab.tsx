@@ -5,9 +5,9 @@ import { LabPage } from '../activities/lab/views/LabPage.js';
 import { markCompleted } from '../activities/progress.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
-import { createStores } from '../workbench/stores/index.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
+import { createStores } from '../workbench/stores/index.js';
 import { mountCluster } from './mount.js';
 
 /** Shows a lab in a simulated cluster, and keeps its round in the URL. An invalid `first` round counts as 1. */

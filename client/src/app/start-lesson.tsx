@@ -8,9 +8,9 @@ import { RehearsedWording } from '../activities/lesson/wording.js';
 import { saveBookmark } from '../activities/progress.js';
 import { findPlannedWording } from '../classroom/plans/plan.js';
 import { withoutControl } from '../cluster/cluster.js';
-import { createStores } from '../workbench/stores/index.js';
 import { formatRoute, type RouteParams } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
+import { createStores } from '../workbench/stores/index.js';
 import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 

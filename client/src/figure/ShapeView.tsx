@@ -1,6 +1,5 @@
-import type { InspectorSubject } from './shapes.js';
 import { getEpochColourCssVar } from '../ui/theme.js';
-import type { Shape, Tone } from './shapes.js';
+import type { InspectorSubject, Shape, Tone } from './shapes.js';
 import './figure.css';
 
 const colourTokens = { plain: 'text', muted: 'muted', fault: 'fault', good: 'good', inverse: 'on-epoch' };

@@ -1,5 +1,5 @@
-import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 import { splitGraphemes } from '@quorate/shared/core';
+import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 import { redact } from '../ui/redaction/redact.js';
 
 /* The drawing primitives of figures. Lengths are in figure units, which are CSS pixels on a phone. */

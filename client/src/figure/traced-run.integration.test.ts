@@ -3,8 +3,8 @@ import { teachLesson } from '../../testing/lessons/teach-lesson.js';
 import { traceRun } from '../../testing/lessons/trace-run.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { findPendingNodes } from '../classroom/lesson/class-lesson.js';
-import { findLesson } from '../course/curriculum.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
+import { findLesson } from '../course/curriculum.js';
 import { getProtocolView } from '../protocols/registry.js';
 import { TracedRun } from './traced-run.js';
 

@@ -1,9 +1,9 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
+import type { QuorumConfig } from '../cluster/state/membership/voters.js';
+import type { NodeView, TrackedMessage, ViewState } from '../cluster/state/view-state/state.js';
 import type { Panel } from '../figure/figure.js';
 import type { LogSource } from '../figure/parts/cluster-logs.js';
 import type { Detail } from '../figure/parts/details.js';
-import type { QuorumConfig } from '../cluster/state/membership/voters.js';
-import type { NodeView, TrackedMessage, ViewState } from '../cluster/state/view-state/state.js';
 import type { ProtocolText } from './protocol-text.js';
 
 /** What a protocol contributes to the picture of any run. The screen adds names, faults and the layout. */

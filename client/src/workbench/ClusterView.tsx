@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import type { SelectHandler } from '../figure/ShapeView.js';
-import { useStores } from './stores/index.js';
 import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
 import { ActionBar } from './actions/ActionBar.js';
 import { ActionButton } from './actions/action.js';
@@ -12,6 +11,7 @@ import { Timeline } from './headline/Timeline.js';
 import { Inspector } from './inspector/Inspector.js';
 import { Panels } from './panels/Panels.js';
 import { LogsPicture, NodesPicture } from './picture/ClusterPicture.js';
+import { useStores } from './stores/index.js';
 import './cluster-view.css';
 
 type Props = {

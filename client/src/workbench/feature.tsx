@@ -1,13 +1,13 @@
-import { commonText } from '../ui/text/common.text.js';
 import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import type { Member } from '../cluster/state/membership/member.js';
 import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 import type { ExplainedSentence, NarratedRun, Report } from '../protocols/protocol-view.js';
-import type { Stores } from './stores/index.js';
-import { useStores } from './stores/index.js';
+import { commonText } from '../ui/text/common.text.js';
 import type { Action } from './actions/action.js';
 import { viewsText } from './frame/text.js';
+import type { Stores } from './stores/index.js';
+import { useStores } from './stores/index.js';
 
 /** The places in the screens that features can fill, with the props that each place passes. */
 type SlotProps = {

@@ -1,11 +1,11 @@
 import type { ClusterStatus } from '../api/types.js';
-import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/node-appearance.js';
 import type { Member, MembershipRole } from '../cluster/state/membership/member.js';
+import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/node-appearance.js';
 import { findLatestLedEpoch } from '../cluster/state/view-state/state.js';
+import { wasSilent } from './run-protocol.js';
+import { findAgreementViolation } from './safety/displayed-safety.js';
 import type { Stores } from './stores/index.js';
 import { useStores } from './stores/index.js';
-import { findAgreementViolation } from './safety/displayed-safety.js';
-import { wasSilent } from './run-protocol.js';
 
 /** Returns the cluster's nodes with their current display state. */
 export function useClusterMembers(): readonly Member[] {

@@ -1,9 +1,13 @@
-import type { devicesText } from './text.js';
-import type { linkText } from './text.js';
-import type { nodeStateText } from './text.js';
 import { appendKoreanParticle } from '../ui/text/josa.js';
 import { summarizeNames } from '../ui/text/names.ko.js';
-import type { byzantineStateText, membershipStatusText, offlineText } from './text.js';
+import type {
+  byzantineStateText,
+  devicesText,
+  linkText,
+  membershipStatusText,
+  nodeStateText,
+  offlineText,
+} from './text.js';
 
 export const offline: typeof offlineText.value = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',

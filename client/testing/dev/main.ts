@@ -2,10 +2,10 @@ import { getTextbookOptions } from '@quorate/shared/manifest';
 import { mountCluster } from '../../src/app/mount.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
-import { createStores } from '../../src/workbench/stores/index.js';
 import { setCurrentFolder } from '../../src/ui/platform/routes.js';
-import { RandomRun } from './random-run.js';
+import { createStores } from '../../src/workbench/stores/index.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
+import { RandomRun } from './random-run.js';
 import { SimulatedConnection } from './simulated-connection.js';
 import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
 

@@ -2,12 +2,12 @@ import type { NodeId } from '@quorate/shared/core';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import type { Stage } from '../../src/activities/stage/stage.js';
 import type { PollsApi } from '../../src/api/types.js';
-import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
-import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import {
   createLinkCutFaults,
   createPartitionFaults,
 } from '../../src/cluster/state/faults/partition-faults.js';
+import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
+import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal.js';
 import { createRoomStage } from './room-stage.js';

@@ -1,7 +1,7 @@
 import { type Cluster, withoutControl } from '../../src/cluster/cluster.js';
-import { TracedRun, type TracedScene } from '../../src/figure/traced-run.js';
 import { applyEventsToViewState } from '../../src/cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../src/cluster/state/view-state/state.js';
+import { TracedRun, type TracedScene } from '../../src/figure/traced-run.js';
 import { getProtocolView } from '../../src/protocols/registry.js';
 
 /** Returns the snapshot from which a page would draw a figure now, given these events. */

@@ -1,11 +1,11 @@
 import { expect, vi } from 'vitest';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
-import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { findLeaders } from '../../src/cluster/state/narration/current-state.js';
-import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
-import { features } from '../../src/workbench/feature.js';
-import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
+import { byzantine } from '../../src/workbench/byzantine/feature.js';
+import { features } from '../../src/workbench/feature.js';
+import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
+import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { createTabStores } from './stores.js';
 import { advanceTimeUntilFound } from './virtual-browser.js';

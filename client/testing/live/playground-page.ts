@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, vi } from 'vitest';
+import { Playground } from '../../src/app/playground/playground.js';
 import { createSimulationApi } from '../../src/cluster/simulated/script-api.js';
 import type { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { Playground } from '../../src/app/playground/playground.js';
 import { reducers } from '../../src/workbench/reducers.js';
 import { loadedReducers } from '../../src/workbench/stores/view-store.js';
 import { stubBrowser } from './virtual-browser.js';

@@ -1,13 +1,8 @@
 import { expect, test } from 'vitest';
 import { findLeader } from './observation.js';
 
-
-function findAmong(
-  ...nodes: readonly (readonly [id: string, epoch: number, leader: string | null])[]
-) {
-  return findLeader(
-    nodes.map(([id, epoch, leader]) => [id, { epoch, leader }]),
-  );
+function findAmong(...nodes: readonly (readonly [id: string, epoch: number, leader: string | null])[]) {
+  return findLeader(nodes.map(([id, epoch, leader]) => [id, { epoch, leader }]));
 }
 
 test('finds the node that claims leadership in the highest epoch', () => {
@@ -30,5 +25,10 @@ test('a later term without a leader does not replace the leader', () => {
 
 test('a replica that only asks for the next view does not depose the primary', () => {
   const asking = { epoch: 1, leader: null, votesNeeded: 3 };
-  expect(findLeader([['a', { epoch: 0, leader: 'a' }], ['b', asking]])).toBe('a');
+  expect(
+    findLeader([
+      ['a', { epoch: 0, leader: 'a' }],
+      ['b', asking],
+    ]),
+  ).toBe('a');
 });

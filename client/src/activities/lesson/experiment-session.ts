@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
-import type { Stores } from '../../workbench/stores/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { ExperimentTrial } from './experiment-trial.js';
 import type { Experiment, ExperimentResult, ExperimentText, ExperimentValue, Lesson } from './lesson.js';
 import { createSimulationStores } from './simulation-stores.js';

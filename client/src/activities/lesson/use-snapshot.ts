@@ -1,8 +1,8 @@
 import { effect } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
 import type { Figure } from '../../figure/figure.js';
 import { TracedRun, type TracedScene } from '../../figure/traced-run.js';
-import type { ViewState } from '../../cluster/state/view-state/state.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { setUpSpeed } from '../stage/start.js';
 

@@ -1,6 +1,7 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import { QuorateError } from '../../api/error.js';
 import { withTimeout } from '../../browser/index.js';
+import { joiningText } from '../../classroom/home/text.js';
 import { isNetworkCheckRoom } from '../../classroom/network-check/members.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';
 import { SignalingClient, SignalingError } from '../../net/index.js';
@@ -24,7 +25,8 @@ import {
 } from '../../room/index.js';
 import type { RoomEndReason } from '../../room/room-options.js';
 import { RoomSignals } from '../../room/room-signals.js';
-import { joiningText } from '../../classroom/home/text.js';
+import { formatRoute, parseRoute } from '../../ui/platform/routes.js';
+import { commonText } from '../../ui/text/common.text.js';
 import type {
   JoinObstacle,
   RoomConnection,
@@ -32,8 +34,6 @@ import type {
   StoredIdentity,
 } from '../../workbench/stores/connection.js';
 import { errorsText } from '../../workbench/stores/text.js';
-import { formatRoute, parseRoute } from '../../ui/platform/routes.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { createBrowserRoom, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';

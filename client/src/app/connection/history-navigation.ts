@@ -1,6 +1,6 @@
 import type { RoomSignals } from '../../room/index.js';
-import type { RoomConnection } from '../../workbench/stores/connection.js';
 import { parseRoute } from '../../ui/platform/routes.js';
+import type { RoomConnection } from '../../workbench/stores/connection.js';
 
 /**
  * Reloads the page when the Back or Forward button moves between the home page and a room, or between two

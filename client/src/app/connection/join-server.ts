@@ -3,8 +3,8 @@ import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import { Admission, verifyPolicy } from '../../room/index.js';
-import type { JoinObstacle } from '../../workbench/stores/connection.js';
 import { isExtraTab } from '../../ui/platform/extra-tabs.js';
+import type { JoinObstacle } from '../../workbench/stores/connection.js';
 import type { LocalMember } from './browser-room.js';
 
 const retryMs = 1_000;

@@ -1,6 +1,6 @@
-import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
 import { homeText } from '../../classroom/home/text.js';
 import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
+import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
 import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';

@@ -1,6 +1,6 @@
 import type { CourseItem } from '../../activities/progress.js';
-import { topBarText } from '../../workbench/frame/text.js';
 import { formatRoute } from '../../ui/platform/routes.js';
+import { topBarText } from '../../workbench/frame/text.js';
 import { findNextItem } from './course-items.js';
 
 /** The link to the next lesson or quiz. At the end of the course, it leads to the table of contents. */

@@ -1,9 +1,9 @@
 import type { ClusterRewind } from '../../cluster/cluster.js';
+import { Button } from '../../ui/Button.js';
+import { Submenu } from '../../ui/Menu.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { Button } from '../../ui/Button.js';
-import { Submenu } from '../../ui/Menu.js';
 import { describeAction } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';

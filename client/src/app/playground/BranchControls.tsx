@@ -1,7 +1,7 @@
-import { useStores } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { useFocusAfterRemount, usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';

@@ -1,9 +1,9 @@
+import { describeSelectedPanel } from '../../classroom/projector/ProjectedPanel.js';
+import { Button } from '../../ui/Button.js';
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../workbench/figure-export/text.js';
-import { describeSelectedPanel } from '../../classroom/projector/ProjectedPanel.js';
 import { getRunProtocolText } from '../../workbench/run-protocol.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { Button } from '../../ui/Button.js';
 import { usePlayground } from './context.js';
 import { branchesText } from './text.js';
 

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import type { Action } from '../../workbench/actions/action.js';
 import { lobbyText } from '../../classroom/lobby/text.js';
-import { useStores } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
 import { copyText } from '../../ui/platform/copy-text.js';
 import { commonText } from '../../ui/text/common.text.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';

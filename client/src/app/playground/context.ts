@@ -1,8 +1,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { createContext, type RefObject } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import type { Stores } from '../../workbench/stores/index.js';
 import type { RouteParams } from '../../ui/platform/routes.js';
+import type { Stores } from '../../workbench/stores/index.js';
 
 /** The state of the playground page that is shared by all of its branches. */
 export interface PlaygroundState {

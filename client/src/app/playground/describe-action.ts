@@ -7,10 +7,10 @@ import type { Json } from '../../api/types.js';
 import { type Cluster, type ClusterBranch, getProtocolKind } from '../../cluster/cluster.js';
 import { groupFaultsForDisplay, type LinkFaultListItem } from '../../cluster/state/faults/fault-lines.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getQuorumConfig, getRunProtocolText } from '../../workbench/run-protocol.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import type { Roster } from '../../workbench/stores/roster.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { branchesText } from './text.js';
 
 const maxLabelLength = 24;

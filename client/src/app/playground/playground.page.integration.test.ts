@@ -2,10 +2,10 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
+import { parsePlaygroundHash } from '../../workbench/setup/playground-url.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
 import { stepViewedMessage } from './past-message.js';
-import { parsePlaygroundHash } from '../../workbench/setup/playground-url.js';
 
 usePlaygroundBrowser();
 

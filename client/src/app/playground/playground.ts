@@ -11,9 +11,7 @@ import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster
 import { reduceWholeTrace } from '../../cluster/state/view-state/whole-trace.js';
 import { browserScheduler } from '../../net/index.js';
 import { getProtocolView } from '../../protocols/registry.js';
-import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
-import type { PlaygroundState } from './context.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import {
   formatPlaygroundHash,
@@ -21,6 +19,8 @@ import {
   parsePlaygroundHash,
   savePlaygroundToUrl,
 } from '../../workbench/setup/playground-url.js';
+import { createStores, type Stores } from '../../workbench/stores/index.js';
+import type { PlaygroundState } from './context.js';
 import { getViewedTimelinePosition, showTimelinePosition } from './viewed-position.js';
 
 /** Interval between URL updates. Browsers allow only about three history updates per second. */

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { adoptStrategy, followProtocol, listBehaviours } from '../../workbench/byzantine/actions.js';
 import { performAction } from '../../workbench/actions/action.js';
-import { dismissViolation } from '../../workbench/safety/describe-violation.js';
+import { adoptStrategy, followProtocol, listBehaviours } from '../../workbench/byzantine/actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
+import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 
 beforeEach(() => stubBrowser());
 

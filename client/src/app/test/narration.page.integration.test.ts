@@ -6,13 +6,13 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { performAction } from '../../workbench/actions/action.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { getNarratedRun } from '../../workbench/run-protocol.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
 beforeEach(() => stubBrowser());

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
-import { describeAction, getBranchLabel } from '../playground/describe-action.js';
 import { createBidirectionalFaults } from '../../cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { convertTimelinePositionToTime } from '../../cluster/state/timeline/timeline-position.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { stripMarkup } from '../../ui/text/sentence.js';
+import { describeAction, getBranchLabel } from '../playground/describe-action.js';
 
 usePlaygroundBrowser();
 

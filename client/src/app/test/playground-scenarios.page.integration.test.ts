@@ -6,13 +6,13 @@ import { Stage } from '../../activities/stage/stage.js';
 import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { startElection } from '../../course/raft/elections.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { startElection } from '../../course/raft/elections.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { reducers } from '../../workbench/reducers.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { loadedReducers } from '../../workbench/stores/view-store.js';
 

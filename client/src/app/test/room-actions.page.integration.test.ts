@@ -22,8 +22,8 @@ import {
   skewClock,
   submitCommandVia,
 } from '../../workbench/inspector/node-actions.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { getClusterMembers } from '../../workbench/members.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 

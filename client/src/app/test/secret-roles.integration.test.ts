@@ -7,13 +7,13 @@ import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-r
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import { startContestedSlot } from '../../course/pbft/contested-slot.js';
+import { sendNodeCommand } from '../../room/api/async-commands.js';
 import { releasePhase } from '../../workbench/byzantine/manual/phases.js';
 import {
   findRequest,
   listOfferedChoices,
   readSlotHistory,
 } from '../../workbench/byzantine/manual/slot-messages.js';
-import { sendNodeCommand } from '../../room/api/async-commands.js';
 
 /** Deals secret roles in a group of tabs 1 to 5. Tab 1 is the primary, tab 2 deals, and tab 5 is a client. */
 async function dealRoles(...positions: readonly number[]) {

@@ -2,14 +2,14 @@ import { beforeEach, expect, test } from 'vitest';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { getLobbyText } from '../../classroom/lobby/lobby-text.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
 import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
-import { getLobbyText } from '../../classroom/lobby/lobby-text.js';
-import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 
 beforeEach(() => stubBrowser());
 

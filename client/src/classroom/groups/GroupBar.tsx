@@ -1,9 +1,9 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
+import { PauseIcon } from '../../ui/icons.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { PauseIcon } from '../../ui/icons.js';
 import { confirmEnd, restartCluster, showOverview, toggleAllPaused } from './actions.js';
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';

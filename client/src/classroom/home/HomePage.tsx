@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { useStores } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';

@@ -1,8 +1,8 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { Button } from '../../ui/Button.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { Button } from '../../ui/Button.js';
 import { enterRoom } from './enter-room.js';
 import { parseInvitation } from './invitation.js';
 import { loadParticipantName } from './saved-names.js';

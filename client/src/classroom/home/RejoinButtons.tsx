@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
+import { Button } from '../../ui/Button.js';
 import {
   type RoomConnection,
   requireConnection,
   type StoredIdentity,
 } from '../../workbench/stores/connection.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { Button } from '../../ui/Button.js';
 import { enterRoom } from './enter-room.js';
 import { homeText } from './text.js';
 import './home.css';

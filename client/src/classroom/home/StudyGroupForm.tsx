@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useStores } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { enterRoom } from './enter-room.js';
 import { NameField } from './JoinForm.js';
 import { loadParticipantName } from './saved-names.js';

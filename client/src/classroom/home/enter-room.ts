@@ -1,8 +1,8 @@
 import { maxGroupMembers } from '../../api/seating.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { requireRoom } from '../../workbench/stores/room.js';
-import { formatRoute } from '../../ui/platform/routes.js';
 import { saveParticipantName } from './saved-names.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */

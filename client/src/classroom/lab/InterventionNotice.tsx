@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { labsText } from '../../activities/lab/text.js';
+import { Notice } from '../../ui/Notice.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getCurrentGroup } from '../../workbench/stores/room.js';
-import { Notice } from '../../ui/Notice.js';
 
 const shownMs = 8_000;
 

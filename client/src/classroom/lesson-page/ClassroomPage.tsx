@@ -11,8 +11,10 @@ import {
   useStepText,
 } from '../../activities/lesson/views/StepView.js';
 import type { LessonInfo } from '../../api/types.js';
+import { formatRoute } from '../../ui/platform/routes.js';
+import { lessonLanguage } from '../../ui/text/example-values.js';
+import { languageCodes } from '../../ui/text/language.js';
 import { ActionButton } from '../../workbench/actions/action.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { useStores } from '../../workbench/stores/index.js';
 import {
   getCurrentGroup,
@@ -22,9 +24,6 @@ import {
   isTeacher,
 } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { formatRoute } from '../../ui/platform/routes.js';
-import { lessonLanguage } from '../../ui/text/example-values.js';
-import { languageCodes } from '../../ui/text/language.js';
 import { createExperimentControls, leaveLessonAction } from '../lesson/actions.js';
 import {
   type ClassLesson,
@@ -37,6 +36,7 @@ import {
   resolveClassLesson,
 } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { ClassScene } from './ClassScene.js';
 import { GroupLesson } from './GroupLesson.js';
 import { LessonButtons } from './LessonButtons.js';

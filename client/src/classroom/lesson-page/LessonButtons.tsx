@@ -1,8 +1,8 @@
 import type { Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Menu } from '../../ui/Menu.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { Menu } from '../../ui/Menu.js';
 import {
   chooseLesson,
   createBackAction,

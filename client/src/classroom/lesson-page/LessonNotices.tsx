@@ -2,11 +2,10 @@ import type { ComponentChildren } from 'preact';
 import { waitText } from '../../activities/stage/text.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import { isRunActive } from '../../cluster/cluster.js';
+import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import { ActionButton } from '../../workbench/actions/action.js';
-import { openTabs } from '../lobby/open-tabs.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getTabs } from '../../workbench/stores/room.js';
-import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import {
   createBecomeByzantineAction,
   createRerunAction,
@@ -27,6 +26,7 @@ import {
   isPollOpen,
 } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
+import { openTabs } from '../lobby/open-tabs.js';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };

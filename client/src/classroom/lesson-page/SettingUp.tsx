@@ -1,8 +1,8 @@
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
-import { useInvite } from '../lobby/invite/invite.js';
-import { lobbyText } from '../lobby/text.js';
 import { QrCode } from '../../ui/QrCode.js';
 import { classroomText } from '../lesson/text.js';
+import { useInvite } from '../lobby/invite/invite.js';
+import { lobbyText } from '../lobby/text.js';
 import './classroom.css';
 
 /**

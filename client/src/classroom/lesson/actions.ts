@@ -10,13 +10,13 @@ import { waitText } from '../../activities/stage/text.js';
 import { isTabResponding } from '../../api/availability.js';
 import type { GroupLessonProgress, LessonReplay, LessonView, QuorateApi } from '../../api/types.js';
 import { LiveCluster } from '../../cluster/live-cluster.js';
+import { lessonLanguage } from '../../ui/text/example-values.js';
+import { language } from '../../ui/text/language.js';
 import { type Action, controlRoom, controlRun } from '../../workbench/actions/action.js';
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../workbench/figure-export/text.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../workbench/stores/room.js';
-import { lessonLanguage } from '../../ui/text/example-values.js';
-import { language } from '../../ui/text/language.js';
 import { getCurriculum } from '../curriculum.js';
 import {
   type ClassLesson,

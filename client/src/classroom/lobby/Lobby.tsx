@@ -1,5 +1,5 @@
-import { useStores } from '../../workbench/stores/index.js';
 import { Slot } from '../../workbench/feature.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { InvitePanel } from './invite/InvitePanel.js';
 import { ParticipantsPanel } from './participants/ParticipantsPanel.js';
 import { StartPanel } from './StartPanel.js';

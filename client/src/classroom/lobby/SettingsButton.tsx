@@ -1,5 +1,5 @@
-import { useStores } from '../../workbench/stores/index.js';
 import { Button } from '../../ui/Button.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { roomSettingsText } from './settings/text.js';
 
 export function SettingsButton() {

@@ -1,11 +1,11 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import type { Stores } from '../../workbench/stores/index.js';
-import { useRoom } from '../../workbench/stores/index.js';
-import { getHostName } from '../../workbench/stores/room.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { leaveRoom } from '../../workbench/actions/page-actions.js';
 import { runControlsText } from '../../workbench/controls.text.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { useRoom } from '../../workbench/stores/index.js';
+import { getHostName } from '../../workbench/stores/room.js';
 import { joiningText } from '../home/text.js';
 import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';

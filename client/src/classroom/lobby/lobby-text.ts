@@ -1,6 +1,6 @@
 import { findManifest } from '@quorate/shared/manifest';
-import type { Stores } from '../../workbench/stores/index.js';
 import { getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
+import type { Stores } from '../../workbench/stores/index.js';
 import { broadcastLobbyText, lobbyText } from './text.js';
 
 /**

@@ -1,14 +1,14 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { QuotaReport } from '../../api/types.js';
-import { useStores } from '../../workbench/stores/index.js';
-import { getRoomInfo } from '../../workbench/stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
 import { listNamedMembers } from '../lobby/members/member-names.js';
 import { roomControlText } from '../lobby/text.js';
 import { quotaText } from './text.js';

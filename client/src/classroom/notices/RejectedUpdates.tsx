@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { RejectedRoomUpdate } from '../../api/types.js';
-import { useNavigation, useRoom, useRoster } from '../../workbench/stores/index.js';
-import { getRoomInfo } from '../../workbench/stores/room.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatTimeOfDay } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { useNavigation, useRoom, useRoster } from '../../workbench/stores/index.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
 import { roomControlText } from '../lobby/text.js';
 import { rejectedUpdatesText } from './text.js';
 import '../../ui/styles/chip.css';

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
-import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { type Action, ActionButton } from '../../workbench/actions/action.js';
 import { features } from '../../workbench/feature.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { unsavedDataText } from './text.js';
 import './unsaved-data.css';
 

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { PollInput } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
+import { Button } from '../../ui/Button.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getPresets, requireRoom } from '../../workbench/stores/room.js';
-import { Button } from '../../ui/Button.js';
 import { getPoll } from './poll-state.js';
 import { getChoiceLetter } from './poll-text.js';
 import { pollsText } from './text.js';

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
-import { useStores } from '../../workbench/stores/index.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { getAnswerKey } from './answer-key.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';

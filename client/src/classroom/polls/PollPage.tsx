@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import { ClusterScene } from '../../workbench/ClusterView.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
-import { useStores } from '../../workbench/stores/index.js';
-import { canManageRoom } from '../../workbench/stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { ClusterScene } from '../../workbench/ClusterView.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom } from '../../workbench/stores/room.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { WithdrawButton } from './PollControls.js';
 import { dismissedPoll, getPoll } from './poll-state.js';
 import type { PollText } from './poll-text.js';

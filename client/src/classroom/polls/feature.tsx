@@ -1,7 +1,7 @@
+import { Button } from '../../ui/Button.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
 import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
-import { Button } from '../../ui/Button.js';
 import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
-import type { HeadlineText } from '../../workbench/feature.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { HeadlineText } from '../../workbench/feature.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 

@@ -4,10 +4,10 @@ import * as v from 'valibot';
 import type { PollInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { followPreference, loadPreference, savePreference } from '../../preferences.js';
-import type { Action } from '../../workbench/actions/action.js';
-import { getRoomInfo } from '../../workbench/stores/room.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
 import { pollsText } from './text.js';
 
 /** A poll's question and choices, with students' names replaced by labels such as "Node 3". */

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { PollInfo, QuorateApi } from '../../api/types.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { requireRoom } from '../../workbench/stores/room.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 
 /** How long an answer may stay unconfirmed before the page says that it is delayed, in ms. */
 const delayNoticeMs = 1_000;

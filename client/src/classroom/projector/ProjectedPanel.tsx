@@ -1,9 +1,9 @@
 import { effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ProjectorPanel } from '../../api/types.js';
+import { PanelContent } from '../../workbench/panels/Panels.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo, getRoomLesson, isHost } from '../../workbench/stores/room.js';
-import { PanelContent } from '../../workbench/panels/Panels.js';
 
 /** Sends the panel that this tab has selected to the room's projector views. Renders nothing. */
 export function ProjectorPanelSender() {

@@ -12,8 +12,8 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages } from '../../api/request-errors.js';
 import type { ClusterStatus, StartOptions } from '../../api/types.js';
-import { idleStatus } from '../../room/monitor/observed-run.js';
 import { WatchRegistry } from '../../node/index.js';
+import { idleStatus } from '../../room/monitor/observed-run.js';
 import { RunObserver } from './run-observer.js';
 import { type SimulatedNodes, SimulatedRun, simulationStartMs } from './simulated-run.js';
 

@@ -1,4 +1,5 @@
 import { byzantineQuorumSize, type NodeId } from '@quorate/shared/core';
+import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
@@ -10,7 +11,6 @@ import { figureText } from '../../figure/text.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../figure/value-tone.js';
-import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { findSlot } from './queries.js';
 import { pbftFigureText } from './text.js';

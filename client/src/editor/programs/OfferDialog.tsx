@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import { readDraft } from '../../browser/drafts.js';
-import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
-import { getRoomInfo, isSpectator } from '../../workbench/stores/room.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { formatRoute } from '../../ui/platform/routes.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import { getRoomInfo, isSpectator } from '../../workbench/stores/room.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';

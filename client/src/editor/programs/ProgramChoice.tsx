@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import { customManifest } from '@quorate/shared/protocols/custom';
 import type { CodeOffer } from '../../api/types.js';
+import { Button } from '../../ui/Button.js';
 import { chooseOptions, getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo } from '../../workbench/stores/room.js';
-import { Button } from '../../ui/Button.js';
 import { toVisibleLines } from './source-lines.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';

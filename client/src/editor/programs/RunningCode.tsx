@@ -1,6 +1,6 @@
 import { customManifest } from '@quorate/shared/protocols/custom';
-import { useStores } from '../../workbench/stores/index.js';
 import { formatRoute } from '../../ui/platform/routes.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';

@@ -1,7 +1,7 @@
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import type { Feature } from '../../workbench/feature.js';
 import { getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
-import { formatRoute } from '../../ui/platform/routes.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';

@@ -1,8 +1,8 @@
 import type { Assignment } from '@quorate/shared/assignments';
 import { useEffect, useMemo } from 'preact/hooks';
 import { assignmentCode, loadAssignments } from '../../room/monitor/assignment-check.js';
-import { useCommands } from '../../workbench/stores/index.js';
 import { language } from '../../ui/text/language.js';
+import { useCommands } from '../../workbench/stores/index.js';
 
 /** Returns the assignments in the current language. The list is empty until they have been downloaded. */
 export function useAssignments(): readonly Assignment[] {

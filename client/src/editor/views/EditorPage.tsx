@@ -1,12 +1,12 @@
 import { useEffect } from 'preact/hooks';
-import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
-import { topBarText } from '../../workbench/frame/text.js';
 import { homeText } from '../../classroom/home/text.js';
 import { Button } from '../../ui/Button.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
 import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
+import { topBarText } from '../../workbench/frame/text.js';
 import { CodeEditor } from '../code/CodeEditor.js';
 import { StatePanel } from '../replay/EventDetails.js';
 import { editorText } from '../text/index.js';

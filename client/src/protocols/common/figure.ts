@@ -1,9 +1,9 @@
 import { getOwn } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { type Detail, voteCount } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { DrawnRun, MessageDescription, NodeDescription, ReportedNode } from '../protocol-figure.js';
 import { labelsText } from './figure.text.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import type { Member } from '../../cluster/state/membership/member.js';
+import { isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { eventText } from '../common/text.js';

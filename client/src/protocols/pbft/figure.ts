@@ -1,8 +1,8 @@
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
 import {
   countTowardsQuorum,
   countVotes,

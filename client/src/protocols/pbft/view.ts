@@ -5,9 +5,9 @@ import type { ProtocolView } from '../protocol-view.js';
 import { pbftFigure } from './figure.js';
 import { describeLoneViewChange } from './lone-view-change.js';
 import { logPhaseChange } from './phase-changes.js';
-import { isViewChanging } from './view-change.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
 import { pbftText, sequencesText } from './text.js';
+import { isViewChanging } from './view-change.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
   const found = findNodesInRole(narration, 'view-change');

@@ -1,4 +1,5 @@
 import { type Epoch, getOwn, type Index, type Observation } from '@quorate/shared/core';
+import { getStoreContents } from '../../cluster/state/narration/store-contents.js';
 import type { Panel } from '../../figure/figure.js';
 import {
   type Box,
@@ -10,7 +11,6 @@ import {
   truncate,
 } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { getStoreContents } from '../../cluster/state/narration/store-contents.js';
 import {
   countTowardsQuorum,
   countVotes,

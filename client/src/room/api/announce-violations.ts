@@ -1,8 +1,8 @@
 import { Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { SafetyReport } from '../../api/types.js';
-import { listAgreementViolations } from '../monitor/agreement.js';
 import { listActiveRuns, type RunEntry } from '../document/document.js';
+import { listAgreementViolations } from '../monitor/agreement.js';
 import type { Room } from '../room.js';
 
 const checkEveryMs = 500;

@@ -1,12 +1,12 @@
 import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
-import type { ObservedRuns } from '../monitor/observed-runs.js';
-import { getRunMembership } from '../monitor/run-membership.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
 import { tallyAnswers } from '../document/group-work.js';
 import { getPollQuestion } from '../document/poll.js';
+import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
 
 type Condition = keyof GroupReport['durationsMs'];

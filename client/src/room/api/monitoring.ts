@@ -1,9 +1,9 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
+import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
-import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 import { announceViolations } from './announce-violations.js';
 import { GroupReportBuilder } from './group-report.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 const words = { topic: 'What is for lunch?', values: ['kimbap', 'pizza'], allowFreeText: false };
 

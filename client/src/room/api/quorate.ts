@@ -26,8 +26,6 @@ import type {
   SuggestedCommandValues,
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
-import { ObservedRuns } from '../monitor/observed-runs.js';
-import { getRunMembership } from '../monitor/run-membership.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import { assertNothingRunning } from '../document/apply-change.js';
@@ -41,6 +39,8 @@ import {
 } from '../document/document.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
 import {
   changeRoomDocument,

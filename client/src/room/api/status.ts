@@ -1,8 +1,8 @@
 import type { ClusterStatus } from '../../api/types.js';
+import { findNextMilestone } from '../document/breakpoints.js';
 import { emptyObservedStatus } from '../monitor/observed-run.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
-import { findNextMilestone } from '../document/breakpoints.js';
 import type { Room } from '../room.js';
 
 /** Returns the status of the run in view, from the room's document and the nodes' summaries. */

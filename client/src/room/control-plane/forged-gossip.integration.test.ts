@@ -1,9 +1,9 @@
 import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
 import { afterEach, expect, test, vi } from 'vitest';
+import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
 import { ControlPlane } from './control-plane.js';
 import { encodeControlMessage } from './messages.js';
 

@@ -1,7 +1,7 @@
 import { storeLimits } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
-import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 /** Starts a run in which the first `count` tabs vote, and one more does not. */
 async function start(protocol: string, count: number): Promise<SimulatedRoom> {

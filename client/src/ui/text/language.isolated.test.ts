@@ -1,7 +1,7 @@
 import { Signal } from '@preact/signals';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { inspectorText } from '../../workbench/inspector/text.js';
 import { joiningText } from '../../classroom/home/text.js';
+import { inspectorText } from '../../workbench/inspector/text.js';
 import {
   completeTranslations,
   deferTranslations,

@@ -1,15 +1,15 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { useStores } from '../stores/index.js';
-import { getPresets } from '../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { crashOrRestart, cutOrRestoreLinks } from '../inspector/node-actions.js';
 import { Slot } from '../feature.js';
+import { crashOrRestart, cutOrRestoreLinks } from '../inspector/node-actions.js';
 import { useClusterMembers } from '../members.js';
+import { useStores } from '../stores/index.js';
+import { getPresets } from '../stores/room.js';
 import { ActionButton } from './action.js';
 import { actionText } from './action.text.js';
 import { goToNow, isShowingNow, replaySlowly, stepBack, typeCommand } from './run-actions.js';

@@ -2,10 +2,10 @@ import { useState } from 'preact/hooks';
 import { canControl, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import type { ClockFaultPreset } from '../../cluster/state/faults/node-faults.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { useStores } from '../stores/index.js';
-import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
+import { broadcastBurst } from '../commands/broadcast-numbers.js';
+import { Slot } from '../feature.js';
 import {
   crashOrRestart,
   cutLink,
@@ -19,8 +19,8 @@ import {
   submitCommandVia,
   submitValueVia,
 } from '../inspector/node-actions.js';
-import { broadcastBurst } from '../commands/broadcast-numbers.js';
-import { Slot } from '../feature.js';
+import { useStores } from '../stores/index.js';
+import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';
 import { type Action, ActionButton } from './action.js';
 import { actionText } from './action.text.js';

@@ -1,13 +1,13 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { ContextMenu, Submenu } from '../../ui/Menu.js';
 import { LinkFaultButtons, MessageStepButtons } from '../inspector/MessageInspector.js';
 import { getMessageName } from '../inspector/node-actions.js';
 import { messageText } from '../inspector/text.js';
 import { useClusterMembers } from '../members.js';
+import { useStores } from '../stores/index.js';
 import { actionText } from './action.text.js';
 import { NodeMenuItems } from './NodeMenuItems.js';
 

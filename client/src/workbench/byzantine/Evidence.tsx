@@ -6,12 +6,12 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../cluster/state/faults/evidence.js';
-import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
-import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
+import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { describeDigest } from './sent-messages.js';
 import { evidenceText } from './text.js';
 import './evidence.css';

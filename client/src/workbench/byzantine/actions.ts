@@ -3,9 +3,9 @@ import type { ByzantineNodeInfo } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { type Action, controlRun } from '../actions/action.js';
-import { byzantineStateText } from '../text.js';
 import type { Stores } from '../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../stores/room.js';
+import { byzantineStateText } from '../text.js';
 import { byzantineText } from './text.js';
 
 /** Returns whether the user may make a node Byzantine. In a room, a student may change only their own. */

@@ -4,15 +4,15 @@ import { countColludersNeededToBreakSafety } from '../../cluster/state/membershi
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
 import type { NarratedRun, Report } from '../../protocols/protocol-view.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
 import {
   describeAccusedNodes,
   findLatestAccusationMs,
   getAccusedNodesAtDisplayedTime,
 } from '../safety/displayed-safety.js';
 import { safetyText } from '../safety/text.js';
-import { byzantineStateText } from '../text.js';
 import type { Stores } from '../stores/index.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
+import { byzantineStateText } from '../text.js';
 import { reportSentMessages } from './sent-messages.js';
 import { behaviourText } from './text.js';
 

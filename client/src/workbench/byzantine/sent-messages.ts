@@ -4,9 +4,9 @@ import { isSameRequest } from '../../cluster/state/narration/command-entry.js';
 import type { AcceptedProposal, AcceptedProposals } from '../../cluster/state/narration/proposals.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { NarratedRun, Report } from '../../protocols/protocol-view.js';
-import { safetyText } from '../safety/text.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { safetyText } from '../safety/text.js';
 import { behaviourText } from './text.js';
 
 type Behaviour = Pick<ByzantineNodeInfo, 'node' | 'strategy'> & { readonly seenMs: number };

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { parseCommand } from '../../cluster/state/parse-command.js';
-import { useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { actionText } from '../actions/action.text.js';
 import { Slot } from '../feature.js';
+import { useStores } from '../stores/index.js';
 import { commandText } from './text.js';
 import './command.css';
 

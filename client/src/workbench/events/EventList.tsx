@@ -1,11 +1,11 @@
 import type { EventLogItem } from '../../cluster/state/view-state/state.js';
-import { useStores } from '../stores/index.js';
-import type { TraceJump } from '../stores/timeline.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { EventSentenceFormatters } from '../../ui/text/event-sentences.js';
 import { formatNumber, markUpNodeName } from '../../ui/text/sentence.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { useStores } from '../stores/index.js';
+import type { TraceJump } from '../stores/timeline.js';
 import { eventLogText } from './text.js';
 import './events.css';
 

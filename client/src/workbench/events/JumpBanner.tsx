@@ -1,7 +1,7 @@
-import { useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { safetyText } from '../safety/text.js';
+import { useStores } from '../stores/index.js';
 import './events.css';
 
 /** Describes the event that the user has jumped to, with a button that returns to the live view. */

@@ -1,8 +1,8 @@
 import { getOwn } from '@quorate/shared/core';
+import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import type { TimedArrow, TimedEvent } from '../../figure/parts/sequence-order.js';
 import { figureText } from '../../figure/text.js';
-import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import type { ProtocolText } from '../../protocols/protocol-text.js';
 import { messagesText } from './text.js';
 

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { type Stores, useCommands } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
 import { copyText } from '../../ui/platform/copy-text.js';
 import { isOfflineFile } from '../../ui/platform/routes.js';
 import { saveFile } from '../../ui/platform/save.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { type Stores, useCommands } from '../stores/index.js';
 import { type ExportedFigure, formatEmbedCode } from './figure-url.js';
 import { renderPng } from './render-png.js';
 import { figureExportText } from './text.js';

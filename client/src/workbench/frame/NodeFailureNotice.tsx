@@ -1,8 +1,8 @@
+import { Notice } from '../../ui/Notice.js';
+import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { requireConnection } from '../stores/connection.js';
 import { useStores } from '../stores/index.js';
 import { isHost } from '../stores/room.js';
-import { Notice } from '../../ui/Notice.js';
-import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { nodeFailureText } from './text.js';
 import './node-failure.css';
 

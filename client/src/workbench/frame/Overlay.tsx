@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useCommands, useStores } from '../stores/index.js';
-import { canManageRoom, getRoomInfo } from '../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, isActionAvailable } from '../actions/action.js';
 import { shortcutText } from '../actions/text.js';
 import { LoadingMessage, Slot } from '../feature.js';
+import { useCommands, useStores } from '../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../stores/room.js';
 import './overlay.css';
 import '../actions/shortcuts.css';
 

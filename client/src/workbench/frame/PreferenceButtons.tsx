@@ -1,5 +1,5 @@
-import { useStores } from '../stores/index.js';
 import { switchLanguage, switchTheme, toggleShortcutHelp } from '../actions/page-actions.js';
+import { useStores } from '../stores/index.js';
 
 /** The buttons that switch the language and theme. */
 export function LanguageAndThemeButtons() {

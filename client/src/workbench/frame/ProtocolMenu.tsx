@@ -1,12 +1,12 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
-import { useStores } from '../stores/index.js';
-import { getAssignment } from '../stores/room.js';
 import { Menu, Submenu } from '../../ui/Menu.js';
 import { ActionButton, isActionAvailable } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
 import { hasSharedWork, switchProtocol } from '../actions/switch-protocol.js';
+import { useStores } from '../stores/index.js';
+import { getAssignment } from '../stores/room.js';
 import './bar.css';
 
 /** Names the running protocol. If this tab may, it opens a menu that starts another, or this one again. */

@@ -1,9 +1,9 @@
 import { useEffect } from 'preact/hooks';
 import { isRunActive } from '../../cluster/cluster.js';
-import { useStores } from '../stores/index.js';
-import { showsLessonOrLab } from '../stores/room.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { usePicture } from '../picture/use-picture.js';
+import { useStores } from '../stores/index.js';
+import { showsLessonOrLab } from '../stores/room.js';
 
 /** Puts the node's name and role in the tab's title, so that a user with several tabs can find the leader. */
 export function TabTitle() {

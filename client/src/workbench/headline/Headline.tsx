@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { UserText } from '../UserText.js';
 import { dismissViolation } from '../safety/describe-violation.js';
 import { safetyText } from '../safety/text.js';
+import { useStores } from '../stores/index.js';
+import { UserText } from '../UserText.js';
 import { useHeadline } from './choose-headline.js';
 import { narrationText } from './text.js';
 import './headline.css';

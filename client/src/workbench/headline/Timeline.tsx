@@ -8,10 +8,10 @@ import {
   convertTimeToTimelinePosition,
 } from '../../cluster/state/timeline/timeline-position.js';
 import { getEventLabel } from '../../protocols/common/describe-event.js';
-import type { Stores } from '../stores/index.js';
-import { useStores } from '../stores/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getNarratedRun } from '../run-protocol.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';

@@ -1,11 +1,11 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { headlineDisplayDurationMs, isProgressEvent } from '../../cluster/state/narration/current-state.js';
 import type { Report } from '../../protocols/protocol-view.js';
-import { type Stores, useStores } from '../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { features, type HeadlineText } from '../feature.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
+import { type Stores, useStores } from '../stores/index.js';
 import { reportBlockingPartition, reportLatestFault, reportSilentNodes } from './fault-reports.js';
 import { reportOwnCommand } from './own-command.js';
 import { narrationText } from './text.js';

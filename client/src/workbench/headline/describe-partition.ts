@@ -1,8 +1,8 @@
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
-import type { Stores } from '../stores/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getQuorumConfig } from '../run-protocol.js';
+import type { Stores } from '../stores/index.js';
 import { narrationText } from './text.js';
 
 /** Returns a headline that describes how the cut links divide the voters, with its explanation. */

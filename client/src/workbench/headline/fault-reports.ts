@@ -5,8 +5,8 @@ import { findLeaders, findNodesStillAffectedByEvent } from '../../cluster/state/
 import { describeEvent } from '../../protocols/common/describe-event.js';
 import { eventText } from '../../protocols/common/text.js';
 import type { NarratedRun, Report } from '../../protocols/protocol-view.js';
-import type { Stores } from '../stores/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { Stores } from '../stores/index.js';
 import { describePartition } from './describe-partition.js';
 import { narrationText } from './text.js';
 

@@ -4,10 +4,10 @@ import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import type { NarratedRun, Report } from '../../protocols/protocol-view.js';
-import type { SentCommand, SentMessage } from '../stores/commands.js';
-import type { Stores } from '../stores/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { SentCommand, SentMessage } from '../stores/commands.js';
+import type { Stores } from '../stores/index.js';
 import { ownCommandText } from './text.js';
 
 type Sent = SentCommand | SentMessage;

@@ -1,6 +1,6 @@
-import type { Roster } from '../stores/roster.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { formatNumber } from '../../ui/text/sentence.js';
+import type { Roster } from '../stores/roster.js';
 import './inspector.css';
 
 export type Field = readonly [name: string, value: string];

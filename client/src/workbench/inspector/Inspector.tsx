@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { useSelection } from '../stores/index.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { useSelection } from '../stores/index.js';
 import { MessageInspector } from './MessageInspector.js';
 import { NodeInspector } from './NodeInspector.js';
 import { inspectorText } from './text.js';

@@ -1,12 +1,12 @@
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { canControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { type Stores, useStores } from '../stores/index.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton } from '../actions/action.js';
 import { Slot } from '../feature.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { type Stores, useStores } from '../stores/index.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
 import { getMessageName, stepMessage, toggleOneWayFault } from './node-actions.js';
 import { messageText } from './text.js';

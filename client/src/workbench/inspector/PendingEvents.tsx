@@ -1,12 +1,12 @@
 import { getOwn, type MessageDisplayInfo } from '@quorate/shared/core';
 import { getInboxMessages } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { useStores, useViewStore } from '../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../actions/action.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { useStores, useViewStore } from '../stores/index.js';
 import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';

@@ -1,7 +1,6 @@
 import { getOwn } from '@quorate/shared/core';
 import type { NodeInfo } from '../../api/types.js';
-import { devicesText } from '../text.js';
-import { linkText } from '../text.js';
+import { devicesText, linkText } from '../text.js';
 
 /** Formats a tab's browser and device for display: `Chrome/phone` becomes `Chrome, phone`. */
 export function formatBrowserName({ browser = '' }: Pick<NodeInfo, 'browser'>): string {

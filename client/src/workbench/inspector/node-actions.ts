@@ -14,19 +14,19 @@ import {
   presetDropRate,
 } from '../../cluster/state/faults/node-faults.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import type { Member } from '../../cluster/state/membership/member.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import { isNextMessageOnLink } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import type { Stores } from '../stores/index.js';
-import { getRoomInfo } from '../stores/room.js';
-import { errorsText } from '../stores/text.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, controlRun } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
-import { getRunProtocolText } from '../run-protocol.js';
 import { stepText } from '../playback/text.js';
+import { getRunProtocolText } from '../run-protocol.js';
+import type { Stores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
+import { errorsText } from '../stores/text.js';
 import { faultsText, messageText } from './text.js';
 
 /* The actions on one node, one message or one timer. */

@@ -2,9 +2,9 @@ import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { rotateVoters } from '../../cluster/state/membership/voters.js';
+import { Submenu } from '../../ui/Menu.js';
 import { ActionButton } from '../actions/action.js';
 import { useStores } from '../stores/index.js';
-import { Submenu } from '../../ui/Menu.js';
 import {
   addVoter,
   cancelChange,

@@ -1,12 +1,12 @@
 import { canControl } from '../../cluster/cluster.js';
 import { findRejoinedVoters } from '../../cluster/state/membership/rejoined-voters.js';
-import { ActionButton } from '../actions/action.js';
-import { offlineText } from '../text.js';
-import { useStores } from '../stores/index.js';
-import { showsLessonOrLab } from '../stores/room.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { ActionButton } from '../actions/action.js';
+import { useStores } from '../stores/index.js';
+import { showsLessonOrLab } from '../stores/room.js';
+import { offlineText } from '../text.js';
 import { canRestoreVoters, restoreVoters } from './actions.js';
 import { membershipText } from './text.js';
 

@@ -1,9 +1,9 @@
-import { useStores } from '../stores/index.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { MessagesPanel } from '../events/MessagesPanel.js';
 import { LogsPicture } from '../picture/ClusterPicture.js';
 import { InvariantsPanel } from '../safety/InvariantsPanel.js';
 import { InvariantsStatus } from '../safety/InvariantsStatus.js';
+import { useStores } from '../stores/index.js';
 import { StorePanel } from './StorePanel.js';
 import { panelsText } from './text.js';
 import './panels.css';

@@ -1,6 +1,6 @@
-import { useStores } from '../stores/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { useStores } from '../stores/index.js';
 import { UserText } from '../UserText.js';
 import { panelsText } from './text.js';
 import './panels.css';

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { clamp, interpolate, type MovingShape, type Shape, type Size } from '../../figure/shapes.js';
-import { useViewStore } from '../stores/index.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { epochColour, getCurrentPalette, theme } from '../../ui/theme.js';
+import { useViewStore } from '../stores/index.js';
 
 type Props = { readonly shapes: readonly Shape[]; readonly size: Size; readonly scale: number };
 

@@ -1,18 +1,17 @@
 import { getOwn } from '@quorate/shared/core';
 import type { ActiveFault } from '../../api/types.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
 import type { Detail } from '../../figure/parts/details.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
-import type { Member } from '../../cluster/state/membership/member.js';
 import type {
   DrawnRun,
   NodeDescription,
   ProtocolFigure,
   ReportedNode,
 } from '../../protocols/protocol-figure.js';
-import { nodeStateText } from '../text.js';
-import { membershipStatusText } from '../text.js';
+import { membershipStatusText, nodeStateText } from '../text.js';
 import { pictureText } from './text.js';
 
 /** Everything from which the picture of a run is built. */

@@ -1,10 +1,10 @@
 import { affectsLink } from '@quorate/shared/faults';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { type Interval, truncate } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
-import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { describeBackground } from '../../protocols/common/figure.js';
 import { isResponding, type PictureSource } from './actors.js';
 import { pictureText } from './text.js';

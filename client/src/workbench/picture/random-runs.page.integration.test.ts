@@ -2,14 +2,14 @@
 import { signal } from '@preact/signals';
 import { listSeeds } from '@quorate/shared/testing/seeds';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import { RandomRun } from '../../../testing/dev/random-run.js';
+import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { createStores, type Stores } from '../stores/index.js';
 import { languageCodes, overrideLanguage } from '../../ui/text/language.js';
 import { reducers } from '../reducers.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { createStores, type Stores } from '../stores/index.js';
 import { getPicture } from './use-picture.js';
 
 beforeEach(() => stubBrowser());

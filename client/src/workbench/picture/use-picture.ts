@@ -1,13 +1,13 @@
 import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { getProtocolKind } from '../../cluster/cluster.js';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Panel } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource } from '../../figure/parts/cluster-logs.js';
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { type Stores, useStores } from '../stores/index.js';
 import { getClusterMembers } from '../members.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { type Stores, useStores } from '../stores/index.js';
 import { findReport, isResponding, type PictureSource, toActor } from './actors.js';
 import { listArrows, listCuts, toArrow } from './arrows.js';
 import { pictureText } from './text.js';

@@ -1,10 +1,10 @@
 import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
-import { useStores } from '../stores/index.js';
 import { Submenu } from '../../ui/Menu.js';
 import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { useStores } from '../stores/index.js';
 import { stepText } from './text.js';
 
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */

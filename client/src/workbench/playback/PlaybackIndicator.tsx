@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import type { ClusterStatus } from '../../api/types.js';
 import { getRunId, isRunActive } from '../../cluster/cluster.js';
+import { PauseIcon } from '../../ui/icons.js';
+import { runControlsText } from '../controls.text.js';
+import { formatSpeed } from '../frame/SpeedSlider.js';
+import { narrationText } from '../headline/text.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
-import { PauseIcon } from '../../ui/icons.js';
-import { formatSpeed } from '../frame/SpeedSlider.js';
-import { narrationText } from '../headline/text.js';
-import { runControlsText } from '../controls.text.js';
 import { describePauseCondition } from './PauseConditionMenu.js';
 import { stepText } from './text.js';
 import './playback.css';

@@ -1,10 +1,10 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { toShiViz } from '../../cluster/recordings/index.js';
-import { ActionButton } from '../actions/action.js';
-import { useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import { saveLines } from '../../ui/platform/save.js';
+import { ActionButton } from '../actions/action.js';
+import { useStores } from '../stores/index.js';
 import { buildRecording, saveRecording } from './save-recording.js';
 import { recordingsText } from './text.js';
 

@@ -8,9 +8,9 @@ import {
   UnreadableRecordingError,
 } from '../../cluster/recordings/index.js';
 import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { reducers } from '../reducers.js';
 import { createStores, type Stores } from '../stores/index.js';
-import { formatRoute } from '../../ui/platform/routes.js';
 import { showFailure } from './failure.js';
 import { buildFinishedRun } from './finished-run.js';
 import type { RecordingLoader } from './RecordedPage.js';

@@ -2,10 +2,10 @@ import { quorateVersion } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording } from '../../cluster/recordings/index.js';
+import { saveLines } from '../../ui/platform/save.js';
 import type { Action } from '../actions/action.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
-import { saveLines } from '../../ui/platform/save.js';
 import { recordingsText } from './text.js';
 
 export const saveRecording: Action = {

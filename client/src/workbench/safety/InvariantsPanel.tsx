@@ -7,12 +7,12 @@ import { countPartlyDeliveredBroadcasts } from '../../protocols/common/broadcast
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { describeProblem } from '../../protocols/custom/problem.js';
 import { customText } from '../../protocols/custom/text.js';
-import { type Stores, useCluster, useStores } from '../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
+import { type Stores, useCluster, useStores } from '../stores/index.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
 import './invariants.css';

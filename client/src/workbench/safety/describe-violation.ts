@@ -6,11 +6,11 @@ import { getProposalCommands } from '../../cluster/state/narration/proposals.js'
 import { describeInvariant, type InvariantText } from '../../protocols/common/invariant-text.js';
 import { describeProblem } from '../../protocols/custom/problem.js';
 import type { ExplainedSentence } from '../../protocols/protocol-view.js';
-import type { Stores } from '../stores/index.js';
-import type { Roster } from '../stores/roster.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import type { Stores } from '../stores/index.js';
+import type { Roster } from '../stores/roster.js';
 import {
   type AgreementViolation,
   findAgreementViolation,

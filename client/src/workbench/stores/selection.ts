@@ -1,6 +1,6 @@
-import type { InspectorSubject } from '../../figure/shapes.js';
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Cluster } from '../../cluster/cluster.js';
+import type { InspectorSubject } from '../../figure/shapes.js';
 import type { RoomSignals } from '../../room/index.js';
 import { isSpectator } from './room.js';
 import { onRunChange } from './run-change.js';

@@ -6,8 +6,8 @@ import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { NodeInfo } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { reducers } from '../reducers.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
+import { reducers } from '../reducers.js';
 import type { TraceReducers } from './view-store.js';
 import { type RenderFrame, ViewStore } from './view-store.js';
 

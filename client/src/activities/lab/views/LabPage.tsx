@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import { formatErrorMessage } from '../../../workbench/stores/commands.js';
-import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Notice } from '../../../ui/Notice.js';
+import { formatErrorMessage } from '../../../workbench/stores/commands.js';
+import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
 import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
 import { LabBar } from './LabBar.js';

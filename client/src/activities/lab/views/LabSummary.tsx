@@ -1,8 +1,8 @@
 import { getOwn } from '@quorate/shared/core';
-import { useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom } from '../../../workbench/stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';
+import { useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom } from '../../../workbench/stores/room.js';
 import { parseTerms } from '../../glossary/terms.js';
 import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';

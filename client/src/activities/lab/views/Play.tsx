@@ -1,9 +1,9 @@
 import { getOwn } from '@quorate/shared/core';
-import { useRoster } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CheckIcon } from '../../../ui/icons.js';
 import { Menu } from '../../../ui/Menu.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { useRoster } from '../../../workbench/stores/index.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { playerText } from '../../lesson/text.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';

@@ -1,6 +1,6 @@
+import { Button } from '../../../ui/Button.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
-import { Button } from '../../../ui/Button.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';

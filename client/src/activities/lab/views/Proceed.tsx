@@ -1,9 +1,9 @@
 import { getOwn } from '@quorate/shared/core';
-import { ActionButton } from '../../../workbench/actions/action.js';
-import { replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { waitText } from '../../stage/text.js';
 import type { LabDriver } from '../driver.js';
 import { findOutcome, findStep, getReadiness, type Intent, isAwaitingPlayers } from '../progress.js';

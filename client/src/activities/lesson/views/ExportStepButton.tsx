@@ -1,10 +1,10 @@
 import { useContext } from 'preact/hooks';
-import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
-import { figureExportText } from '../../../workbench/figure-export/text.js';
-import { useStores } from '../../../workbench/stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { DownloadIcon } from '../../../ui/icons.js';
+import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
+import { figureExportText } from '../../../workbench/figure-export/text.js';
+import { useStores } from '../../../workbench/stores/index.js';
 import type { ExperimentSession } from '../experiment-session.js';
 import { describeStepFigure } from '../exported-step.js';
 import type { LessonSession } from '../lesson-session.js';

@@ -1,12 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { navigateTo } from '../../../workbench/setup/playground-url.js';
+import { Button } from '../../../ui/Button.js';
+import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
 import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { navigateTo } from '../../../workbench/setup/playground-url.js';
 import { useCommands, useStores } from '../../../workbench/stores/index.js';
-import { Button } from '../../../ui/Button.js';
-import { commonText } from '../../../ui/text/common.text.js';
 import type { LessonActions } from '../actions.js';
 import { ExperimentSession } from '../experiment-session.js';
 import { type CodeReference, experimentStep, type Scene } from '../lesson.js';

@@ -1,8 +1,8 @@
 import { getOwn } from '@quorate/shared/core';
 import { useContext } from 'preact/hooks';
+import { Sentence } from '../../../ui/Sentence.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
-import { Sentence } from '../../../ui/Sentence.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import type { CourseEntry, Lesson, Scene, StepText } from '../lesson.js';
 import { getStepText } from '../step-text.js';

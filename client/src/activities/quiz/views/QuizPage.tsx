@@ -1,11 +1,11 @@
 import { quorateVersion } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
-import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute, type Route } from '../../../ui/platform/routes.js';
 import { language } from '../../../ui/text/language.js';
+import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
+import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
 import { markCompleted } from '../../progress.js';
 import type { Question, Quiz } from '../quiz.js';
 import { quizText } from '../text.js';

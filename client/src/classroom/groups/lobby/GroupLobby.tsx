@@ -1,12 +1,12 @@
 import type { GroupWork } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../workbench/stores/room.js';
+import { groupText } from '../../../workbench/stores/text.js';
 import { joiningText } from '../../home/text.js';
 import { InvitePanel } from '../../lobby/invite/InvitePanel.js';
 import { lobbyText } from '../../lobby/text.js';
 import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
-import { useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../workbench/stores/room.js';
-import { groupText } from '../../../workbench/stores/text.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
 import { ActivityPanel } from './ActivityPanel.js';

@@ -1,8 +1,8 @@
 import { findOutcome, initialProgress } from '../../../activities/lab/progress.js';
 import type { GroupActivity, GroupInfo } from '../../../api/types.js';
+import { getNameInitial } from '../../../ui/initial.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { getNameInitial } from '../../../ui/initial.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../names.js';

@@ -1,7 +1,7 @@
 import type { GroupAssignment, GroupInfo } from '../../../api/types.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getTabs } from '../../../workbench/stores/room.js';
-import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { getMemberName } from '../names.js';
 import { describeGroup, type GroupStatus } from './group-status.js';
 

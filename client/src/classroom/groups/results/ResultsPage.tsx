@@ -1,10 +1,10 @@
 import type { GroupActivity } from '../../../api/types.js';
+import { Button } from '../../../ui/Button.js';
+import { Tabs } from '../../../ui/Tabs.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getGroups } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { Button } from '../../../ui/Button.js';
-import { Tabs } from '../../../ui/Tabs.js';
 import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';

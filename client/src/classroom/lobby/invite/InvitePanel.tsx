@@ -1,8 +1,5 @@
 import { useState } from 'preact/hooks';
 import { usesRelay } from '../../../api/link-path.js';
-import { requireConnection } from '../../../workbench/stores/connection.js';
-import { useCommands, useConnection, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo } from '../../../workbench/stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
@@ -10,6 +7,9 @@ import { copyText } from '../../../ui/platform/copy-text.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../../workbench/actions/action.js';
+import { requireConnection } from '../../../workbench/stores/connection.js';
+import { useCommands, useConnection, useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../../workbench/stores/room.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';

@@ -1,8 +1,8 @@
 import { isLoopback } from '../../../net/loopback.js';
 import type { RoomSignals } from '../../../room/index.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { useConnection, useRoom } from '../../../workbench/stores/index.js';
 import { getRoomInfo } from '../../../workbench/stores/room.js';
-import { formatRoute } from '../../../ui/platform/routes.js';
 
 /**
  * Returns the details for inviting others to the room: the preferred address, the room code and the link for

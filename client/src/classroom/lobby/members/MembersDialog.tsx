@@ -1,7 +1,5 @@
 import { useState } from 'preact/hooks';
 import type { MemberInfo } from '../../../api/types.js';
-import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
@@ -9,6 +7,8 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
+import { type Stores, useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';

@@ -1,7 +1,7 @@
 import type { MemberInfo } from '../../../api/types.js';
 import { assignUniqueNames } from '../../../room/index.js';
-import type { Stores } from '../../../workbench/stores/index.js';
 import { commonText } from '../../../ui/text/common.text.js';
+import type { Stores } from '../../../workbench/stores/index.js';
 
 /**
  * Returns the ticket holders under distinct names, or none in a student's tab. A modified tab can pose as a projector,

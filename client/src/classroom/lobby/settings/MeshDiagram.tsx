@@ -1,16 +1,16 @@
 import { useMemo } from 'preact/hooks';
 import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/link-path.js';
 import type { TabInfo } from '../../../api/types.js';
-import { computeLineEnds, layOutUnlabelledRing } from './geometry.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
-import { useStores } from '../../../workbench/stores/index.js';
-import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { getNameInitial } from '../../../ui/initial.js';
+import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { getLobbyText } from '../lobby-text.js';
 import { lobbyText } from '../text.js';
-import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import { computeLineEnds, layOutUnlabelledRing } from './geometry.js';
 import './mesh.css';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { useStores } from '../../../workbench/stores/index.js';
-import { getPresets, getRoomInfo, requireRoom } from '../../../workbench/stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { submitText } from '../../../workbench/commands/text.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { getPresets, getRoomInfo, requireRoom } from '../../../workbench/stores/room.js';
 import { roomControlText } from '../text.js';
 import { roomSettingsText } from './text.js';
 import './settings.css';

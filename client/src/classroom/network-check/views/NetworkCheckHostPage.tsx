@@ -1,10 +1,10 @@
 import { isLoopback } from '../../../net/loopback.js';
-import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
-import { formatRoomCode, mayShowCertificateWarning } from '../../lobby/invite/invite.js';
-import { lobbyText } from '../../lobby/text.js';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { QrCode } from '../../../ui/QrCode.js';
+import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
+import { formatRoomCode, mayShowCertificateWarning } from '../../lobby/invite/invite.js';
+import { lobbyText } from '../../lobby/text.js';
 import { listRequiredFirewallRules } from '../firewall-rules.js';
 import type { HostNetworkCheck, RunningNetworkCheck } from '../host-check.js';
 import type { PhoneStatus } from '../phone-list.js';

@@ -1,9 +1,9 @@
 import { useEffect } from 'preact/hooks';
-import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
-import { homeText } from '../../home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
+import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { homeText } from '../../home/text.js';
 import type { HostNetworkCheck } from '../host-check.js';
 import type { PhoneNetworkCheck } from '../phone-check.js';
 import {

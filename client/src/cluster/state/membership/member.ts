@@ -1,6 +1,6 @@
 import type { ByzantineBehaviourName, NodeInfo } from '../../../api/types.js';
-import type { NodeAppearance } from './node-appearance.js';
 import type { NodeView } from '../view-state/state.js';
+import type { NodeAppearance } from './node-appearance.js';
 
 /**
  * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets

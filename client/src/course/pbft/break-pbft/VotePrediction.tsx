@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
+import { Button } from '../../../ui/Button.js';
 import { formatRequest, useRunEvents } from '../../../workbench/byzantine/manual/SlotTables.js';
 import {
   findRequest,
@@ -9,7 +10,6 @@ import {
 } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { phaseNames } from '../../../workbench/byzantine/manual/text.js';
 import { useCluster } from '../../../workbench/stores/index.js';
-import { Button } from '../../../ui/Button.js';
 import { getSlot, type SecretFacts } from './facts.js';
 import { text } from './text.js';
 import './break-pbft.css';

@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import { getPutCommandPath } from '../../../cluster/state/narration/command-entry.js';
 import type { Panel } from '../../../figure/figure.js';
 import { drawActor } from '../../../figure/parts/actor.js';
 import { type Box, drawBox, drawPath, drawText, type Shape, truncate } from '../../../figure/shapes.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
-import { getPutCommandPath } from '../../../cluster/state/narration/command-entry.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { describeNode, listTransactions } from '../figure-parts.js';
 

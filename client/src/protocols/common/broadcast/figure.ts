@@ -1,6 +1,6 @@
-import type { Detail } from '../../../figure/parts/details.js';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 import type { TrackedMessage } from '../../../cluster/state/view-state/state.js';
+import type { Detail } from '../../../figure/parts/details.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../../protocol-figure.js';
 import { createValueCell, describeBackground, unknownValue } from '../figure.js';
 import { labelsText } from '../figure.text.js';

@@ -1,12 +1,12 @@
 import type { Epoch, Index, NodeId } from '@quorate/shared/core';
-import type { LogSource } from '../../../figure/parts/cluster-logs.js';
-import type { Detail } from '../../../figure/parts/details.js';
-import type { LogCell } from '../../../figure/parts/logs.js';
-import { figureText } from '../../../figure/text.js';
 import type { CommandLogEntry } from '../../../cluster/state/narration/command-entry.js';
 import { getCommittedEntry } from '../../../cluster/state/narration/log-entries.js';
 import { findEntryEpoch, getLogLength } from '../../../cluster/state/view-state/log-entries.js';
 import type { TrackedMessage } from '../../../cluster/state/view-state/state.js';
+import type { LogSource } from '../../../figure/parts/cluster-logs.js';
+import type { Detail } from '../../../figure/parts/details.js';
+import type { LogCell } from '../../../figure/parts/logs.js';
+import { figureText } from '../../../figure/text.js';
 import type { DrawnRun, MessageDescription, ReportedNode } from '../../protocol-figure.js';
 import { countTowardsQuorum, createValueCell, describeBackground, unknownValue } from '../figure.js';
 import { labelsText } from '../figure.text.js';

@@ -1,5 +1,5 @@
-import { isNodeUp } from '../../../api/availability.js';
 import { computed, type ReadonlySignal } from '@preact/signals';
+import { isNodeUp } from '../../../api/availability.js';
 import { getStoreContents } from '../../../cluster/state/narration/store-contents.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';

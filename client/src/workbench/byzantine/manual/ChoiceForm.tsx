@@ -1,7 +1,7 @@
 import type { ManualPhase, NodeId } from '@quorate/shared/core';
 import { type Cluster, getRunId, requireControl } from '../../../cluster/cluster.js';
-import { useStores } from '../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
+import { useStores } from '../../stores/index.js';
 import { formatRequest } from './SlotTables.js';
 import { listOfferedChoices } from './slot-messages.js';
 import { manualText, phaseNames } from './text.js';

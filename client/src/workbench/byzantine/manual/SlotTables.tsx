@@ -7,9 +7,9 @@ import {
 import type { ContestedSlot } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
-import { useCluster, useRoster } from '../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
+import { useCluster, useRoster } from '../../stores/index.js';
 import {
   findRequest,
   findSlotProgress,

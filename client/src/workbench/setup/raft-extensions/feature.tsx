@@ -2,8 +2,8 @@ import { getTextbookOptions } from '@quorate/shared/manifest';
 import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';
-import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../protocol-choice.js';
 import { useCluster } from '../../stores/index.js';
+import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../protocol-choice.js';
 import { raftExtensionsText } from './text.js';
 import './raft-extensions.css';
 
