@@ -4,6 +4,7 @@ import { Submenu } from '../../../ui/Menu.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
 import { findOverdue, type LabViewProps } from './lab-view.js';
+import '../../../workbench/frame/bar.css';
 import './lab.css';
 
 /** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */

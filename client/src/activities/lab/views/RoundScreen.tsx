@@ -10,6 +10,7 @@ import { TimelineStore } from '../../../workbench/stores/timeline.js';
 import type { LabStep } from '../lab.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
+import '../../../workbench/cluster-view.css';
 import './lab.css';
 
 type Props = LabViewProps & {
