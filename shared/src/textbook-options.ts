@@ -1,9 +1,11 @@
-import type { MultiPaxosOptions } from './protocols/multi-paxos/options.js';
-import type { PbftOptions } from './protocols/pbft/options.js';
-import type { RaftOptions } from './protocols/raft/options.js';
-import type { ZabOptions } from './protocols/zab/options.js';
+import type { AnyProtocol } from './core/index.js';
+import type { multiPaxos } from './protocols/multi-paxos/index.js';
+import type { pbft } from './protocols/pbft/index.js';
+import type { raft } from './protocols/raft/index.js';
+import type { zab } from './protocols/zab/index.js';
 
 type Options = { readonly [option: string]: boolean | number };
+type OptionsOf<Protocol extends AnyProtocol> = Partial<ReturnType<Protocol['parseOptions']>>;
 
 const log = { implicitSessions: true, oneEntryPerCommand: true };
 
@@ -15,10 +17,10 @@ const textbookOptions = new Map<string, Options>(
       checkQuorum: false,
       leaderNoOp: false,
       noOpIfUncommitted: true,
-    } satisfies Partial<RaftOptions>,
-    'multi-paxos': log satisfies Partial<MultiPaxosOptions>,
-    zab: log satisfies Partial<ZabOptions>,
-    pbft: { ...log, requestsPerBatchMax: 1 } satisfies Partial<PbftOptions>,
+    } satisfies OptionsOf<typeof raft>,
+    'multi-paxos': log satisfies OptionsOf<typeof multiPaxos>,
+    zab: log satisfies OptionsOf<typeof zab>,
+    pbft: { ...log, requestsPerBatchMax: 1 } satisfies OptionsOf<typeof pbft>,
   }),
 );
 

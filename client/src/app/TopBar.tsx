@@ -1,12 +1,10 @@
-import type { ComponentChildren } from 'preact';
 import { getInvitation } from '../classroom/lobby/invite/invite.js';
 import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
 import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
-import { Button } from '../ui/Button.js';
-import { useIsLarge, useIsNarrow } from '../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
 import { Menu } from '../ui/Menu.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { type Action, ActionButton } from '../workbench/actions/action.js';
@@ -20,11 +18,12 @@ import {
 } from '../workbench/actions/page-actions.js';
 import { clearFaults, replaySlowly } from '../workbench/actions/run-actions.js';
 import { runControlsText } from '../workbench/controls.text.js';
-import { Slot, useIsPageReplaced } from '../workbench/feature.js';
+import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
 import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
 import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
+import { PanelsButton } from '../workbench/panels/PanelsButton.js';
 import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
 import { useStores } from '../workbench/stores/index.js';
 import {
@@ -35,9 +34,6 @@ import {
   showsLessonOrLab,
 } from '../workbench/stores/room.js';
 import '../workbench/frame/bar.css';
-
-/** What an activity that controls the run itself shows in place of the run's controls. */
-type ActivityParts = { readonly [Part in 'title' | 'buttons' | 'menuItems']: ComponentChildren };
 
 /** The bar at the top of every screen in a room and in the playground. What does not fit is in its one menu. */
 export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
@@ -120,13 +116,6 @@ const showCluster: Action = {
     isRunActive(cluster) || viewStore.now.value.run !== null || Boolean(cluster.stoppedRun),
   perform: ({ navigation }) => navigation.show('cluster'),
 };
-
-/** Opens the panels on a screen that is too small to show them beside the picture. */
-export function PanelsButton() {
-  const { navigation } = useStores();
-  if (useIsLarge()) return null;
-  return <Button onClick={() => navigation.toggleOverlay('panels')}>{actionText.value.panels}</Button>;
-}
 
 /** Shows the speed, or that the run is paused, to a user who cannot change either. */
 function SpeedLabel() {

@@ -3,9 +3,9 @@ import { RoomCodeDialog } from '../classroom/lobby/invite/InvitePanel.js';
 import { Lobby } from '../classroom/lobby/Lobby.js';
 import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { NetworkDialog, SettingsDialog } from '../classroom/lobby/settings/SettingsDialog.js';
+import { UnloadGuard, UnsavedDataDialog } from '../classroom/lobby/UnsavedData.js';
 import { RejectedUpdatesList } from '../classroom/notices/RejectedUpdates.js';
 import { RoomNotices } from '../classroom/notices/RoomNotices.js';
-import { UnloadGuard, UnsavedDataDialog } from '../classroom/notices/UnsavedData.js';
 import { ProjectorPanelSender } from '../classroom/projector/ProjectedPanel.js';
 import { ProjectorReplaySync } from '../classroom/projector/ProjectorReplaySync.js';
 import { ProjectorView } from '../classroom/projector/ProjectorView.js';
@@ -40,6 +40,7 @@ export const runScreensFeature: Feature = {
   slots: {
     // A lab's page renders the bar itself, with the round's title and controls.
     topBar: ({ room }) => <>{getGroupLabId(room) === null && <TopBar />}</>,
+    activityBar: (_, parts) => <TopBar activity={parts} />,
     screen: () => (
       <Slot name="page">
         <SelectedScreen />

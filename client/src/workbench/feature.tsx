@@ -9,9 +9,14 @@ import { viewsText } from './frame/text.js';
 import type { Stores } from './stores/index.js';
 import { useStores } from './stores/index.js';
 
+/** What an activity that controls the run itself shows in place of the run's controls. */
+export type ActivityParts = { readonly [Part in 'title' | 'buttons' | 'menuItems']?: ComponentChildren };
+
 /** The places in the screens that features can fill, with the props that each place passes. */
 type SlotProps = {
   topBar: NoProps;
+  /** The top bar of a page that places it itself, as a lab does. */
+  activityBar: ActivityParts;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;
   /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */

@@ -4,8 +4,8 @@ import type { Lab } from '../../activities/lab/lab.js';
 import { labsText } from '../../activities/lab/text.js';
 import { LabPage } from '../../activities/lab/views/LabPage.js';
 import type { CurrentGroup } from '../../api/groups.js';
-import { TopBar } from '../../app/TopBar.js';
 import { browserScheduler } from '../../net/browser/ports.js';
+import { Slot } from '../../workbench/feature.js';
 import { createStores, type Stores, useStores } from '../../workbench/stores/index.js';
 import { getGroupLabId, getRoomInfo, isStudyGroup, requireRoom } from '../../workbench/stores/room.js';
 import { getCurriculum } from '../curriculum.js';
@@ -21,7 +21,7 @@ export function GroupLab() {
   if (lab === undefined || !info?.group)
     return (
       <>
-        {!navigation.isProjector && <TopBar />}
+        {!navigation.isProjector && <Slot name="activityBar" props={{}} />}
         <p class="error notice" role="alert">
           {labsText.value.unknownLab}
         </p>

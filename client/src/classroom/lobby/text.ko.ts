@@ -1,6 +1,12 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { broadcastLobbyText, lobbyText, roomControlText, signalingText } from './text.js';
+import type {
+  broadcastLobbyText,
+  lobbyText,
+  roomControlText,
+  signalingText,
+  unsavedDataText,
+} from './text.js';
 
 export const lobby: typeof lobbyText.value = {
   locked: '잠긴 방',
@@ -118,4 +124,10 @@ export const signaling: typeof signalingText.value = {
   stillRelays: '직접 연결되지 않는 탭이 있어 서버가 아직 중계하고 있습니다.',
   title: '중계가 필요 없는 탭은 모두 서버와의 연결을 끊습니다. 페이지는 서버가 계속 제공합니다.',
   waits: '페이지는 열리지만, 새로 열거나 새로고침한 탭은 호스트가 서버를 다시 연결할 때까지 기다립니다.',
+};
+
+export const unsavedData: typeof unsavedDataText.value = {
+  title: '나가기 전에 저장하세요',
+  saveFirst: '남겨 둘 자료가 있으면 먼저 저장하세요.',
+  allSaved: '모두 저장했습니다',
 };

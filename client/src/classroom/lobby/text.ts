@@ -131,3 +131,9 @@ export const signalingText = defineText('signaling', {
   title: 'Disconnects every tab that does not need the server’s relay. The server still serves pages.',
   waits: 'Pages still load, but a new or reloaded tab must wait until the host reconnects the server.',
 });
+
+export const unsavedDataText = defineText('unsavedData', {
+  title: 'Save before you leave',
+  saveFirst: 'Save anything that you want to keep first:',
+  allSaved: 'Everything is saved',
+});

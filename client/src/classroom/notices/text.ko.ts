@@ -1,13 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type {
-  authFailuresText,
-  quotaText,
-  rejectedUpdatesText,
-  serverOfflineText,
-  unsavedDataText,
-} from './text.js';
+import type { authFailuresText, quotaText, rejectedUpdatesText, serverOfflineText } from './text.js';
 
 export const serverOffline: typeof serverOfflineText.value = {
   connected: '서버가 응답하지 않습니다. 서로 연결된 탭은 계속 동작하니, 이 탭을 닫거나 새로고침하지 마세요.',
@@ -49,12 +43,6 @@ export const rejectedUpdates: typeof rejectedUpdatesText.value = {
     lost: (who) => `이 탭에서 전에 바꾼 내용이 ${who}의 방 정보에는 없습니다.`,
   },
   times: (n) => `${formatNumber(n)}회`,
-};
-
-export const unsavedData: typeof unsavedDataText.value = {
-  title: '나가기 전에 저장하세요',
-  saveFirst: '남겨 둘 자료가 있으면 먼저 저장하세요.',
-  allSaved: '모두 저장했습니다',
 };
 
 export const quota: typeof quotaText.value = {

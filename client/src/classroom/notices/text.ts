@@ -51,12 +51,6 @@ export const rejectedUpdatesText = defineText('rejectedUpdates', {
   times: (n: number) => formatCount(n, 'time'),
 });
 
-export const unsavedDataText = defineText('unsavedData', {
-  title: 'Save before you leave',
-  saveFirst: 'Save anything that you want to keep first:',
-  allSaved: 'Everything is saved',
-});
-
 export const quotaText = defineText('quota', {
   quotas: {
     store: 'space in the store',

@@ -1,6 +1,5 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { PanelsButton } from '../../app/TopBar.js';
 import type { RecordedFailure } from '../../cluster/recordings/index.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
@@ -15,6 +14,7 @@ import { ContentsLink } from '../frame/ContentsLink.js';
 import { Overlay } from '../frame/Overlay.js';
 import { PreferenceButtons } from '../frame/PreferenceButtons.js';
 import { topBarText } from '../frame/text.js';
+import { PanelsButton } from '../panels/PanelsButton.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../stores/index.js';
 import { replayFailure, showFailure } from './failure.js';

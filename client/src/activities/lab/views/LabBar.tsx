@@ -1,6 +1,6 @@
-import { TopBar } from '../../../app/TopBar.js';
 import { Button } from '../../../ui/Button.js';
 import { Submenu } from '../../../ui/Menu.js';
+import { Slot } from '../../../workbench/feature.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
 import { findOverdue, type LabViewProps } from './lab-view.js';
@@ -29,7 +29,11 @@ export function LabBar({ view, group }: LabViewProps & { readonly group: number 
   const canAct = view.hasControls && !isFinished;
   // The key withdraws an open confirmation once another member has moved the group on.
   const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
-  return <TopBar activity={{ title, buttons: canAct && <PauseButton view={view} />, menuItems }} />;
+  return (
+    <Slot name="activityBar" props={{ title, buttons: canAct && <PauseButton view={view} />, menuItems }}>
+      <header class="bar top-bar">{title}</header>
+    </Slot>
+  );
 }
 
 function PauseButton({ view: { driver, shared, progress, act } }: LabViewProps) {
