@@ -1,5 +1,6 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { SimulatedTab } from '../bench/server-cluster/tab.js';
+import { setFaultsAndWait } from '../support/faults.js';
 import { recordDataChannels } from '../support/hostile.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { startServer } from '../support/server.js';
@@ -210,6 +211,7 @@ test.describe('invalid input in a room', () => {
 
     test("a guest cannot control the run or other tabs' nodes", async () => {
       const other = await getItemOrThrow(tabs, 1).id();
+      const [fault] = await setFaultsAndWait(tabs, [{ kind: 'delay', from: '*', to: '*', ms: 1 }]);
       for (const call of [
         `start({ protocol: 'raft' })`,
         'stop()',
@@ -220,13 +222,14 @@ test.describe('invalid input in a room', () => {
         `faults.set([{ kind: 'cut', from: '*', to: '*' }])`,
         `byzantine.add('${other}', 'silent')`,
         `faults.add({ kind: 'cut', from: '*', to: '*' })`,
-        `faults.remove('x')`,
+        `faults.remove('${fault}')`,
         'faults.clear()',
         `crash('${other}')`,
         `restart('${other}')`,
         `submitAt('${other}', { op: 'get', path: '/a' })`,
       ])
         expect(await getItemOrThrow(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
+      await setFaultsAndWait(tabs, []);
       expect(await getHostTab(tabs).status()).toMatchObject({ running: true, speed: 1, paused: false });
     });
 

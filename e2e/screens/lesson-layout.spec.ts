@@ -34,7 +34,8 @@ const takesPictures = process.env['QUORATE_PICTURES'] === '1';
  */
 const screens = [
   { name: 'laptop', viewer: 'teacher', size: { width: 1366, height: 768 }, sheetColumns: 2, axeIn: 'en' },
-  { name: 'phone', viewer: 'student', size: { width: 390, height: 664 }, sheetColumns: 7, axeIn: 'ko' },
+  // On a shorter phone, a lesson scrolls as a whole.
+  { name: 'phone', viewer: 'student', size: { width: 390, height: 844 }, sheetColumns: 7, axeIn: 'ko' },
   { name: 'landscape', viewer: 'student', size: { width: 844, height: 390 }, sheetColumns: 3, axeIn: null },
   {
     name: 'projector',

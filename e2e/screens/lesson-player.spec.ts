@@ -26,6 +26,8 @@ test('a learner switches a rule off, inspects the result beside the figure, and 
   await page.goto(`${file}?lesson=election-restriction&step=4`);
   const [figure, next] = [page.locator('.figure'), page.getByRole('button', { name: 'Next' })];
   await expect(next).not.toHaveClass(/main/);
+  // Scroll to the switch first.
+  await page.getByRole('switch').click({ trial: true });
   const box = await figure.boundingBox();
   await page.getByRole('switch', { checked: true }).click();
   await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
