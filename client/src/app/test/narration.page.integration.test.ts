@@ -58,7 +58,7 @@ test('the on-screen headline keeps reporting an agreement violation after later 
   expect(marked()).toEqual([]);
   stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound('both requests commit, and both nodes are proven Byzantine', () =>
-    / but .*\(2 of 4\)/.test(headline(stores)),
+    /At number .* but .*\(2 of 4\)/.test(headline(stores)),
   );
   const shown = headline(stores);
   expect(shown).toMatch(
