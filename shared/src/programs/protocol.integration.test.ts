@@ -258,6 +258,7 @@ it('abbreviates long arrays and outputs in the displayed state', async () => {
   expect(history.cluster.observed(first)?.detail).toEqual({
     'durable.log': '[…, 98: "a"]',
     outputs: 'leader(3)',
+    outputCount: 1,
   });
 });
 

@@ -236,7 +236,7 @@ describe('a group in a lab', () => {
 
   test('is highlighted with its instruction and the awaited member after an idle minute', async () => {
     const { readAfter } = await startStep(4, 'cut');
-    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| .*Keep every tab open.*Ada/);
+    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| Who must cut their links.*Ada/);
   });
 
   test('is highlighted without the markup of its instruction', async () => {
