@@ -1,4 +1,3 @@
-import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
@@ -7,6 +6,7 @@ import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/c
 import { clusterLogs, type LogSource } from '../../figure/parts/cluster-logs.js';
 import { getClusterMembers } from '../members.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { findReport, isResponding, type PictureSource, toActor } from './actors.js';
 import { listArrows, listCuts, toArrow } from './arrows.js';
