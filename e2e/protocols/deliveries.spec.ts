@@ -45,7 +45,7 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
   await expect(getHeadline(page)).toHaveText('All delivered “good morning”.');
   await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
-  await expect(getHeadline(page)).toContainText('1 has not');
+  await expect(getHeadline(page)).toHaveText('ada crashed. 2 of 3 delivered “hello”.');
   await expect(getNodeRows(page).filter({ hasText: 'not delivered' })).toHaveCount(1);
 });
 
