@@ -71,9 +71,9 @@ function getKey(shape: Shape): string {
     case 'path':
       return shape.paint + shape.d;
     case 'text':
-      return `${shape.x} ${shape.y} ${shape.text}`;
+      return `text ${shape.x} ${shape.y} ${shape.text}`;
     case 'target':
-      return shape.subject.message ? `button ${shape.subject.message.id}` : `${shape.box.x} ${shape.box.y}`;
+      return `${shape.box.x} ${shape.box.y} ${shape.label}`;
     case 'marker':
       return shape.key;
     case 'moving':

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { useCallback, useRef } from 'preact/hooks';
 import type { SelectHandler } from '../figure/ShapeView.js';
 import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
 import { ActionBar } from './actions/ActionBar.js';
@@ -60,10 +61,14 @@ export function ClusterScene({
   readonly onSelect?: SelectHandler | undefined;
   readonly children?: ComponentChildren;
 }) {
+  // A new handler would draw the picture again whenever the page around it renders.
+  const handler = useRef(onSelect);
+  handler.current = onSelect;
+  const select = useCallback<SelectHandler>((subject, anchor) => handler.current?.(subject, anchor), []);
   return (
     <div class="cluster-scene">
       <div>
-        <NodesPicture onSelect={onSelect} />
+        <NodesPicture onSelect={onSelect && select} />
         {children}
       </div>
     </div>

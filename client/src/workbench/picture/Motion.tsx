@@ -6,13 +6,17 @@ import { useViewStore } from '../stores/index.js';
 
 type Props = { readonly shapes: readonly Shape[]; readonly size: Size; readonly scale: number };
 
-/** Minimum time between frames. At 30 frames a second, a message moves less than its own width in each. */
+/** Minimum time between frames while a message moves, for about 30 frames a second. */
 const frameIntervalMs = 28;
+/** The same while only rings move, which are several times slower. */
+const ringIntervalMs = 75;
 /** A late frame means that the page is busy. The next one then waits, because the nodes' reports need this thread. */
 const backoffFactor = 4;
 const maxFrameIntervalMs = 1_000;
 /** Above this speed, a message arrives within a few frames, and a timer's ring would only flicker. */
 const maxAnimatedSpeed = 1 / 4;
+/** Above this speed, the dots of routine traffic would only distract. A heartbeat keeps its arrow. */
+const maxFaintSpeed = 1 / 20;
 
 /** Paints the messages in flight and the timers' rings. It requests frames only while one of them moves. */
 export function Motion({ shapes, size, scale }: Props) {
@@ -22,8 +26,12 @@ export function Motion({ shapes, size, scale }: Props) {
   const { paused, speed } = viewStore.panels.value.clock;
   const isFrozen = paused || viewStore.past.shown.value !== null;
   const isAnimated = !isFrozen && !reducedMotion.value;
-  const moving =
-    isFrozen || speed <= maxAnimatedSpeed ? shapes.filter((shape) => shape.type === 'moving') : [];
+  const moving = shapes
+    .filter((shape) => shape.type === 'moving')
+    .filter(
+      (shape) =>
+        isFrozen || speed <= (shape.kind === 'message' && shape.isFaint ? maxFaintSpeed : maxAnimatedSpeed),
+    );
   const density = Math.min(2, devicePixelRatio);
   useLayoutEffect(() => {
     const context = ref.current?.getContext('2d');
@@ -33,7 +41,8 @@ export function Motion({ shapes, size, scale }: Props) {
       const nowMs = viewStore.displayedClusterMs();
       const active = moving.filter(({ during }) => isFrozen || during.untilMs > nowMs);
       if (active.length === 0 && last.current.isBlank) return;
-      const waitMs = clamp(backoffFactor * (lateMs - frameIntervalMs), frameIntervalMs, maxFrameIntervalMs);
+      const intervalMs = active.some(({ kind }) => kind === 'message') ? frameIntervalMs : ringIntervalMs;
+      const waitMs = clamp(backoffFactor * (lateMs - frameIntervalMs), intervalMs, maxFrameIntervalMs);
       last.current = { nextMs: performance.now() + waitMs, isBlank: active.length === 0 };
       context.setTransform(density * scale, 0, 0, density * scale, 0, 0);
       context.clearRect(0, 0, size.width, size.height);
