@@ -29,7 +29,8 @@ export function cluster({ actors, ...spec }: ClusterSpec): Panel {
         ? []
         : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
     });
-    return network({ ...spec, actors: placed, radius, mayOmitLabels: true }).draw(box);
+    // Diagonals meet in the middle, where a cross would seem to cut both.
+    return network({ crossAt: 0.25, ...spec, actors: placed, radius, mayOmitLabels: true }).draw(box);
   };
   return { minSize: { width: 300, height: 200 }, draw };
 }

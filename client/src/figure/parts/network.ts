@@ -38,6 +38,8 @@ export type Network = {
   readonly links?: readonly (readonly [string, string])[];
   /** Pairs of actors whose link is cut. */
   readonly cuts?: readonly (readonly [string, string])[];
+  /** How far along a cut link its cross is, as a fraction from the first actor. The default is the middle. */
+  readonly crossAt?: number;
   /** The position of a vertical partition line, as a fraction of the width. */
   readonly partitionAt?: number | undefined;
   /** Draws that line as the grey trace of a partition that has healed. */
@@ -78,7 +80,7 @@ export function network(spec: Network): Panel {
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {
-  const { actors, links = [], cuts = [], radius = nodeRadius } = spec;
+  const { actors, links = [], cuts = [], crossAt = 0.5, radius = nodeRadius } = spec;
   const arrows = listArrows(spec);
   const drawn = arrows.filter(({ isFaint }) => !isFaint);
   const placed = actors.map((actor) => placeActor(actor, radius, box));
@@ -98,13 +100,13 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     .flatMap(findLine)
     .flatMap(({ from, to }) => [
       drawLine(from, to, 'dashed-line', 'fault'),
-      drawCross(interpolate(from, to, 0.5)),
+      drawCross(interpolate(from, to, crossAt)),
     ]);
   const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
   const obstacles = [
     ...(spec.mayOmitLabels ? cuts : [])
       .flatMap(findLine)
-      .map(({ from, to }) => centreBox(interpolate(from, to, 0.5), { width: 8, height: 8 })),
+      .map(({ from, to }) => centreBox(interpolate(from, to, crossAt), { width: 8, height: 8 })),
     ...placed.flatMap(({ body, caption }) => [body, caption]),
     ...background.flatMap((shape) =>
       shape.type === 'text' ? centreBox(shape, { width: estimateWidth(shape.text), height: lineHeight }) : [],

@@ -40,7 +40,7 @@ export const figureLabels: typeof labelsText.value = {
   delivered: '전달함',
   notDelivered: '전달 안 함',
   suspects: (names) => `${names} 의심`,
-  tree: '트리',
+  tree: 'znode',
   paths: '경로별 최신 값',
   learned: '학습한 값',
   broadcasts: '브로드캐스트',

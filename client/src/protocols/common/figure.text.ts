@@ -42,7 +42,7 @@ export const labelsText = defineText('figureLabels', {
   delivered: 'delivered',
   notDelivered: 'not delivered',
   suspects: (names: string) => `suspects ${names}`,
-  tree: 'tree',
+  tree: 'znodes',
   paths: 'Latest value at each path',
   learned: 'Learned value',
   broadcasts: 'Broadcasts',

@@ -125,16 +125,16 @@ function znodeTree({ state }: DrawnRun): Panel {
       drawText(root, { x: x + 1, y: y + 9 }, { align: 'start', isBold: true }),
       drawText(labelsText.value.tree, { x: x + 1, y: y + 25 }, { align: 'start', tone: 'muted' }),
       ...leaves.flatMap(([path, value], i) => {
-        const box = { x: x + rootWidth + i * slot + 3, y: y + 14, width: slot - 4, height: 31 };
+        const box = { x: x + rootWidth + i * slot + 3, y: y + 14, width: slot - 4, height: 35 };
         const [centre, tone] = [getCentre(box), getValueTone(value)];
         return [
           drawPath(`M${x + estimateWidth(root) + 6} ${y + 9}H${centre.x}v5`, 'line', 'muted'),
           drawBox(box, 'outline', tone),
-          drawText(truncate(path.slice(parent.length + 1), box.width - 4), { ...centre, y: centre.y - 7 }),
-          drawText(truncate(value, box.width - 4), { ...centre, y: centre.y + 7 }, { tone, isBold: true }),
+          drawText(truncate(path.slice(parent.length + 1), box.width - 4), { ...centre, y: centre.y - 8 }),
+          drawText(truncate(value, box.width - 4), { ...centre, y: centre.y + 6 }, { tone, isBold: true }),
         ];
       }),
     ];
   };
-  return { minSize: { width: 220, height: 47 }, draw };
+  return { minSize: { width: 220, height: 50 }, draw };
 }

@@ -89,7 +89,7 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
   const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
   const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
   return {
-    arrows: [...omitRepeatedLossLabels(shown), ...dots],
+    arrows: [...omitRepeatedLosses(shown, source), ...dots],
     untilMs: Math.min(...expiring.map(getExpiry)),
   };
 }
@@ -123,12 +123,13 @@ function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource):
     .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false }));
 }
 
-/** A cross is enough for a lost message if an equal one has a label. */
-function omitRepeatedLossLabels(arrows: readonly Arrow[]): readonly Arrow[] {
+/** A cross is enough for a lost message if an equal one has a label. A cut link already has its cross. */
+function omitRepeatedLosses(arrows: readonly Arrow[], source: PictureSource): readonly Arrow[] {
   const labels = new Set(arrows.map(({ fate, label }) => fate !== 'lost' && label));
-  return arrows.map((arrow) =>
-    arrow.fate === 'lost' && labels.has(arrow.label) ? { ...arrow, label: undefined } : arrow,
-  );
+  return arrows.flatMap((arrow) => {
+    if (arrow.fate !== 'lost' || !labels.has(arrow.label)) return arrow;
+    return isCut(source, arrow.from, arrow.to) ? [] : { ...arrow, label: undefined };
+  });
 }
 
 /** Orders the messages on one link: a fault matters most, then a value, and a request more than a response. */
@@ -157,7 +158,11 @@ export function listCuts(source: PictureSource, actors: readonly string[]) {
             from !== to && isCut(source, from, to) ? { from, to, isMutual: isCut(source, to, from) } : [],
           ),
         );
-  const distinct = links.filter(({ from, to, isMutual }) => !isMutual || from < to);
+  const cutCounts = new Map(actors.map((node) => [node, links.filter(({ from }) => from === node).length]));
+  // A link starts at the node with more cuts, so that the crosses surround an isolated node.
+  const compare = (a: string, b: string): number =>
+    (cutCounts.get(b) ?? 0) - (cutCounts.get(a) ?? 0) || (a < b ? -1 : 1);
+  const distinct = links.filter(({ from, to, isMutual }) => !isMutual || compare(from, to) < 0);
   const shown = distinct.filter((_, i) => i % Math.ceil(distinct.length / maxCuts) === 0);
   return {
     cuts: shown.filter(({ isMutual }) => isMutual).map(({ from, to }) => [from, to] as const),
