@@ -29,62 +29,6 @@ export function getPaxosNodeState({ detail }: Observation): PaxosNodeState {
   };
 }
 
-/** Returns the Paxos state of every node that has reported its state. */
-export function getPaxosNodeStates(nodes: readonly ReportingMember[]): readonly PaxosNodeState[] {
-  return nodes.flatMap(({ node }) =>
-    node?.observation == null ? [] : [getPaxosNodeState(node.observation)],
-  );
-}
-
-/** A member of the cluster, with the state that it last reported, if any. */
-export type ReportingMember = { readonly node: { readonly observation: Observation | null } | undefined };
-
-/** How close single-decree Paxos is to choosing a value, according to the nodes' reports. */
-export type PaxosProgress =
-  | { readonly kind: 'nothing' }
-  /** The value with the most votes in a single ballot. The highest ballot wins a tie. */
-  | {
-      readonly kind: 'accepted';
-      readonly value: ReportedPaxosValue;
-      readonly ballot: number;
-      readonly votes: number;
-      /**
-       * True if other acceptors accepted the same value in a lower ballot. The value may have been chosen
-       * then, and is being proposed again.
-       */
-      readonly isReproposed: boolean;
-    }
-  /**
-   * A node has learned the chosen value. `values` has more than one element only if a Byzantine node has
-   * broken agreement.
-   */
-  | { readonly kind: 'chosen'; readonly values: readonly ReportedPaxosValue[] };
-
-export function computePaxosProgress(nodes: readonly PaxosNodeState[]): PaxosProgress {
-  const chosen = nodes.flatMap((node) => (node.chosen === null ? [] : [node.chosen]));
-  if (chosen.length > 0) {
-    const values = chosen.filter(
-      (value, i) => chosen.findIndex((other) => isSamePaxosValue(other, value)) === i,
-    );
-    return { kind: 'chosen', values };
-  }
-  let most: Extract<PaxosProgress, { kind: 'accepted' }> | null = null;
-  for (const { accepted } of nodes) {
-    if (accepted === null) continue;
-    const { ballot, value } = accepted;
-    const withSameValue = nodes.filter(
-      (node) => node.accepted !== null && isSamePaxosValue(node.accepted.value, value),
-    );
-    const votes = withSameValue.filter((node) => node.accepted?.ballot === ballot).length;
-    const isReproposed = withSameValue.some(
-      (node) => node.accepted !== null && node.accepted.ballot < ballot,
-    );
-    if (most === null || votes > most.votes || (votes === most.votes && ballot > most.ballot))
-      most = { kind: 'accepted', value, ballot, votes, isReproposed };
-  }
-  return most ?? { kind: 'nothing' };
-}
-
 /** Returns whether two values have the same digest and the same proposer. */
 export function isSamePaxosValue(one: ReportedPaxosValue, other: ReportedPaxosValue): boolean {
   return one.by === other.by && one.digest === other.digest;

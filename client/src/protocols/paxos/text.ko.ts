@@ -61,16 +61,6 @@ export const paxos: typeof paxosText.value = {
 
 export const paxosBallots: typeof ballotsText.value = {
   roleCounts: (proposers, acceptors) => `제안자 ${proposers}개 · 수락자 ${acceptors}개`,
-  nothing: '아직 수락된 값이 없습니다.',
-  progress: (value, votes, quorum, ballot) =>
-    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 필요한 ${quorum}표 중 ${votes}표를 얻었습니다.`,
-  again: (value, votes, quorum, ballot) =>
-    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${formatNumber(ballot)}에서 필요한 ${quorum}표 중 ${votes}표를 얻었습니다.`,
-  notLearned: (value, votes, ballot) =>
-    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
-  isChosen: (value, by, known, all) =>
-    `${appendKoreanParticle(by, '이/가')} 제안한 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다. 동작 중인 ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
-  conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
   headline: {
     nothing: '아직 선택된 값이 없습니다.',
     nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',

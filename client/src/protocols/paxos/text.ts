@@ -66,17 +66,6 @@ export const paxosText = defineText('paxos', {
 export const ballotsText = defineText('paxosBallots', {
   roleCounts: (proposers: number, acceptors: number) =>
     `${formatCount(proposers, 'proposer')} · ${formatCount(acceptors, 'acceptor')}`,
-  nothing: 'No value has been accepted yet.',
-  progress: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” has ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
-  again: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${formatNumber(ballot)}.`,
-  notLearned: (value: string, votes: number, ballot: number) =>
-    `“${value}” is chosen, with ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
-  isChosen: (value: string, by: string, known: number, all: number) =>
-    `${by}’s “${value}” is chosen. ${known === all ? 'Every running node has' : `${known} of ${all} running nodes ${pluralize(known, 'has', 'have')}`} learned it.`,
-  conflict: (one: string, other: string) =>
-    `Nodes have learned two different values: “${one}” and “${other}”.`,
   headline: {
     nothing: 'No value is chosen yet.',
     nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',
