@@ -6,14 +6,16 @@ import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { SimulatedRun } from '../../cluster/simulated/simulated-run.js';
 import type { Scheduler } from '../../net/index.js';
+import { exampleValues } from '../../ui/text/example-values.js';
 
 const nodes = { names: ['Jun', 'Minji', 'Lea', 'Ada', 'Tomás'], seed: 1 };
 /** At this speed, a crashed leader is replaced in about five seconds. */
 const speed = 1 / 20;
 /** Virtual time that passes before the cluster is shown, in which it elects a leader. */
 const warmUpMs = 14_000;
+const commitMs = 3_000;
 
-/** The simulated Raft cluster on the home page. It starts paused, with a leader. */
+/** The simulated Raft cluster on the home page. It starts paused, with a leader and two committed commands. */
 export class DemoCluster {
   /** The cluster for the screens to display. None of its nodes is the user's own. */
   readonly displayed: Cluster;
@@ -25,6 +27,12 @@ export class DemoCluster {
     const run = new SimulatedRun(nodes, setup, { isRewindable: false });
     const cluster = new SimulatedCluster({ ...nodes, run });
     cluster.advance(warmUpMs);
+    for (const value of [exampleValues.peek().pizza, exampleValues.peek().tea]) {
+      cluster.control
+        .broadcast(cluster.ownNode, value)
+        .catch((cause: unknown) => console.warn('The demo’s command failed:', cause));
+      cluster.advance(commitMs);
+    }
     this.#cluster = cluster;
     this.#run = run;
     this.#perform('pause');

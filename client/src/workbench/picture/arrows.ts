@@ -123,11 +123,11 @@ function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource):
     .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false }));
 }
 
-/** A cross is enough for a lost message if an equal one has a label. A cut link already has its cross. */
+/** A cross is enough for a lost message if another message from its sender has a label. A cut link already has its cross. */
 function omitRepeatedLosses(arrows: readonly Arrow[], source: PictureSource): readonly Arrow[] {
-  const labels = new Set(arrows.map(({ fate, label }) => fate !== 'lost' && label));
+  const senders = new Set(arrows.map(({ fate, from }) => fate !== 'lost' && from));
   return arrows.flatMap((arrow) => {
-    if (arrow.fate !== 'lost' || !labels.has(arrow.label)) return arrow;
+    if (arrow.fate !== 'lost' || arrow.tone === 'fault' || !senders.has(arrow.from)) return arrow;
     return isCut(source, arrow.from, arrow.to) ? [] : { ...arrow, label: undefined };
   });
 }
