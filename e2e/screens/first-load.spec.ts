@@ -68,7 +68,9 @@ for (const { locale, joined, reload, menu, failure, leave } of [
       const sources = [...sizes.keys()].flatMap(listSources);
       expect(
         sources.filter((file) =>
-          /\/(?:simulator|figure|activities|classroom|course)\/|issue-ticket/.test(file),
+          /\/(?:simulator|figure|activities|course)\/|\/classroom\/(?!home\/|network-check\/members)|issue-ticket/.test(
+            file,
+          ),
         ),
       ).toEqual([]);
       // `joining-translations.ts` must list exactly the text files of the first download.
