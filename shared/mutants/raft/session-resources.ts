@@ -68,9 +68,9 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: session,
-        find: 'applySessionInfoFromResponse(step, answer.update, request.sequence); if (request.request === null) handleSessionRenewalResponse',
+        find: 'applySessionInfoFromResponse(step, answer.update, ownedSince); if (request.request === null) handleSessionRenewalResponse',
         replace: `replyToUser(step, request, answer.result);
-          applySessionInfoFromResponse(step, answer.update, request.sequence); if (request.request === null) handleSessionRenewalResponse`,
+          applySessionInfoFromResponse(step, answer.update, ownedSince); if (request.request === null) handleSessionRenewalResponse`,
       },
     ],
     nodes: 3,

@@ -299,6 +299,7 @@ test('restores a checkpoint that was taken during a backlog of commands', () => 
 
 test.each([
   ['Raft makes progress after a transfer to a node that cannot reach a majority', raft, 5, 704_896_198],
+  ['a client keeps a watch that a session renewal has overtaken', raft, 5, 794_628_501],
   ['a PBFT replica catches up while session renewals keep creating checkpoints', pbft, 4, 229_255_607],
 ])('%s', (_name, protocol: AnyProtocol, nodes, seed) => {
   const report = runSeedSimulation({ protocol, nodes, seed, steps: 4_000, faults: swarm });

@@ -11,8 +11,8 @@ export type SessionResources = {
   /** The time at which the next renewal is due. */
   renewAt: number;
   /**
-   * Sequence number of the latest command whose response showed that the session has watches or ephemeral
-   * entries.
+   * The lowest sequence number of a renewal whose response can show that the session no longer has watches or
+   * ephemeral entries.
    */
   ownedSince: number;
   /** The time at which the client last polled for events after a server's notification. */
@@ -55,7 +55,7 @@ export function updateSessionRenewalForCommand(
 export function applySessionInfoFromResponse(
   { state, now, effects }: Step,
   update: SessionUpdate | undefined,
-  /** Sequence number of the answered command, or 0 for a read. */
+  /** The new `ownedSince` if the response shows resources, or 0 for a read. */
   sequence: number,
 ): void {
   const { ownership } = state;

@@ -109,7 +109,9 @@ function onWriteResult(step: ClientStepContext, request: PendingClientRequest, r
   if (answer?.kind === 'result') {
     const { fifo } = step.state;
     if (fifo !== null && request.sequence > fifo.abandonedSequence) fifo.abandonedSequence = 0;
-    applySessionInfoFromResponse(step, answer.update, request.sequence);
+    // Any renewal sent so far may have overtaken the user's command, and so not have seen what it created.
+    const ownedSince = request.request === null ? request.sequence : step.state.nextSequence;
+    applySessionInfoFromResponse(step, answer.update, ownedSince);
     if (request.request === null)
       handleSessionRenewalResponse(step, answer.update, isWatching(step.state), request.sequence);
     return replyToUser(step, request, answer.result);

@@ -309,3 +309,16 @@ test('a client ignores a stale renewal response even after a later read has comp
   receive([renewed, encodeAnswer(answer())]);
   nextRenewal();
 });
+
+test('keeps renewing after the late response to a renewal that overtook a watch', () => {
+  sent = [];
+  step({ type: 'propose', request: 2, operation: watch });
+  const [watching] = sent;
+  after(1_000);
+  const renewal = sent.find(({ request }) => request !== watching?.request) ?? expect.fail('no renewal');
+  receive([watching, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
+  receive([renewal, encodeAnswer(answer())]);
+  takeSent();
+  after(1_000);
+  expect(takeSent()).toEqual(['write renewal']);
+});
