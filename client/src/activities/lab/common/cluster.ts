@@ -4,8 +4,8 @@ import type { Stage } from '../../stage/stage.js';
 
 /* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
 
-/** At this speed a message takes a quarter of a second, and an election timeout about two seconds. */
-export const labSpeed = 1 / 10;
+/** At this speed a message takes half a second, and an election timeout three to six seconds. */
+export const labSpeed = 1 / 20;
 
 /** Maximum duration of each shortcut in a set-up, in real ms. The set-up then continues at `labSpeed`. */
 export const shortcutMs = 1_000;

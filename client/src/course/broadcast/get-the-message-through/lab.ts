@@ -20,10 +20,10 @@ import { type BroadcastFacts, text } from './text.js';
 type Context = RoundContext<BroadcastFacts>;
 type Step = LabStep<BroadcastFacts>;
 
-/** How long the group watches after the sender's crash. A message could make over thirty hops in this time. */
+/** How long the group watches after the sender's crash. A message could make about fifteen hops in this time. */
 const watchMs = 8_000;
 /** Time for the copies that were released just before the crash to be delivered and reported. */
-const inFlightMs = 1_500;
+const inFlightMs = 1_750;
 /** Maximum time for the nodes of a new run to connect to each other. */
 const connectMs = 1_000;
 /** Gossip to ⌈ln N⌉ random voters, which is two in a group of three to seven. */
@@ -203,7 +203,7 @@ const order = defineRound<BroadcastFacts>({
   answer: 'arrival',
   setUp: async (stage, players) => {
     // Frequent anti-entropy lets a reconnected node catch up within seconds.
-    await startBroadcast(stage, players, 'reliable', { syncEveryMs: 200 });
+    await startBroadcast(stage, players, 'reliable', { syncEveryMs: 100 });
     return chooseSenders(players);
   },
   steps: {

@@ -11,8 +11,8 @@ import { roleFacts } from './roles.js';
 import { createSecretRound } from './secret-round.js';
 import { type CommitFacts, text, type ViewChangeFacts } from './text.js';
 
-/** At `labSpeed`, clients retransmit every three seconds and a view change starts after six. */
-const options = { viewTimeoutMs: 600, retryMaxMs: 300 };
+/** At `labSpeed`, clients retransmit every four seconds and a view change starts after six. */
+const options = { viewTimeoutMs: 300, retryMinMs: 200, retryMaxMs: 200 };
 
 /** Starts PBFT on exactly four of the players, because two Byzantine replicas of five cannot violate agreement. */
 async function setUp(stage: Stage, players: readonly NodeId[]) {
