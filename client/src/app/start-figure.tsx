@@ -45,8 +45,6 @@ export async function startFigure(
 ): Promise<void> {
   document.documentElement.classList.add('projected');
   applyTheme(route.theme === 'dark' ? 'dark' : 'light');
-  // The frame is scaled, so canvases must not use the screen's resolution.
-  Object.assign(window, { devicePixelRatio: pngScale });
   await Promise.all([overrideLanguage(route.lang ?? 'en'), import('../ui/fonts.js')]);
   // Labels are measured only once.
   await document.fonts.load(`1rem ${fontFamily}`);

@@ -27,7 +27,7 @@ type Props = {
    */
   readonly preferredSize?: Size;
   /** Renders the moving shapes, behind the others. `scale` is in CSS pixels per figure unit. */
-  readonly renderMotion?: (shapes: readonly Shape[], size: Size, scale: number) => ComponentChildren;
+  readonly renderMotion?: (shapes: readonly Shape[], scale: number) => ComponentChildren;
 };
 
 /** Shows a figure at the size of its container, which the figure never changes. */
@@ -45,7 +45,7 @@ export function FigureView({ getFigure, label, onSelect, playback, preferredSize
       {shapes === null && <p class="muted">{figureText.value.failed}</p>}
       {shapes !== null && shapes.length > 0 && (
         <>
-          {renderMotion?.(shapes, size, size.width / canvas.width)}
+          {renderMotion?.(shapes, size.width / canvas.width)}
           <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`} font-size={fontSize} aria-label={label}>
             {[...new Map(shapes.map((shape) => [getKey(shape), shape]))].map(([key, shape]) => (
               <ShapeView key={key} shape={shape} onSelect={onSelect} />
@@ -75,9 +75,8 @@ function getKey(shape: Shape): string {
     case 'target':
       return `${shape.box.x} ${shape.box.y} ${shape.label}`;
     case 'marker':
-      return shape.key;
     case 'moving':
-      return shape.type;
+      return shape.key;
   }
 }
 

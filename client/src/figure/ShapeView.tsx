@@ -1,3 +1,4 @@
+import { Component } from 'preact';
 import { getEpochColourCssVar } from '../ui/theme.js';
 import type { InspectorSubject, Shape, Tone } from './shapes.js';
 import './figure.css';
@@ -9,8 +10,18 @@ export type SelectHandler = (subject: InspectorSubject, anchor: DOMRect) => void
 
 type Props = { readonly shape: Shape; readonly onSelect?: SelectHandler | undefined };
 
-/** Renders one shape as an SVG element. */
-export function ShapeView({ shape, onSelect }: Props) {
+/** Renders one shape as an SVG element, unless it is unchanged, as most of a live figure's are. */
+export class ShapeView extends Component<Props> {
+  override shouldComponentUpdate({ shape }: Props): boolean {
+    return shape.type === 'target' || JSON.stringify(shape) !== JSON.stringify(this.props.shape);
+  }
+
+  render() {
+    return renderShape(this.props);
+  }
+}
+
+function renderShape({ shape, onSelect }: Props) {
   switch (shape.type) {
     case 'path':
       return (
@@ -18,7 +29,7 @@ export function ShapeView({ shape, onSelect }: Props) {
           class="figure-path"
           data-paint={shape.paint}
           d={shape.d}
-          style={{ color: getColour(shape.tone) }}
+          style={{ color: getToneColour(shape.tone) }}
         />
       );
     case 'text':
@@ -30,14 +41,14 @@ export function ShapeView({ shape, onSelect }: Props) {
           text-anchor={shape.align ?? 'middle'}
           font-weight={shape.isBold ? 600 : 400}
           text-decoration={shape.isStruck ? 'line-through' : undefined}
-          style={{ color: getColour(shape.tone) }}
+          style={{ color: getToneColour(shape.tone) }}
         >
           {shape.text}
         </text>
       );
     case 'marker': {
       const { from, to, tone } = shape;
-      const style = { color: getColour(tone), '--travel': `${to.x - from.x}px ${to.y - from.y}px` };
+      const style = { color: getToneColour(tone), '--travel': `${to.x - from.x}px ${to.y - from.y}px` };
       return <circle class="figure-marker" cx={from.x} cy={from.y} r={5} style={style} />;
     }
     case 'moving':
@@ -56,6 +67,7 @@ export function ShapeView({ shape, onSelect }: Props) {
   }
 }
 
-function getColour(tone: Tone | 'inverse' = 'plain'): string {
+/** Returns a tone as a CSS colour. */
+export function getToneColour(tone: Tone | 'inverse' = 'plain'): string {
   return typeof tone === 'number' ? getEpochColourCssVar(tone) : `var(--${colourTokens[tone]})`;
 }

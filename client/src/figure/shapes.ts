@@ -42,7 +42,7 @@ export type InspectorSubject =
 export type Interval = { readonly fromMs: number; readonly untilMs: number };
 
 /** A shape that depends on the cluster's clock. It is painted on a canvas, so that the rest is not drawn again. */
-export type MovingShape = { readonly type: 'moving'; readonly during: Interval } & (
+export type MovingShape = { readonly type: 'moving'; readonly key: string; readonly during: Interval } & (
   | { readonly kind: 'timer'; readonly centre: Point; readonly radius: number }
   | {
       readonly kind: 'message';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from './room-signals.js';
 
-test('exposes the room’s state as reactive signals and throttles status updates', async () => {
+test('exposes the room’s state as reactive signals that heartbeats do not update', async () => {
   const sim = createSimulatedRoom(3, 1);
   const { room, quorate } = sim.tab(1);
   const signals = new RoomSignals(quorate);
@@ -23,6 +23,7 @@ test('exposes the room’s state as reactive signals and throttles status update
   await sim.waitFor(host.quorate.faults.clear());
   sim.advanceUntil(() => signals.faults.value.length === 0);
 
+  sim.advance(10_000);
   let traceBatches = 0;
   let statusUpdates = 0;
   const endTrace = signals.onTrace(() => {
@@ -35,8 +36,8 @@ test('exposes the room’s state as reactive signals and throttles status update
   endTrace();
   endStatus();
   expect(traceBatches).toBeGreaterThan(20);
-  // One update per 250 ms for the trace, one per 200 ms for the room, and one on subscription.
-  expect(statusUpdates).toBeLessThanOrEqual(8 + 10 + 3);
+  // Subscribing reports the current value.
+  expect(statusUpdates).toBe(1);
   const before = traceBatches;
   sim.advance(1_000);
   expect(traceBatches).toBe(before);

@@ -43,6 +43,7 @@ export class RoomSignals {
   readonly isSpectator = signal(false);
   readonly api: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
+  readonly #published = new Map<string, string>();
   #room: Room | null = null;
   #shown: TraceScope = 'own';
 
@@ -134,27 +135,41 @@ export class RoomSignals {
   }
 
   #refresh(room: Room): void {
-    this.info.value = room.info();
+    const info = room.info();
+    const isNew = this.#hasChanged('info', [info, room.runInView]);
+    if (isNew) this.info.value = info;
     this.isMixed.value = room.hasMixedVersions;
-    this.#readStatus(room);
+    this.#readStatus(room, isNew);
   }
 
   /** Updates the run's signals in one batch, so that the UI never mixes data from two runs. */
-  #readStatus(room: Room): void {
+  #readStatus(room: Room, isRoomNew = false): void {
+    const [status, evidence, groups] = [this.api.status(), this.api.evidence(), this.api.groups.list()];
+    const faults = (room.runInView?.faults ?? []).map(({ id, fault }) => ({
+      id,
+      fault,
+      affectedCount: room.trace.faultCounts.total(id),
+    }));
     batch(() => {
-      this.status.value = this.api.status();
-      this.evidence.value = this.api.evidence();
-      const groups = this.api.groups.list();
-      if (groups.length > 0 || this.groups.value.length > 0) this.groups.value = groups;
-      const faults = room.runInView?.faults ?? [];
-      if (faults.length > 0 || this.faults.value.length > 0)
-        this.faults.value = faults.map(({ id, fault }) => ({
-          id,
-          fault,
-          affectedCount: room.trace.faultCounts.total(id),
-        }));
+      if (this.#hasChanged('status', status) || isRoomNew) this.status.value = status;
+      if (this.#hasChanged('evidence', evidence)) this.evidence.value = evidence;
+      if (this.#hasChanged('groups', groups)) this.groups.value = groups;
+      if (this.#hasChanged('faults', faults)) this.faults.value = faults;
     });
   }
+
+  /** Returns whether a value differs from the previous one of that name. Every ping and heartbeat causes an update. */
+  #hasChanged(name: string, value: unknown): boolean {
+    const [before, now] = [this.#published.get(name), JSON.stringify(value, omitNoise)];
+    this.#published.set(name, now);
+    return before !== now;
+  }
+}
+
+/** A JSON replacer that omits what changes constantly: the length of the trace, and jitter of less than 10 ms. */
+function omitNoise(key: string, value: unknown): unknown {
+  if (key === 'traceCursor') return undefined;
+  return key === 'roundTripMs' && typeof value === 'number' ? Math.floor(value / 10) : value;
 }
 
 /** Returns a value that changes whenever a lesson or a lab has something new to display. */

@@ -9,5 +9,5 @@ export function smallFontPx(): number {
   return Number.parseFloat(rem) * rootFontPx();
 }
 
-/** The font family for canvases. It must match the style sheet. */
+/** The page's font family. It must match the style sheet. */
 export const fontFamily = "'Inter Variable', 'Noto Sans KR', 'Noto Sans CJK KR', sans-serif";

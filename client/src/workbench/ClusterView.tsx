@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useCallback, useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { SelectHandler } from '../figure/ShapeView.js';
 import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
 import { ActionBar } from './actions/ActionBar.js';
@@ -56,20 +56,24 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
 /** The nodes, with their logs or the given panel below or beside them. It fills its container. */
 export function ClusterScene({
   onSelect,
-  children = <LogsPicture />,
+  children,
 }: {
   readonly onSelect?: SelectHandler | undefined;
   readonly children?: ComponentChildren;
 }) {
-  // A new handler would draw the picture again whenever the page around it renders.
+  // The pictures follow their own signals. New elements would draw them again whenever the page renders.
   const handler = useRef(onSelect);
   handler.current = onSelect;
-  const select = useCallback<SelectHandler>((subject, anchor) => handler.current?.(subject, anchor), []);
+  const isSelectable = onSelect !== undefined;
+  const [nodes, logs] = useMemo(() => {
+    const select: SelectHandler = (subject, anchor) => handler.current?.(subject, anchor);
+    return [<NodesPicture onSelect={isSelectable ? select : undefined} />, <LogsPicture />];
+  }, [isSelectable]);
   return (
     <div class="cluster-scene">
       <div>
-        <NodesPicture onSelect={onSelect && select} />
-        {children}
+        {nodes}
+        {children ?? logs}
       </div>
     </div>
   );

@@ -1,7 +1,7 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 
-/* Checks of what a page displays. Each returns a list of problems. Text on a canvas is not checked. */
+/* Checks of what a page displays. Each returns a list of problems. */
 
 /** Minimum font size in pixels. Smaller text cannot be read by a person sitting next to the laptop. */
 const minFontPx = 13;

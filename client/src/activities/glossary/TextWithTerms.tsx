@@ -14,7 +14,8 @@ export function TextWithTerms({ text }: { readonly text: string }) {
     <>
       <p>
         {pieces.map((piece, i) => {
-          if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length);
+          // Preact rewrites an empty text node in every render, and the browser then produces a frame.
+          if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length) || null;
           if (piece.kind !== 'term') return <strong key={i}>{piece.text}</strong>;
           const isOpen = piece.id === openId;
           return (
@@ -27,7 +28,7 @@ export function TextWithTerms({ text }: { readonly text: string }) {
               >
                 {piece.text}
               </button>
-              {getTermSuffix(pieces, i)}
+              {getTermSuffix(pieces, i) || null}
             </span>
           );
         })}

@@ -67,7 +67,12 @@ export function listCaptionLines({
 }
 
 /** Draws a client as a laptop, or a node as a circle. */
-export function drawActor(actor: Actor, centre: Point, radius = nodeRadius): readonly Shape[] {
+export function drawActor(
+  actor: Actor,
+  centre: Point,
+  radius = nodeRadius,
+  targetSize = 2 * radius,
+): readonly Shape[] {
   if (actor.isClient) return drawLaptop(centre, radius);
   const { id, name, timer, isCrashed } = actor;
   const value = radius < minValueRadius ? undefined : actor.value;
@@ -78,12 +83,12 @@ export function drawActor(actor: Actor, centre: Point, radius = nodeRadius): rea
   else if (isCrashed) shapes.push(drawCross(centre, radius / 3));
   if (actor.isByzantine) shapes.push(drawCircle(centre, radius + 3, 'thick', 'fault'));
   if (typeof timer === 'object')
-    shapes.push({ type: 'moving', kind: 'timer', centre, radius: radius + 4, during: timer });
+    shapes.push({ type: 'moving', key: id, kind: 'timer', centre, radius: radius + 4, during: timer });
   else if (timer !== undefined && timer > 0)
     shapes.push(drawPath(formatArc(centre, radius + 4, timer), 'thick'));
   if (actor.isLeader && !isCrashed)
     shapes.push(drawPath(`M${centre.x - 7} ${centre.y - radius - 5}l-1-7 4 3 4-5 4 5 4-3-1 7z`, 'solid'));
-  const box = centreBox(centre, { width: 2 * radius, height: 2 * radius });
+  const box = centreBox(centre, { width: targetSize, height: targetSize });
   return [...shapes, { type: 'target', box, label: name, subject: { node: id } }];
 }
 

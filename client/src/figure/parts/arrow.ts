@@ -44,7 +44,7 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   const marker: Shape =
     during === undefined
       ? { type: 'marker', key: id, from, to, tone }
-      : { type: 'moving', kind: 'message', from, to, tone, during, isFaint };
+      : { type: 'moving', key: id, kind: 'message', from, to, tone, during, isFaint };
   if (isFaint && during !== undefined) return [marker];
   if (fate === 'lost') {
     const end = interpolate(from, to, lossFraction);

@@ -15,6 +15,8 @@ type DetailLevel = {
 };
 
 export type ClusterLayout = DetailLevel & {
+  /** The shortest distance between two circles. */
+  readonly clearance: number;
   /** Clockwise, from the top left. */
   readonly places: readonly (Place & { readonly captionWidth: number })[];
 };

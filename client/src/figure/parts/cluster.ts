@@ -1,11 +1,11 @@
 import { redact } from '../../ui/redaction/redact.js';
 import type { Panel } from '../figure.js';
-import { type Box, estimateWidth, fitName, truncate } from '../shapes.js';
+import { type Box, clamp, estimateWidth, fitName, truncate } from '../shapes.js';
 import { figureText } from '../text.js';
-import type { Actor } from './actor.js';
+import { type Actor, minValueRadius } from './actor.js';
 import { type ClusterLayout, layOutCluster } from './cluster-layout.js';
 import { type Detail, measureDetail } from './details.js';
-import { type Network, network } from './network.js';
+import { captionGap, type Network, network } from './network.js';
 
 export type ClusterActor = Omit<Actor, 'details' | 'caption'> & {
   /** Such as "leader, term 2". If space is short, what follows a comma is dropped. */
@@ -21,7 +21,7 @@ export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & {
 /** Returns a `network` panel that places any number of nodes itself, and drops detail until they fit. */
 export function cluster({ actors, ...spec }: ClusterSpec): Panel {
   const draw = (box: Box) => {
-    const { places, lines, radius } = layOutCluster(actors.length, box);
+    const { places, lines, radius, clearance } = layOutCluster(actors.length, box);
     const placed = actors.flatMap((actor, i) => {
       const place = places[i];
       const others = actors.flatMap((other) => (other === actor ? [] : other.name));
@@ -29,8 +29,11 @@ export function cluster({ actors, ...spec }: ClusterSpec): Panel {
         ? []
         : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
     });
+    const targetSize = 2 * radius + (radius < minValueRadius ? clamp(clearance, 0, 2 * captionGap) : 0);
     // Diagonals meet in the middle, where a cross would seem to cut both.
-    return network({ crossAt: 0.25, ...spec, actors: placed, radius, mayOmitLabels: true }).draw(box);
+    return network({ crossAt: 0.25, ...spec, actors: placed, radius, targetSize, mayOmitLabels: true }).draw(
+      box,
+    );
   };
   return { minSize: { width: 300, height: 200 }, draw };
 }

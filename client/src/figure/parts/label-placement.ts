@@ -42,20 +42,21 @@ export function drawLabels(
   const strokes = new Map(routes.map((route) => [route, sampleRoute(route)]));
   const findBest = (among: readonly Route[]): Candidate | undefined => {
     const taken = [...obstacles, ...chosen.map(({ box }) => box)];
-    const candidates = among.flatMap((route) => {
+    let best: Candidate | undefined;
+    for (const route of among) {
       // A label may cover the middle of its own arrow, but not the ends.
       const lines = [...strokes].flatMap(([other, boxes]) =>
         other === route ? boxes.toSpliced(2, boxes.length - 5) : boxes,
       );
-      return listPositions(route, bounds).map((box, rank) => ({
-        route,
-        box,
-        cost: rank / 2 + 10 * sumOverlaps(box, taken) + sumOverlaps(box, lines),
-      }));
-    });
-    return candidates
-      .filter(({ box }) => !mayOmit || sumOverlaps(box, taken) === 0)
-      .toSorted((a, b) => a.cost - b.cost)[0];
+      for (const [rank, box] of listPositions(route, bounds).entries()) {
+        if (best !== undefined && best.cost <= rank / 2) break;
+        const covered = sumOverlaps(box, taken);
+        if (mayOmit && covered > 0) continue;
+        const cost = rank / 2 + 10 * covered + sumOverlaps(box, lines);
+        if (best === undefined || cost < best.cost) best = { route, box, cost };
+      }
+    }
+    return best;
   };
   const getText = ({ arrow }: Route): string => listLabelLines(arrow).join();
   const texts = [...new Set(routes.map(getText))].filter((text) => text !== '');

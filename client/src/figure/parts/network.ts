@@ -53,6 +53,8 @@ export type Network = {
   }[];
   /** A smaller radius fits more nodes, but hides their values. */
   readonly radius?: number;
+  /** The width and height of the button over each node. The default is its diameter. */
+  readonly targetSize?: number;
   readonly minSize?: Size;
 };
 
@@ -117,7 +119,10 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     ...links.flatMap(findLine).map(({ from, to }) => drawLine(from, to, 'guide')),
     ...cutLinks,
     ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
-    ...placed.flatMap((each) => [...drawActor(each.actor, each.centre, radius), ...drawCaption(each)]),
+    ...placed.flatMap((each) => [
+      ...drawActor(each.actor, each.centre, radius, spec.targetSize),
+      ...drawCaption(each),
+    ]),
     ...drawLabels(
       routes.filter(({ arrow }) => !arrow.isFaint),
       obstacles,
@@ -196,10 +201,11 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
   const leave = (own: PlacedActor, other: PlacedActor): Point => {
     const pointAt = (distance: number) =>
       interpolate(shift(own.centre), shift(other.centre), distance / length);
-    const lines = placeCaptionLines(own);
+    const reach = encloseLine(pointAt(radius), pointAt(length / 2));
+    const lines = measureOverlap(reach, own.caption) > 0 ? placeCaptionLines(own) : [];
     let distance = radius + 7;
     // A link can start clear of the caption and cross its text further on.
-    for (let ahead = distance; ahead < length / 2; ahead += 2) {
+    for (let ahead = distance; lines.length > 0 && ahead < length / 2; ahead += 2) {
       const stroke = centreBox(pointAt(ahead), { width: 1, height: 1 });
       if (lines.some((line) => measureOverlap(stroke, line) > 0)) distance = ahead;
     }
@@ -213,6 +219,11 @@ function connect(a: PlacedActor, b: PlacedActor, offset: number, radius: number)
     return pointAt(distance);
   };
   return { from: leave(a, b), to: leave(b, a) };
+}
+
+function encloseLine(from: Point, to: Point): Box {
+  const size = { width: Math.abs(to.x - from.x) + 1, height: Math.abs(to.y - from.y) + 1 };
+  return centreBox(interpolate(from, to, 0.5), size);
 }
 
 function drawPartition({ partitionAt, isHealed }: Network, box: Box): readonly Shape[] {

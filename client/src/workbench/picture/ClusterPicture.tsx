@@ -31,7 +31,7 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
         label={pictureText.value.nodes}
         preferredSize={preferredSizes.nodes}
         onSelect={onSelect}
-        renderMotion={(shapes, size, scale) => <Motion {...{ shapes, size, scale }} />}
+        renderMotion={(shapes, scale) => <Motion {...{ shapes, scale }} />}
       />
       <ClusterTable picture={picture} />
     </section>
@@ -56,7 +56,7 @@ export function LogsPicture() {
   );
 }
 
-/** The nodes and their logs as a table for screen readers. */
+/** The nodes and their logs as a table for screen readers. Preact would rewrite an empty string in every render. */
 function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: Picture }) {
   const text = pictureText.value;
   return (
@@ -79,9 +79,9 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
               <td>
                 {redact(
                   [role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '),
-                )}
+                ) || null}
               </td>
-              <td>{rows[i] && describeLog(rows[i])}</td>
+              <td>{(rows[i] && describeLog(rows[i])) || null}</td>
             </tr>
           ))}
         </tbody>

@@ -240,3 +240,14 @@ test('draws for a new callback without waiting for a postponed frame', async () 
   vi.advanceTimersByTime(1_000);
   expect(frames).toHaveLength(1);
 });
+
+test.each([
+  { hidden: false, nodeCount: 1, frameCount: 0 },
+  { hidden: true, nodeCount: 0, frameCount: 1 },
+])('waits for an animation frame only in a hidden tab (hidden: $hidden)', ({ hidden, ...expected }) => {
+  vi.stubGlobal('document', { hidden });
+  const { store, emit } = makeStore();
+  emit(good);
+  vi.advanceTimersByTime(1_000);
+  expect({ nodeCount: store.now.value.nodes.size, frameCount: frames.length }).toEqual(expected);
+});

@@ -25,7 +25,7 @@ export type RenderFrame = {
   readonly clusterMs: number;
 };
 
-/** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
+/** Minimum interval between updates of the DOM panels, in ms. */
 const panelUpdateIntervalMs = 100;
 /**
  * Maximum total size of the queued trace events, as measured by `sumTraceEventWeights`. A larger queue is
@@ -60,7 +60,7 @@ export type TraceReducers = {
 export const loadedReducers = signal<TraceReducers | null>(null);
 
 /**
- * Builds the view state from trace events once per animation frame, and calls the drawing callbacks.
+ * Builds the view state from batches of trace events, and calls any drawing callbacks in each animation frame.
  * - `panels` is the state at the displayed time, which may be in the past.
  * - `now` is always the live state.
  * Both signals lag by at most `panelUpdateIntervalMs`.
@@ -236,14 +236,20 @@ export class ViewStore {
       waitMs,
       this.#painters.size > 0 ? 0 : this.#panelsAtMs + panelUpdateIntervalMs - wallNowMs(),
     );
-    if (delayMs > 0) this.#frameDelay = setTimeout(() => this.#requestFrame(), delayMs);
+    if (delayMs > 0 || !this.#needsFrames) this.#frameDelay = setTimeout(() => this.#requestFrame(), delayMs);
     else this.#requestFrame();
   }
 
   #requestFrame(): void {
     if (this.#frameDelay !== null) clearTimeout(this.#frameDelay);
     this.#frameDelay = null;
-    requestAnimationFrame(() => this.#paint());
+    if (this.#needsFrames) requestAnimationFrame(() => this.#paint());
+    else this.#paint();
+  }
+
+  /** Most updates change no pixel, so they request no animation frame. In a hidden tab, they wait for one. */
+  get #needsFrames(): boolean {
+    return this.#painters.size > 0 || globalThis.document?.hidden !== false;
   }
 
   #drawn(): void {
