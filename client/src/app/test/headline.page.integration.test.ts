@@ -4,8 +4,10 @@ import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
 import { getClusterMembers } from '../../workbench/members.js';
+import { createStores } from '../../workbench/stores/index.js';
 
 beforeEach(() => stubBrowser());
 
@@ -55,6 +57,12 @@ test('says why the command of an isolated follower waits, and does not call the 
   await leader.shows(/keeps timing out/, 20_000);
   await student.shows(/“tea” is waiting, because your node can’t reach a quorum/);
   expect(getClusterMembers(leader.stores).find(({ isSelf }) => isSelf)?.look).toBe('leader');
+});
+
+test('says that a page is connecting until it has the nodes’ traces', async () => {
+  const { student } = await openPhones('raft');
+  expect(chooseHeadline(createStores(student.stores))?.text).toMatch(/^Connecting/);
+  await student.shows(/leader/);
 });
 
 test('reports a PBFT replica that has started a view change alone', async () => {

@@ -28,7 +28,15 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
   if (violation !== null) return { ...violation, isViolation: true };
   if (!isRunActive(cluster) && viewStore.now.value.run !== null && viewStore.past.shown.value === null)
     return narrationText.value.stopped;
-  return chooseReport(listReports(stores), viewStore.localNowMs());
+  return chooseReport(listReports(stores), viewStore.localNowMs()) ?? reportMissingTraces(stores);
+}
+
+function reportMissingTraces({ cluster, viewStore }: Stores): HeadlineText | null {
+  const isLive = !cluster.hasSharedClock && viewStore.past.shown.value === null;
+  const isMissing = cluster.status.value.voters.some(
+    (node) => !viewStore.now.value.nodes.get(node)?.observation,
+  );
+  return isLive && isMissing ? narrationText.value.connecting : null;
 }
 
 /**

@@ -51,6 +51,7 @@ export const narration: typeof narrationText.value = {
   silentWhy: '다른 노드는 다운된 노드와 느린 노드를 구별할 수 없습니다.',
   leaderInMinorityWhy: (needed, of) =>
     `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,
+  connecting: { text: '다른 노드에 연결하는 중…', why: '' },
   stopped: { text: '실행이 중지되었습니다.', why: '다음 실행을 시작할 때까지 이벤트는 타임라인에 남습니다.' },
   toEnd: '끝으로',
   end: '끝',

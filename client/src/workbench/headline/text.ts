@@ -59,6 +59,7 @@ export const narrationText = defineText('narration', {
   silentWhy: 'The other nodes cannot tell a crashed node from a slow one.',
   leaderInMinorityWhy: (needed: number, of: number) =>
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
+  connecting: { text: 'Connecting to the other nodes…', why: '' },
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
   toEnd: 'Skip to end',
   end: 'End',
