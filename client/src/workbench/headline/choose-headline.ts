@@ -31,8 +31,8 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
   return chooseReport(listReports(stores), viewStore.localNowMs()) ?? reportMissingTraces(stores);
 }
 
-function reportMissingTraces({ cluster, viewStore }: Stores): HeadlineText | null {
-  const isLive = !cluster.hasSharedClock && viewStore.past.shown.value === null;
+function reportMissingTraces({ cluster, connection, viewStore }: Stores): HeadlineText | null {
+  const isLive = connection !== null && viewStore.past.shown.value === null;
   const isMissing = cluster.status.value.voters.some(
     (node) => !viewStore.now.value.nodes.get(node)?.observation,
   );
