@@ -82,7 +82,7 @@ export function network(spec: Network): Panel {
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {
-  const { actors, links = [], cuts = [], crossAt = 0.5, radius = nodeRadius } = spec;
+  const { actors, links = [], cuts = [], crossAt = 0.5, radius = nodeRadius, targetSize = 2 * radius } = spec;
   const arrows = listArrows(spec);
   const drawn = arrows.filter(({ isFaint }) => !isFaint);
   const placed = actors.map((actor) => placeActor(actor, radius, box));
@@ -110,6 +110,9 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
       .flatMap(findLine)
       .map(({ from, to }) => centreBox(interpolate(from, to, crossAt), { width: 8, height: 8 })),
     ...placed.flatMap(({ body, caption }) => [body, caption]),
+    ...(targetSize > 2 * radius ? placed : []).map(({ centre }) =>
+      centreBox(centre, { width: targetSize, height: targetSize }),
+    ),
     ...background.flatMap((shape) =>
       shape.type === 'text' ? centreBox(shape, { width: estimateWidth(shape.text), height: lineHeight }) : [],
     ),
@@ -120,7 +123,7 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     ...cutLinks,
     ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
     ...placed.flatMap((each) => [
-      ...drawActor(each.actor, each.centre, radius, spec.targetSize),
+      ...drawActor(each.actor, each.centre, radius, targetSize),
       ...drawCaption(each),
     ]),
     ...drawLabels(
