@@ -42,7 +42,7 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
   await typeCommand(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
     await expect.poll(() => readLog(page, name)).toEqual(['good morning']);
-  await expect(getHeadline(page)).toHaveText('All delivered “good morning”.');
+  await expect(getHeadline(page)).toHaveText(/^All delivered \S+’s “good morning”\.$/);
   await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   await expect(getHeadline(page)).toHaveText('ada crashed. 2 of 3 delivered “hello”.');

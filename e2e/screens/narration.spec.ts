@@ -53,7 +53,7 @@ test('during a partition, the headline says which side can commit @full', async 
   await submitValue(0, 'pizza');
   await resume.click();
   const headline = getHeadline(page);
-  await expect(headline).toHaveText(/has appended “pizza”, and needs 1 more copy/);
+  await expect(headline).toHaveText(/submitted “pizza”\. .+ needs 1 more copy/);
   await submitValue(4, 'bulgogi');
   await expect(headline).toHaveText(/“bulgogi” is committed/);
   await chooseFromTopBarMenu(page, 'Heal all');

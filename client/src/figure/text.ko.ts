@@ -25,7 +25,7 @@ export const figure: typeof figureText.value = {
     missed: (count) => `누락된 노드 ${count}개`,
     repaired: (count, total) => `${total}개 중 ${count}개 복구`,
   },
-  internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성' },
+  internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성', corrupt: '손상' },
   notSentYet: '(보내기 전)',
   fates: { held: '지연', lost: '유실', unsent: '보내지 못함' },
 };

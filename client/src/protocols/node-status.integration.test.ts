@@ -7,9 +7,12 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/node-appearance.js';
-import { findNodesStillAffectedByEvent } from '../cluster/state/narration/current-state.js';
+import {
+  findLatestLedEpoch,
+  findNodesStillAffectedByEvent,
+} from '../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
-import { emptyViewState, findLatestLedEpoch } from '../cluster/state/view-state/state.js';
+import { emptyViewState } from '../cluster/state/view-state/state.js';
 import { getProtocolView } from './registry.js';
 
 test.each(
@@ -28,7 +31,7 @@ test.each(
       const down = actual.flatMap(([id, state]) => (state === null ? id : []));
       const batch = { run: null, events, nowMs: when.atMs, down, hasSharedClock: true };
       view = applyEventsToViewState(getProtocolView(name).trace, view, batch);
-      const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view) };
+      const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view.narration) };
       for (const [id, node] of view.nodes) {
         const look = getNodeAppearance({ ...known, node });
         seen.add(look);

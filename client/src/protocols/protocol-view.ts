@@ -51,6 +51,8 @@ export type Report = ExplainedSentence & {
   readonly isOngoing?: boolean;
   /** The node whose crash the sentence includes, so that the crash needs no report of its own. */
   readonly crashedNode?: NodeId;
+  /** True if it describes altered messages. The headline about a violated invariant then includes it. */
+  readonly explainsViolation?: boolean;
 };
 
 /** The information about the displayed run from which a protocol builds its explanatory sentences. */

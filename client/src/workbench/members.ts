@@ -1,7 +1,8 @@
 import type { ClusterStatus } from '../api/types.js';
 import type { Member, MembershipRole } from '../cluster/state/membership/member.js';
 import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/node-appearance.js';
-import { findLatestLedEpoch } from '../cluster/state/view-state/state.js';
+import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
+import { listAnnouncements } from './announcements.js';
 import { wasSilent } from './run-protocol.js';
 import { findAgreementViolation } from './safety/displayed-safety.js';
 import type { Stores } from './stores/index.js';
@@ -47,10 +48,10 @@ function memberOf(
     node,
     tab: isPast ? undefined : tab,
     isCut: isNodeIsolated(id, nodes, faults),
-    ledEpoch: findLatestLedEpoch(view),
+    ledEpoch: findLatestLedEpoch(view.narration),
     isSilent: wasSilent({ viewStore, roster }, id, isPast ? node?.sinceMs : undefined),
   });
-  const revealed = cluster.byzantineNodes.value.filter((each) => each.node === id && each.revealed);
+  const revealed = listAnnouncements({ cluster, viewStore }).filter((each) => each.node === id);
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );

@@ -1,4 +1,4 @@
-import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { type AnyProtocol, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import { QuorateError } from '../../src/api/error.js';
 import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
@@ -16,26 +16,34 @@ const names = [
 ];
 const values = ['pizza', 'tea', '불고기', 'a very long order for the table'];
 
+const strategies = ['equivocating', 'equivocating', 'corrupt-digest', 'silent'] as const;
+
+type Program = { readonly assignment: string; readonly protocol: AnyProtocol };
+
 /** A simulated run in slow motion, on which students with long names act at random. */
 export class RandomRun {
   readonly cluster: SimulatedCluster;
+  readonly submitted: { readonly author: string; readonly value: string }[] = [];
+  /** If set, it submits the values of the user's own node, as the action bar does. */
+  submitOwn: ((value: string) => void) | null = null;
   readonly #random: RandomState;
 
-  private constructor(size: number, seed: number) {
+  private constructor(size: number, seed: number, customProtocol: AnyProtocol | undefined) {
     this.#random = seedRandom(seed);
     this.cluster = new SimulatedCluster({
       names: Array.from({ length: size }, (_, i) => names[i] ?? `${i} ${names[i % names.length]}`),
       seed,
+      customProtocol,
     });
   }
 
-  static async start(protocol: string, size: number, seed: number): Promise<RandomRun> {
-    const run = new RandomRun(size, seed);
+  static async start(protocol: string, size: number, seed: number, program?: Program): Promise<RandomRun> {
+    const run = new RandomRun(size, seed, program?.protocol);
     const { control, nodes } = run.cluster;
     await control.speed.set(1 / 40);
     await control.start({
       protocol,
-      options: getChosenOptions(protocol, size),
+      options: program ? { assignment: program.assignment } : getChosenOptions(protocol, size),
       voters: nodes.value.slice(0, maxVoters).map(({ id }) => id),
     });
     run.cluster.advance(8_000);
@@ -56,7 +64,7 @@ export class RandomRun {
     const { control, nodes, status } = this.cluster;
     const { id, nodeState } = pickRandom(this.#random, nodes.value);
     if (nodeState === 'crashed') return control.restart(id);
-    switch (nextInt(this.#random, 0, 9)) {
+    switch (nextInt(this.#random, 0, 10)) {
       case 0:
         return control.crash(id);
       case 1:
@@ -66,15 +74,29 @@ export class RandomRun {
       case 2:
         return control.clearFaults();
       case 3:
-        if (status.value.protocol !== 'pbft') return control.faults.add({ kind: 'clock', node: id, rate: 2 });
-        await control.byzantine.add(id, pickRandom(this.#random, ['equivocating', 'corrupt-digest']));
-        return control.reveal(id);
+        return control.faults.add({ kind: 'clock', node: id, rate: 2 });
+      case 4:
+        // Under most protocols, only a Byzantine leader can do harm.
+        return this.#makeByzantine(pickRandom(this.#random, [id, status.value.leader ?? id]));
       default:
         return this.#submit(id, pickRandom(this.#random, values));
     }
   }
 
+  async #makeByzantine(node: string): Promise<void> {
+    const { control, status } = this.cluster;
+    if (!status.value.voters.includes(node)) return;
+    await control.byzantine.remove(node);
+    await control.byzantine.add(
+      node,
+      status.value.protocol === 'custom' ? 'silent' : pickRandom(this.#random, strategies),
+    );
+    await control.reveal(node);
+  }
+
   #submit(node: string, value: string): void {
+    this.submitted.push({ author: node, value });
+    if (node === this.cluster.ownNode && this.submitOwn !== null) return this.submitOwn(value);
     const { control } = this.cluster;
     const kind = getProtocolKind(this.cluster);
     const request =

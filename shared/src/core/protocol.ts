@@ -198,11 +198,13 @@ export interface Protocol<State, ClientState, Message, Options> {
    * uncommitted commands.
    */
   entryIn?(write: DiskOp): WrittenEntry | null;
+  /** Returns the last command or value that a message carries, if any. The UI uses it to show what a node has sent. */
+  valueIn?(message: Message): WrittenEntry['command'] | undefined;
   /**
    * Returns the proposals that a server accepts by making these disk writes. Protocols whose leader may
-   * equivocate implement this instead of `entryIn`.
+   * equivocate implement this instead of `entryIn`. If `isRecovered`, the writes recreate a whole disk.
    */
-  proposalsIn?(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[];
+  proposalsIn?(writes: readonly DiskOp[], isRecovered?: boolean): readonly AcceptedCommandBatch[];
   /** Mutates this protocol's messages for a Byzantine node. Absent if the protocol defines no mutations. */
   readonly mutator?: MessageMutator<Message>;
   readonly faultModel: FaultModel<Options>;

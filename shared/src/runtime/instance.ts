@@ -139,6 +139,8 @@ export class Instance implements Stepper {
         this.trace({ type: 'started', recovered });
         if (contents.snapshot !== null) this.store.traceRestored(contents.snapshot.index);
         this.loop.start({ type: 'start', disk }, started);
+        if (node.tracing && this.running && this.name === serverInstanceName)
+          this.run.tracer.reportDisk(disk);
       });
     });
   }

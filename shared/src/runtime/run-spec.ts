@@ -54,3 +54,13 @@ export function getProcessDefinition(
     assert(instances[below] !== undefined, `this protocol has the instance ${below}, which ${name} uses`);
   return definition;
 }
+
+/** Returns whether each command has a log entry of its own, as it does in the runs that are started from a screen. */
+export function isUnbatched({ options }: RunSpec): boolean {
+  return (
+    typeof options === 'object' &&
+    options !== null &&
+    'oneEntryPerCommand' in options &&
+    options.oneEntryPerCommand === true
+  );
+}

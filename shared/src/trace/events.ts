@@ -52,7 +52,7 @@ export const maxChatValueCounts = 6;
 export const maxLogEntriesPerEvent = 16;
 
 /** The kinds of log entry that hold no user command, but that the trace identifies. */
-export const internalEntryKinds = ['no-op', 'session', 'configuration'] as const;
+export const internalEntryKinds = ['no-op', 'session', 'configuration', 'corrupt'] as const;
 export type InternalLogEntryKind = (typeof internalEntryKinds)[number];
 
 /** Maximum number of commands in one `proposed` event. */
@@ -172,9 +172,10 @@ export type TraceEventBody =
       readonly earlier?: readonly (readonly [Index, string])[];
     }
   /**
-   * The readable text of new log entries, for display. Normally only the leader emits it. In Byzantine
-   * protocols every node does, for the entries that it has executed. A retried command has the same `request`
-   * as the original. `internal` identifies new entries that hold no command.
+   * The readable text of new log entries, for display. The leader emits it, and so does a restarted server for
+   * the end of its log. With the option `oneEntryPerCommand`, every voter does. In Byzantine protocols every node
+   * does, for the entries that it has executed. A retried command has the same `request` as the original.
+   * `internal` identifies new entries that hold no command.
    */
   | {
       readonly type: 'entryText';

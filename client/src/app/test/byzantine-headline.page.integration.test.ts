@@ -4,6 +4,7 @@ import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { performAction } from '../../workbench/actions/action.js';
 import { adoptStrategy, followProtocol, listBehaviours } from '../../workbench/byzantine/actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
+import { getPicture } from '../../workbench/picture/use-picture.js';
 import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 
 beforeEach(() => stubBrowser());
@@ -67,4 +68,49 @@ test('says what collusion still needs, and keeps the violation on each screen un
   dismissViolation(other.stores);
   expect(other.read()).not.toContain('violated');
   expect(student.read()).toContain('violated');
+});
+
+test.each([
+  ['raft', 'leader', 'equivocating', /sent (?=.*“tea” to).*a no-op entry to /],
+  ['raft', 'student', 'silent', /sent nothing about “tea”, but the others committed it/],
+  ['raft', 'student', 'corrupt-digest', /acknowledged entry \d, but has only 1 entry/],
+  ['paxos', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
+  ['reliable', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
+] as const)(
+  '%s: if the %s chooses %s, every screen says what it sent',
+  async (protocol, role, strategy, effect) => {
+    const { phones, leader, pass, [role]: own } = await openPhones(protocol);
+    performAction(adoptStrategy(own.id, strategy), own.stores);
+    await own.shows(/^You are Byzantine/);
+    await pass(500);
+    leader.stores.commands.sendMessage('tea');
+    for (const phone of phones) await phone.shows(effect, 8_000);
+    await pass(2_000);
+    expect(own.read()).toMatch(effect);
+    expect(own.read()).toMatch(/^(Safety violated. )?You/);
+  },
+);
+
+test('a replay draws a node as Byzantine only for the time that it was', async () => {
+  const {
+    student,
+    other: { stores },
+    pass,
+  } = await openPhones('pbft');
+  const times = [stores.viewStore.liveMs()];
+  const replay = () =>
+    times.map((clusterMs) => {
+      stores.viewStore.past.show(clusterMs);
+      return getPicture(stores).actors.some(({ isByzantine }) => isByzantine);
+    });
+  for (const [action, expected] of [
+    [adoptStrategy(student.id, 'silent'), [false, true]],
+    [followProtocol(student.id), [false, true, false]],
+  ] as const) {
+    await pass(500);
+    performAction(action, student.stores);
+    await pass(1_000);
+    times.push(stores.viewStore.liveMs());
+    expect(replay()).toEqual(expected);
+  }
 });

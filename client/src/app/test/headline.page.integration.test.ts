@@ -37,14 +37,14 @@ test.each(isFull ? protocols : ['pbft', 'gossip'])(
     await other.shows(/has healed/);
     other.stores.commands.sendMessage('tea');
     await other.shows(/“tea”/);
-    await student.shows(/“tea” is (committed|chosen)|All delivered “tea”/, 30_000);
+    await student.shows(/“tea” is (committed|chosen)|All delivered .+’s “tea”/, 30_000);
   },
 );
 
 test('follows a command from its first copy to its commit, and reports the result of a read', async () => {
   const { leader, student } = await openPhones('raft');
   student.stores.commands.submit({ op: 'put', path: '/lunch', value: 'tea' });
-  await leader.shows(/^Your node has appended “tea”, and needs 2 more copies to commit it/, 20_000);
+  await leader.shows(/^\S+ submitted “tea”\. Your node needs 2 more copies to commit it/, 20_000);
   await student.shows(/^Your “tea” is committed/, 5_000);
   student.stores.commands.submit({ op: 'get', path: '/lunch' });
   await student.shows(/^Your “get .lunch” returned “tea”/, 10_000);

@@ -44,7 +44,7 @@ export async function submitUntilLearned(
     () =>
       stage
         .events(since)
-        .flatMap((event) => (event.type === 'entryText' ? event.entries : []))
+        .flatMap((event) => (event.type === 'entryText' && event.node === leader ? event.entries : []))
         .at(-1)?.[0],
   );
   await stage.until(() => learners.every((node) => (stage.observe(node)?.commitIndex ?? 0) >= slot));

@@ -75,11 +75,22 @@ export function describeEvent(run: NarratedRun, event: NodeEvent): string {
     case 'proposes':
       return text[event.isBound ? 'bound' : 'proposes'](name(event.node), quoteUserText(event.value));
     case 'chosen':
-      return text.chosen(quoteUserText(event.value));
+      return text.chosen(name(event.node), quoteUserText(event.value));
     case 'broadcast':
     case 'delivered-by-all':
       return text.broadcast(name(event.node), quoteUserText(event.text));
   }
+}
+
+/** Says who has submitted a command. */
+export function describeSubmission(
+  run: NarratedRun,
+  { author, text }: { readonly author: string; readonly text: string },
+): string {
+  return eventText.value.submitted(
+    author === run.self ? null : markUpNodeName(run.nameOf(author)),
+    quoteUserText(text),
+  );
 }
 
 function describeOutage(

@@ -45,10 +45,10 @@ export const wording: typeof wordingText.value = {
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
   overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
   ownCommitted: (word) => `내 명령 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
-  appended: (leader, word, missing) =>
-    `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 추가했고, 커밋하려면 복제본이 ${missing}개 더 필요합니다.`,
-  replicated: (leader, word) =>
-    `${appendKoreanParticle(`“${word}”`, '이/가')} 정족수만큼 복제되었고, ${appendKoreanParticle(leader ?? '내 노드', '이/가')} 응답을 기다립니다.`,
+  appended: (leader, missing) =>
+    `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 커밋하려면 복제본이 ${missing}개 더 필요합니다.`,
+  replicated: (leader) =>
+    `정족수만큼 복제되어 ${appendKoreanParticle(leader ?? '내 노드', '이/가')} 응답을 기다립니다.`,
 
   pauseAtCandidacy: '선거가 시작될 때',
   pauseAtLead: '리더가 선출될 때',
@@ -84,6 +84,8 @@ export const timelineEvents: typeof eventText.value = {
     crashed: '내 노드가 다운되었습니다.',
     restarted: '내 노드가 재시작했습니다.',
   },
+  submitted: (author, word) =>
+    `${author === null ? '내가' : appendKoreanParticle(author, '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 보냈습니다.`,
   retried: (author, word) =>
     `${author}의 클라이언트가 ${appendKoreanParticle(`“${word}”`, '을/를')} 재시도했습니다.`,
   deduplicated: (author, word) => `${author}의 “${word}” 재시도는 중복 제거되었습니다.`,
@@ -101,7 +103,7 @@ export const timelineEvents: typeof eventText.value = {
     `2단계: ${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안합니다.`,
   bound: (node, value) =>
     `2단계: ${appendKoreanParticle(node, '은/는')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안해야 합니다.`,
-  chosen: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+  chosen: (by, value) => `${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   broadcast: (by, text) =>
     `${appendKoreanParticle(by, '이/가')} ${appendKoreanParticle(`“${text}”`, '을/를')} 브로드캐스트했습니다.`,
 };

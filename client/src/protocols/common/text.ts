@@ -47,11 +47,10 @@ export const wordingText = defineText('wording', {
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   ownCommitted: (word: string) => `Your “${word}” is committed.`,
-  /** The progress of a new entry. `leader` is null if it is the user's own node. */
-  appended: (leader: string | null, word: string, missing: number) =>
-    `${leader ?? 'Your node'} has appended “${word}”, and needs ${formatCount(missing, 'more copy', 'more copies')} to commit it.`,
-  replicated: (leader: string | null, word: string) =>
-    `A quorum has “${word}”, and ${leader ?? 'your node'} is waiting for the replies.`,
+  /** The progress of a new entry, after `eventText.submitted`. `leader` is null if it is the user's own node. */
+  appended: (leader: string | null, missing: number) =>
+    `${leader ?? 'Your node'} needs ${formatCount(missing, 'more copy', 'more copies')} to commit it.`,
+  replicated: (leader: string | null) => `A quorum has it, and ${leader ?? 'your node'} awaits the replies.`,
 
   pauseAtCandidacy: 'an election starts',
   pauseAtLead: 'a leader is elected',
@@ -93,6 +92,8 @@ export const eventText = defineText('timelineEvents', {
     crashed: 'Your node has crashed.',
     restarted: 'Your node has restarted.',
   },
+  /** `author` is null for the user. */
+  submitted: (author: string | null, word: string) => `${author ?? 'You'} submitted “${word}”.`,
   retried: (author: string, word: string) => `${author}’s client retried “${word}”.`,
   deduplicated: (author: string, word: string) => `${author}’s retry of “${word}” is deduplicated.`,
   /**
@@ -110,7 +111,7 @@ export const eventText = defineText('timelineEvents', {
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,
   proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
   bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
-  chosen: (value: string) => `“${value}” is chosen.`,
+  chosen: (by: string, value: string) => `${by}’s “${value}” is chosen.`,
   broadcast: (by: string, text: string) => `${by} broadcast “${text}”.`,
 });
 

@@ -38,7 +38,8 @@ function listOutputs({ observation }: ReportedNode): readonly string[] {
   return lines.filter((line) => line !== '').map((line) => findLastString(line) ?? line);
 }
 
-function findLastString(text: string): string | undefined {
+/** Returns the last string literal in a text, which is usually the value of a request, message or output. */
+export function findLastString(text: string): string | undefined {
   // The search takes quadratic time, and the text is another tab's.
   const literal = text
     .slice(0, maxSearchedLength)

@@ -1,12 +1,13 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { findLeaders, headlineDisplayDurationMs } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
+import { describeSubmission } from '../common/describe-event.js';
 import { combineText } from '../protocol-text.js';
 import type { ExplainedSentence, NarratedRun, ProtocolView, Report, StoredTable } from '../protocol-view.js';
-import { customFigure } from './figure.js';
+import { customFigure, findLastString } from './figure.js';
 import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
 
@@ -20,8 +21,17 @@ const trace: TraceRules = {
     'note:output': onlyRepeats,
     'note:log': onlyRepeats,
   },
-  // The narration's notes are each node's latest error or broken rule since it started.
+  // The narration's notes are each node's latest error or broken rule since it started, and the latest request.
   narrate: (narration, event, when) => {
+    if (event.type === 'note' && event.code === 'request') {
+      const json = String(event.data['value']);
+      const notes = narration.notes.filter(({ code }) => code !== 'request');
+      return withNote(
+        { ...narration, notes },
+        { ...event, data: { value: findLastString(json) ?? '' } },
+        when,
+      );
+    }
     const isProblem = event.type === 'note' && ['program-failed', 'rule-violated'].includes(event.code);
     if (!isProblem && event.type !== 'started') return narration;
     const cleared = { ...narration, notes: narration.notes.filter(({ node }) => node !== event.node) };
@@ -52,6 +62,11 @@ function describeRun(run: NarratedRun): Report {
   if (failure !== null) return { ...failure, seenMs: run.nowMs, isOngoing: true };
   const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
   const running = text.running(up, run.quorum.voters.length);
+  const request = narration.notes.findLast(({ code }) => code === 'request');
+  if (request !== undefined && run.nowMs - request.seenMs < headlineDisplayDurationMs) {
+    const { node: author, data, seenMs } = request;
+    return { text: describeSubmission(run, { author, text: String(data['value']) }), why: running, seenMs };
+  }
   const [leader] = findLeaders(narration);
   if (leader === undefined) return { text: running, why: '' };
   return {

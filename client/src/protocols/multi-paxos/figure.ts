@@ -1,3 +1,4 @@
+import { findLatestLedEpoch } from '../../cluster/state/narration/current-state.js';
 import type { Detail } from '../../figure/parts/details.js';
 import {
   countTowardsQuorum,
@@ -78,8 +79,6 @@ function describeLease(
   const text = labelsText.value;
   if (leases.heldUntilMs <= clusterMs)
     return leases.grantedUntilMs > clusterMs ? { text: text.grantedLease } : undefined;
-  const isReplaced = state.narration.events.some(
-    (event) => event.kind === 'elected' && event.epoch > observation.epoch,
-  );
+  const isReplaced = findLatestLedEpoch(state.narration) > observation.epoch;
   return { text: text.holdsLease, tone: isReplaced ? 'fault' : 'plain', isBold: true };
 }

@@ -33,8 +33,8 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committedInARow: (count) => `${formatNumber(count)}건 연속 선택되었습니다.`,
     overwrittenWhy: '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
-    appended: (leader, command, missing) =>
-      `${appendKoreanParticle(leader ?? '내 노드', '이/가')} ${appendKoreanParticle(`“${command}”`, '을/를')} 제안했고, 수락이 ${missing}개 더 필요합니다.`,
+    appended: (leader, missing) =>
+      `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 수락을 ${missing}개 더 받아야 합니다.`,
     pauseAtCommit: '명령이 선택될 때',
   },
   electedWhy: (_, epoch) =>

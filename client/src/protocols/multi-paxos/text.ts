@@ -36,8 +36,8 @@ export const multiPaxosText = defineText('multiPaxos', {
     committedInARow: (count) => `${formatCount(count, 'command')} chosen in a row.`,
     overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
     ownCommitted: (command) => `Your “${command}” is chosen.`,
-    appended: (leader, command, missing) =>
-      `${leader ?? 'Your node'} has proposed “${command}”, and needs ${formatCount(missing, 'more acceptor')} to accept it.`,
+    appended: (leader, missing) =>
+      `${leader ?? 'Your node'} needs ${formatCount(missing, 'more acceptor')} to accept it.`,
     pauseAtCommit: 'a command is chosen',
   },
   electedWhy: (_: string, epoch: number) =>

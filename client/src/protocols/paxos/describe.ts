@@ -44,6 +44,9 @@ function describeHeadline(run: NarratedRun, headline: PaxosHeadline): ExplainedS
         why: text.acceptedWhy,
       };
     case 'chosen':
-      return { text: events.chosen(quoteUserText(headline.value)), why: text.chosenWhy(headline.votes, of) };
+      return {
+        text: events.chosen(name(headline.by), quoteUserText(headline.value)),
+        why: text.chosenWhy(headline.votes, of),
+      };
   }
 }

@@ -1,3 +1,4 @@
+import { findSentContent } from '../../cluster/state/view-state/log-entries.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import {
@@ -38,7 +39,8 @@ export const paxosFigure: ProtocolFigure = {
       default:
         return {
           label: `${kind} ${epoch}`,
-          value: findProposedValue(run, Number(summary['accepted'] ?? epoch)),
+          value:
+            findSentContent(message)?.text ?? findProposedValue(run, Number(summary['accepted'] ?? epoch)),
         };
     }
   },

@@ -26,7 +26,14 @@ export function reportSentMessages(run: NarratedRun, behaviour: Behaviour): Repo
       event.entry.epoch === epoch &&
       commands.some((each) => isSameRequest(each, event.entry)),
   );
-  const text = describeMessages(run, behaviour, proposal, commit !== undefined);
+  // A replica counts its own votes even if it withholds them, so it can commit alone.
+  const isCommitted =
+    commit !== undefined &&
+    [...members].some(
+      ([id, { observation }]) =>
+        id !== behaviour.node && (observation?.slots?.executed ?? 0) >= proposal.sequence,
+    );
+  const text = describeMessages(run, behaviour, proposal, isCommitted);
   if (text === null) return null;
   const isInView = [...members.values()].every((member) => member.epoch <= epoch);
   // This report takes the place of those about the same sequence number, which could hide it within milliseconds.
@@ -35,8 +42,7 @@ export function reportSentMessages(run: NarratedRun, behaviour: Behaviour): Repo
   );
   return {
     text,
-    why:
-      commit === undefined ? '' : behaviourText.value.tolerated(run.quorum.needed, run.quorum.voters.length),
+    why: isCommitted ? behaviourText.value.tolerated(run.quorum.needed, run.quorum.voters.length) : '',
     seenMs: Math.max(commit?.seenMs ?? seenMs, ...rivals.map((each) => each.seenMs)),
     isOngoing: commit === undefined && isInView,
   };
@@ -62,7 +68,8 @@ function describeMessages(
         (each.end === 'waiting' || each.end === 'in-transit') &&
         findProposal(proposals, getDigest(each)) === undefined,
     );
-    if (isProposal && isArriving) return text.sending(who, proposal.sequence);
+    if (isProposal && isArriving && strategy !== 'corrupt-digest')
+      return text.sending(who, proposal.sequence);
     const recipients = new Map<string, Set<NodeId>>();
     for (const message of messages) {
       const sent = describeDigest(proposals, getDigest(message));

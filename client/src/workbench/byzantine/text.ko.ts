@@ -97,6 +97,8 @@ export const behaviour: typeof behaviourText.value = {
   submitTwo: '서로 다른 명령 두 개를 보내 보세요.',
   needsPrimary: (who, primary) =>
     `${subject(who)} 공모를 골랐습니다. 프라이머리 ${primary}도 골라야 효과가 있습니다.`,
+  needsLeader: (who, leader) =>
+    `${subject(who)} 모순된 엔트리를 보내려면 리더여야 합니다. ${appendKoreanParticle(leader ?? '내 노드', '을/를')} 다운시켜 보세요.`,
   needsColluders: (who, missing) =>
     `${subject(who)} 공모를 골랐습니다. 노드 ${missing}개가 더 골라야 효과가 있습니다.`,
   ended: (who) => `${subject(who)} 다시 프로토콜을 따릅니다.`,
@@ -104,6 +106,12 @@ export const behaviour: typeof behaviourText.value = {
     `${subject(who)} 순번 ${formatNumber(sequence)}에 서로 다른 제안을 보내고 있습니다.`,
   proposed: (who, parts, sequence) =>
     `${subject(who)} 순번 ${formatNumber(sequence)}에서 ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
+  sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
+  entry: (kind) => `${kind} 엔트리`,
+  overstated: (who, claimed, stored) =>
+    `${subject(who)} 엔트리를 ${formatNumber(stored)}개만 가지고도 ${formatNumber(claimed)}번까지 저장했다고 응답했습니다.`,
+  unchecked: (who, value) => `${subject(who)} ${value}에 대한 메시지를 검사 없이 승인합니다.`,
+  impersonates: (who) => `${subject(who)} 브로드캐스트를 다른 노드의 이름으로도 보냅니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,
   forged: (who, value) =>
     `${subject(who)} 다른 노드를 사칭해 ${appendKoreanParticle(value, '을/를')} 보냈지만, 서명이 틀려 거부되었습니다.`,

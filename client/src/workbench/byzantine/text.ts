@@ -141,6 +141,8 @@ export const behaviourText = defineText('behaviour', {
   submitTwo: 'Submit two different commands to see it.',
   needsPrimary: (who: Who, primary: string) =>
     `${who ?? 'You'} chose Collude, which works only if the primary, ${primary}, does too.`,
+  needsLeader: (who: Who, leader: Who) =>
+    `${who ?? 'You'} can send conflicting entries only as the leader. Crash ${leader ?? 'your node'} to start an election.`,
   needsColluders: (who: Who, missing: number) =>
     `${who ?? 'You'} chose Collude, which needs ${formatCount(missing, 'more node')} to do the same.`,
   ended: (who: Who) => `${who ?? 'Your node'} follows the protocol again.`,
@@ -148,6 +150,13 @@ export const behaviourText = defineText('behaviour', {
     `${who ?? 'Your node'} is sending conflicting proposals as number ${formatNumber(sequence)}.`,
   proposed: (who: Who, parts: SentValues, sequence: number) =>
     `${who ?? 'You'} sent ${listSent(parts, ', and ')}, ${parts.length === 2 ? 'both ' : ''}as number ${formatNumber(sequence)}.`,
+  sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
+  entry: (kind: string) => `a ${kind} entry`,
+  overstated: (who: Who, claimed: number, stored: number) =>
+    `${who ?? 'Your node'} acknowledged entry ${formatNumber(claimed)}, but has only ${formatCount(stored, 'entry', 'entries')}.`,
+  unchecked: (who: Who, value: string) =>
+    `${who ?? 'Your node'} acknowledges any message about ${value} without checking it.`,
+  impersonates: (who: Who) => `${who ?? 'Your node'} also sends each broadcast in the other nodes’ names.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,
   forged: (who: Who, value: string) =>
     `${who ?? 'You'} sent ${value} in other nodes’ names, but the forged signatures were rejected.`,

@@ -1,6 +1,6 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { headlineDisplayDurationMs, isProgressEvent } from '../../cluster/state/narration/current-state.js';
-import type { Report } from '../../protocols/protocol-view.js';
+import type { ExplainedSentence, Report } from '../../protocols/protocol-view.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { features, type HeadlineText } from '../feature.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
@@ -25,7 +25,7 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
     if (replacement !== null) return replacement;
   }
   const violation = describeViolation(stores);
-  if (violation !== null) return { ...violation, isViolation: true };
+  if (violation !== null) return { ...withCause(stores, violation), isViolation: true };
   if (!isRunActive(cluster) && viewStore.now.value.run !== null && viewStore.past.shown.value === null)
     return narrationText.value.stopped;
   return chooseReport(listReports(stores), viewStore.localNowMs()) ?? reportMissingTraces(stores);
@@ -37,6 +37,13 @@ function reportMissingTraces({ cluster, connection, viewStore }: Stores): Headli
     (node) => !viewStore.now.value.nodes.get(node)?.observation,
   );
   return isLive && isMissing ? narrationText.value.connecting : null;
+}
+
+/** Adds what a Byzantine node has sent, which the violation would otherwise hide as soon as it arrives. */
+function withCause(stores: Stores, violation: ExplainedSentence): ExplainedSentence {
+  const cause = listReports(stores).find(({ explainsViolation }) => explainsViolation);
+  if (cause === undefined) return violation;
+  return { text: narrationText.value.violatedAfter(cause.text), why: `${violation.text} ${cause.why}` };
 }
 
 /**

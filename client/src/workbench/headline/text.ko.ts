@@ -48,6 +48,7 @@ export const narration: typeof narrationText.value = {
     linksWhy: '직접 통신하지 못하는 노드들이 있지만 고립된 노드는 없습니다.',
   },
   noQuorum: (needed) => `정족수 미달: 어느 파티션도 동작 중인 노드가 ${needed}개에 못 미칩니다.`,
+  violatedAfter: (cause) => `안전성 위반. ${cause}`,
   silentWhy: '다른 노드는 다운된 노드와 느린 노드를 구별할 수 없습니다.',
   leaderInMinorityWhy: (needed, of) =>
     `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,

@@ -56,6 +56,7 @@ export const narrationText = defineText('narration', {
     linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
   },
   noQuorum: (needed: number) => `No quorum: no side of the partition has ${needed} running nodes.`,
+  violatedAfter: (cause: string) => `Safety violated. ${cause}`,
   silentWhy: 'The other nodes cannot tell a crashed node from a slow one.',
   leaderInMinorityWhy: (needed: number, of: number) =>
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,

@@ -20,6 +20,7 @@ export type PictureSource = DrawnRun & {
   readonly members: readonly Member[];
   readonly faults: readonly ActiveFault[];
   readonly isAgreementViolated: boolean;
+  isKnownByzantine(node: string): boolean;
   /** Returns the value that a node is submitting. Only its own page knows it before a leader has logged it. */
   findPendingValue(node: string): string | undefined;
 };
@@ -79,7 +80,8 @@ function describeRole(
 function hasDiverged({ node }: Member, { members, isAgreementViolated }: PictureSource): boolean {
   if (!isAgreementViolated || node?.digest == null) return false;
   const peers = members.filter(
-    (each) => each.node?.observation?.appliedIndex === node.observation?.appliedIndex,
+    (each) =>
+      each.node?.digest != null && each.node.observation?.appliedIndex === node.observation?.appliedIndex,
   );
   return 2 * peers.filter((each) => each.node?.digest === node.digest).length <= peers.length;
 }

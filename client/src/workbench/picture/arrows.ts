@@ -36,9 +36,9 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
   const text =
     truncate(label, maxWidths.label) + (value === undefined ? '' : `, ${truncate(value, maxWidths.value)}`);
   // The class is meant to find a secretly Byzantine node itself.
-  const isExposed = source.members.some(
-    (each) => each.id === from && (each.byzantineStrategies !== null || each.pastStrategies.length > 0),
-  );
+  const isExposed =
+    source.isKnownByzantine(from) ||
+    source.members.some((each) => each.id === from && each.byzantineStrategies !== null);
   const faulty = reason === 'forged' ? pictureText.value.forged(text) : fault && `${text}, ${fault}`;
   const warning = isExposed ? faulty : undefined;
   return {

@@ -1,14 +1,24 @@
 // @module-tag seeded
+
 import { signal } from '@preact/signals';
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { createCustomProtocol } from '@quorate/shared/programs';
 import { listSeeds } from '@quorate/shared/testing/seeds';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
 import { RandomRun } from '../../../testing/dev/random-run.js';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { getProtocolKind } from '../../cluster/cluster.js';
+import { findFalseLabels } from '../../../testing/narration/check-picture.js';
+import { findFalseSentence } from '../../../testing/narration/check-sentence.js';
+import { RealCluster } from '../../../testing/narration/real-cluster.js';
+import { loadAssignments } from '../../room/monitor/assignment-check.js';
 import { languageCodes, overrideLanguage } from '../../ui/text/language.js';
+import { byzantine } from '../byzantine/feature.js';
+import { features } from '../feature.js';
+import { chooseHeadline } from '../headline/choose-headline.js';
 import { reducers } from '../reducers.js';
-import { getRunProtocolText } from '../run-protocol.js';
+import { dismissViolation } from '../safety/describe-violation.js';
 import { createStores, type Stores } from '../stores/index.js';
 import { getPicture } from './use-picture.js';
 
@@ -36,50 +46,66 @@ const screens = {
 } as const;
 
 const cases = [
-  ...['raft', 'pbft', 'zab', 'multi-paxos', 'paxos'].flatMap((protocol) =>
+  ...[...listProtocolNames('log'), ...listProtocolNames('decision')].flatMap((protocol) =>
     [3, 4, 5, 9].map((size) => [protocol, size] as const),
   ),
-  ...['gossip', 'reliable', 'best-effort'].map((protocol) => [protocol, 4] as const),
+  ...[...listProtocolNames('broadcast'), 'custom'].map((protocol) => [protocol, 4] as const),
   ['gossip', 30] as const,
 ];
 
+const regressionSeeds: Record<string, readonly number[]> = { 'zab 5': [21], 'pbft 3': [21], 'pbft 4': [21] };
+
 test.each(cases)(
-  '%s with %i nodes: nothing is covered, and the labels match the nodes',
+  '%s with %i nodes: nothing is covered, and everything shown is true',
   async (protocol, size) => {
-    for (const seed of listSeeds([1], 5)) {
-      const run = await RandomRun.start(protocol, size, seed + size);
+    features.value = [byzantine];
+    for (const seed of listSeeds([1, ...(regressionSeeds[`${protocol} ${size}`] ?? [])], 5)) {
+      const run = await RandomRun.start(
+        protocol,
+        size,
+        seed + size,
+        protocol === 'custom' ? await loadProgram(size) : undefined,
+      );
       const stores = createStores({ cluster: run.cluster, room: null, connection: null }, signal(reducers));
+      const real = new RealCluster(run, (node) => stores.roster.nameOf(node));
+      run.submitOwn = (value) => stores.commands.sendMessage(value);
       for (let step = 0; step < (size > 5 ? 8 : 20); step += 1) {
+        await overrideLanguage('en');
         await run.step();
         await drawFrames();
+        real.read();
+        const falsehoods = [
+          ...findFalseLabels(getPicture(stores), real),
+          ...(await checkHeadlines(stores, real)),
+        ];
         await overrideLanguage(languageCodes[step % languageCodes.length] ?? 'en');
-        const picture = getPicture(stores);
-        const [nodes, logs] = [picture.drawNodes().panel, picture.drawLogs()];
-        for (const [screen, sizes] of Object.entries(screens))
-          expect(
-            [...findCoveredShapes(nodes, sizes[0]), ...findCoveredShapes(logs, sizes[1])],
-            `seed ${seed}, step ${step}, ${screen}`,
-          ).toEqual([]);
-        expectTrueLabels(run, stores);
+        expect([...falsehoods, ...findCovered(stores)], `seed ${seed}, step ${step}`).toEqual([]);
       }
     }
   },
 );
 
-function expectTrueLabels({ cluster }: RandomRun, stores: Stores): void {
-  const { roles, wording } = getRunProtocolText(cluster);
-  const { actors, rows } = getPicture(stores);
-  for (const [i, actor] of actors.entries()) {
-    const isUp = cluster.run?.history.cluster.node(actor.id).up;
-    expect(actor.isCrashed === true).toBe(!isUp);
-    const real = cluster.readStatus().nodes[actor.id]?.observation;
-    if (!isUp || real === undefined || getProtocolKind(cluster) !== 'log') continue;
-    expect(actor.role?.text).toContain(roles[real.role]);
-    if (!actor.isByzantine) expect(actor.role?.text).toContain(wording.epochLabel(real.epoch));
-    expect(actor.isLeader).toBe(real.leader === actor.id);
-    const committed = real.slots?.executed ?? real.commitIndex;
-    for (let index = 1; index <= committed; index += 1)
-      expect(rows[i]?.getCell(index).isCommitted).toBe(true);
-    expect(rows[i]?.getCell(committed + 1).isCommitted).not.toBe(true);
-  }
+async function loadProgram(size: number) {
+  const [engine] = await Promise.all([loadEngine(), loadAssignments()]);
+  const instances = await Promise.all(Array.from({ length: size }, () => engine.instantiate()));
+  return { assignment: 'raft', protocol: createCustomProtocol('raft', readExample('raft.ts'), instances) };
+}
+
+/** Checks the paused cluster's headline, and then the one that a violation or the pause may hide. */
+async function checkHeadlines(stores: Stores, real: RealCluster): Promise<readonly string[]> {
+  const check = () => findFalseSentence(chooseHeadline(stores)?.text ?? '', real);
+  const whilePaused = check();
+  dismissViolation(stores);
+  await real.cluster.control.resume();
+  return [...whilePaused, ...check()];
+}
+
+function findCovered(stores: Stores): readonly string[] {
+  const picture = getPicture(stores);
+  const [nodes, logs] = [picture.drawNodes().panel, picture.drawLogs()];
+  return Object.entries(screens).flatMap(([screen, sizes]) =>
+    [...findCoveredShapes(nodes, sizes[0]), ...findCoveredShapes(logs, sizes[1])].map(
+      (problem) => `${screen}: ${problem}`,
+    ),
+  );
 }

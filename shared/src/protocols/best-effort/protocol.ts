@@ -16,6 +16,7 @@ export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMess
   senderOf: () => 'participant',
   mutator: { ...bestEffortManifest.mutator, ...bestEffortMutator },
   describe: describeMessage,
+  valueIn: (message) => (message.type === 'broadcast' ? message.payload : undefined),
   faultModel: {
     ...bestEffortManifest.faultModel,
     sampleOptions,

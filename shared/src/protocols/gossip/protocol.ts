@@ -18,6 +18,10 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
   senderOf: () => 'participant',
   mutator: { ...gossipManifest.mutator, ...gossipMutator },
   describe: describeMessage,
+  valueIn: (message) => {
+    if (message.type === 'repair') return message.messages.at(-1)?.message.payload;
+    return message.type === 'gossip' ? message.message.payload : undefined;
+  },
   faultModel: {
     ...gossipManifest.faultModel,
     sampleOptions,

@@ -8,7 +8,7 @@ import {
 import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
 import { describeMultiPaxosMessage } from './describe.js';
 import { manifest } from './manifest.js';
-import { type MultiPaxosMessage, parseMessage, type SlotProposal } from './messages.js';
+import { type MultiPaxosMessage, type Proposal, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
 import { type MultiPaxosOptions, sampleMultiPaxosOptions } from './options.js';
 import { isSlotStorageKey, type MultiPaxosState } from './state.js';
@@ -42,10 +42,15 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
   describe: describeMultiPaxosMessage,
   entryIn: (write) => {
+    if (write.kind === 'append') {
+      const { ballot, value } = write.value as Proposal;
+      return { index: write.index, epoch: ballot, command: value ?? 'no-op' };
+    }
     if (write.kind !== 'set' || !isSlotStorageKey(write.key)) return null;
     const { slot: index, ballot: epoch, value: command } = write.value as SlotProposal;
     return { index, epoch, command: command ?? 'no-op' };
   },
+  valueIn: (message) => (message.type === 'accept' ? (message.values.at(-1) ?? 'no-op') : undefined),
   faultModel: {
     clocks: getLeaseClockAssumptions,
     links: ({ electionTimeoutMinMs, heartbeatMs }) => ({

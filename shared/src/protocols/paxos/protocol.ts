@@ -27,6 +27,7 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   senderOf: ({ type }) => senders[type],
   mutator: { ...manifest.mutator, ...paxosByzantineMutator },
   describe: describePaxosMessage,
+  valueIn: (message) => ('value' in message ? message.value.payload : undefined),
   faultModel: {
     ...manifest.faultModel,
     sampleOptions: samplePaxosOptions,

@@ -1,5 +1,5 @@
 import type { AcceptedCommandBatch, DiskOp, MessageDisplayInfo } from '../../core/index.js';
-import { nullRequestDigest } from './digests.js';
+import { computeBatchDigest, nullRequestDigest } from './digests.js';
 import type { Batch, PbftMessage, ProposalBody, SignedPrePrepare } from './messages.js';
 
 /** Number of hex digits of a digest that the UI displays. */
@@ -84,18 +84,25 @@ function shortDigest(digest: string): string {
  * Returns the batches that a replica has newly accepted, by inspecting its disk writes. A batch that is
  * accepted again in a later view is not returned a second time.
  */
-export function extractProposalsFromDiskWrites(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[] {
+export function extractProposalsFromDiskWrites(
+  writes: readonly DiskOp[],
+  isRecovered = false,
+): readonly AcceptedCommandBatch[] {
   const values = writes.flatMap((write) => (write.kind === 'set' ? [write] : []));
-  const batches = new Map<number, Batch>();
+  const batches = new Map<number, readonly Batch[]>();
   for (const { key, value } of values) {
     if (!key.startsWith('batch-')) continue;
     const { sequence, batch } = value as { readonly sequence: number; readonly batch: Batch };
-    batches.set(sequence, batch);
+    batches.set(sequence, [batch, ...(batches.get(sequence) ?? [])]);
   }
   return values.flatMap(({ key, value }) => {
     if (!key.startsWith('accepted/')) return [];
     const { view: epoch, sequence, digest } = (value as SignedPrePrepare).body;
-    const batch = digest === nullRequestDigest ? [] : batches.get(sequence);
+    // A recovered disk can also hold the batches of earlier views.
+    const batch =
+      digest === nullRequestDigest
+        ? []
+        : batches.get(sequence)?.find((each) => !isRecovered || computeBatchDigest(each) === digest);
     if (batch === undefined) return [];
     const commands = batch.flatMap(({ body }) => body.operations);
     return [{ sequence, epoch, digest: digest.slice(0, shortDigestLength), commands }];

@@ -1,4 +1,4 @@
-import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import type { PermittedSenderTable, Protocol, WrittenEntry } from '../../core/index.js';
 import {
   type ClientState,
   isForwardedRequest,
@@ -52,12 +52,11 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const entry = write.value as LogEntry;
-    const kind = entry.kind === 'noop' ? 'no-op' : 'configuration';
-    return {
-      index: write.index,
-      epoch: entry.term,
-      command: entry.kind === 'command' ? entry.command : kind,
-    };
+    return { index: write.index, epoch: entry.term, command: getContent(entry) };
+  },
+  valueIn: (message) => {
+    const last = message.type === 'appendEntries' ? message.entries.at(-1) : undefined;
+    return last && getContent(last);
   },
   faultModel: {
     clocks: getLeaseClockAssumptions,
@@ -86,3 +85,8 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };
+
+function getContent(entry: LogEntry): WrittenEntry['command'] {
+  if (entry.kind === 'command') return entry.command;
+  return entry.kind === 'noop' ? 'no-op' : 'configuration';
+}

@@ -51,6 +51,7 @@ export const reliableBroadcastProtocol: Protocol<
   mutator: { ...reliableBroadcastManifest.mutator, ...reliableMutator },
   describe: (message) =>
     isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
+  valueIn: (message) => ('messages' in message ? message.messages.at(-1)?.payload : undefined),
   faultModel: {
     ...reliableBroadcastManifest.faultModel,
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest

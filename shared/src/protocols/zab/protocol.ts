@@ -60,6 +60,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     const { zxid, command } = write.value as Transaction;
     return { index: write.index, epoch: zxid.epoch, command };
   },
+  valueIn: (message) => (message.type === 'propose' ? message.transactions.at(-1)?.command : undefined),
   faultModel: {
     links: ({ tickMs, syncLimit }) => ({
       roundTripMs: (tickMs * syncLimit) / 2,

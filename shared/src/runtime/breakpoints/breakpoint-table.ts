@@ -123,13 +123,13 @@ export class BreakpointTable {
   }
 
   private withhold(outgoing: OutgoingMessage, matches: readonly BreakpointWithId[]): void {
-    const { node, spec, tracer } = this.run;
+    const { node, tracer } = this.run;
     this.heldMessages.push(outgoing);
     if (!node.tracing) return;
     tracer.trace(serverInstanceName, {
       type: 'held',
       to: outgoing.to,
-      info: spec.protocol.describe(outgoing.message),
+      info: tracer.describeOutgoing(outgoing.message),
       untilResume: matches.every(({ breakpoint }) => breakpoint.action === 'pause'),
     });
   }

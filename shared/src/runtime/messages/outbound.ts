@@ -17,6 +17,7 @@ import {
 import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
 import type { RunServices } from '../run-services.js';
+import { isUnbatched } from '../run-spec.js';
 import { formatMessageId } from './message-id.js';
 import { Outbox } from './outbox.js';
 
@@ -36,12 +37,7 @@ export class OutboundPipeline {
   constructor(run: RunServices, isHeld: (chosen: ChosenMessage) => boolean) {
     this.run = run;
     this.isHeld = isHeld;
-    const { options } = run.spec;
-    this.isUnbatched =
-      typeof options === 'object' &&
-      options !== null &&
-      'oneEntryPerCommand' in options &&
-      options.oneEntryPerCommand === true;
+    this.isUnbatched = isUnbatched(run.spec);
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
@@ -170,7 +166,7 @@ export class OutboundPipeline {
     if (target === clientInstanceName) node.quotas?.chargeReply(to, bytes.length);
     const id = formatMessageId(self, frame);
     if (node.tracing) {
-      const info = spec.protocol.describe(message);
+      const info = tracer.describeOutgoing(message);
       tracer.trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
     }
     const { copies, hits, lostTo } = links.applyOnSend(to);

@@ -1,5 +1,5 @@
 import { evictOldest, truncateText, type WrittenEntry } from '../../core/index.js';
-import { decodeLogCommand, describeEntry } from '../../store/index.js';
+import { decodeLogCommand, describeEntry, formatLogEntryText } from '../../store/index.js';
 import {
   type InternalLogEntryKind,
   maxCommandTextLength,
@@ -50,7 +50,8 @@ export class CommandReporter {
       return [[index, epoch, author, truncateText(text, maxCommandTextLength), request] as const];
     });
     const internal = fresh.flatMap((entry) => {
-      const kind = getInternalKind(entry);
+      if (entries.some(([index, epoch]) => index === entry.index && epoch === entry.epoch)) return [];
+      const kind = getInternalKind(entry.command);
       return kind === null ? [] : [[entry.index, entry.epoch, kind] as const];
     });
     if (internal.length > 0) return { type: 'entryText', entries, internal };
@@ -65,7 +66,10 @@ export class CommandReporter {
   }
 }
 
-function getInternalKind({ command }: WrittenEntry): InternalLogEntryKind | null {
+/** Returns the kind of an entry without a user's command, or null if the trace does not name it. */
+export function getInternalKind(command: WrittenEntry['command']): InternalLogEntryKind | null {
   if (typeof command === 'string') return command;
-  return decodeLogCommand(command)?.kind === 'openSession' ? 'session' : null;
+  const kind = decodeLogCommand(command)?.kind;
+  if (kind === undefined || (kind === 'command' && formatLogEntryText(command) === null)) return 'corrupt';
+  return kind === 'openSession' ? 'session' : null;
 }

@@ -1,21 +1,32 @@
 import {
   type DeliveredBroadcast,
+  type DiskContents,
   type DiskOp,
   type Effect,
   type InstanceName,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
+  type MessageDisplayInfo,
   type NodeId,
   serverInstanceName,
+  truncateText,
   type WrittenEntry,
 } from '../../core/index.js';
-import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
+import { describeEntry } from '../../store/index.js';
+import {
+  type MessageLossReason,
+  maxCommandTextLength,
+  maxLogEntriesPerEvent,
+  maxPayloadPreviewLength,
+  type TraceEventBody,
+} from '../../trace/index.js';
+import { formatPayloadPreview } from '../../wire/index.js';
 import type { AppliedFault } from '../links/faulty-links.js';
 import { formatMessageId } from '../messages/message-id.js';
 import type { NodeServices } from '../node-services.js';
 import type { ProcessLoop } from '../process-loop.js';
-import type { RunSpec } from '../run-spec.js';
-import { CommandReporter } from './command-reporter.js';
+import { isUnbatched, type RunSpec } from '../run-spec.js';
+import { CommandReporter, getInternalKind } from './command-reporter.js';
 import { toDeliveryEvent } from './delivery-event.js';
 import { ProposalReporter } from './proposal-reporter.js';
 import { RecentCommands } from './recent-commands.js';
@@ -65,8 +76,42 @@ export class RunTracer {
     const { protocol } = this.spec;
     if (loop.name !== serverInstanceName) return;
     this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
-    if (protocol.entryIn !== undefined && loop.leadershipStatus().leader === this.node.self)
+    if (protocol.entryIn === undefined) return;
+    // A follower's copy can differ from a Byzantine leader's. Runs that batch commands for throughput do not trace it.
+    const tracesCopies = isUnbatched(this.spec) && this.spec.voters.includes(this.node.self);
+    if (tracesCopies || loop.leadershipStatus().leader === this.node.self)
       this.commandReporter.add(ops.flatMap((op) => protocol.entryIn?.(op) ?? []));
+  }
+
+  /** Buffers the newest commands on a restarted server's disk, because the trace that first named them may be gone. */
+  reportDisk({ values, log }: DiskContents): void {
+    const { protocol } = this.spec;
+    const ops = [
+      ...Object.entries(values).map(([key, value]): DiskOp => ({ kind: 'set', key, value })),
+      ...log.slice(-maxLogEntriesPerEvent).map((entry): DiskOp => ({ kind: 'append', ...entry })),
+    ];
+    const entries = new Map(
+      ops.flatMap((op) => protocol.entryIn?.(op) ?? []).map((each) => [each.index, each]),
+    );
+    this.commandReporter.add(
+      [...entries.values()].sort((a, b) => a.index - b.index).slice(-maxLogEntriesPerEvent),
+    );
+    this.proposalReporter.add(
+      protocol.proposalsIn?.(ops, true).toSorted((a, b) => a.sequence - b.sequence) ?? [],
+    );
+  }
+
+  /** Summarises an outgoing message. It adds the `value` that the message carries, or the kind of its `entry`. */
+  describeOutgoing(message: unknown): MessageDisplayInfo {
+    const { protocol } = this.spec;
+    const [info, isLog] = [protocol.describe(message), protocol.kind === 'log'];
+    const content = isLog && !isUnbatched(this.spec) ? undefined : protocol.valueIn?.(message);
+    if (content === undefined) return info;
+    const fields =
+      isLog || typeof content === 'string'
+        ? summarizeEntry(content)
+        : { value: formatPayloadPreview(content, maxPayloadPreviewLength) };
+    return { ...info, summary: { ...info.summary, ...fields } };
   }
 
   /** Buffers the commands of entries that a process has applied. */
@@ -105,4 +150,11 @@ export class RunTracer {
 
 function isCommand(entry: CommittedEntry): entry is CommittedEntry & WrittenEntry {
   return entry.command !== null;
+}
+
+function summarizeEntry(content: WrittenEntry['command']): MessageDisplayInfo['summary'] {
+  const command = typeof content === 'string' ? null : describeEntry(content);
+  if (command !== null) return { value: truncateText(command.text, maxCommandTextLength) };
+  const entry = getInternalKind(content);
+  return entry === null ? {} : { entry };
 }

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { Epoch, NodeId } from '@quorate/shared/core';
 import type { NodeInfo } from '../../../api/types.js';
 import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { hasLogEntry } from './command-entry.js';
@@ -36,10 +36,36 @@ export function isSilentOutage(
   return tab?.vanished === true || member?.isReturning === true;
 }
 
-/** Returns the running nodes that consider themselves leader, newest epoch first. */
+/**
+ * Returns whether a node is alone in an epoch, while several others report earlier ones. It cannot have been elected
+ * then, because a quorum enters an epoch before it has a leader.
+ */
+function isAloneInEpoch(members: Narration['members'], node: NodeId, epoch: Epoch): boolean {
+  let behind = 0;
+  for (const [other, member] of members) {
+    if (other === node) continue;
+    if (member.epoch >= epoch) return false;
+    behind += 1;
+  }
+  return behind > 1;
+}
+
+/** Returns the highest epoch that is known to have had a leader, even if that leader is down now. */
+export function findLatestLedEpoch({ events, members }: Narration): Epoch {
+  const claims = [
+    ...events.filter((event) => event.kind === 'elected' || event.kind === 'proposes'),
+    ...[...members].flatMap(([node, { hasLeaderRole, epoch }]) => (hasLeaderRole ? { node, epoch } : [])),
+  ];
+  return Math.max(0, ...claims.map(({ node, epoch }) => (isAloneInEpoch(members, node, epoch) ? 0 : epoch)));
+}
+
+/** Returns the running nodes that consider themselves leader, newest epoch first. One that is alone in its epoch is last. */
 export function findLeaders({ members }: Narration): readonly NodeId[] {
-  const leading = [...members].filter(([, member]) => isActingAsLeader(member));
-  return leading.sort(([, a], [, b]) => b.epoch - a.epoch).map(([node]) => node);
+  return [...members]
+    .filter(([, member]) => isActingAsLeader(member))
+    .map(([node, { epoch }]) => ({ node, rank: isAloneInEpoch(members, node, epoch) ? -1 : epoch }))
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ node }) => node);
 }
 
 /**

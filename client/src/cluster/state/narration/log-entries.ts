@@ -43,7 +43,9 @@ export function applyWrittenEntries(
     // uncommitted. A committed entry may also be proposed again.
     if (committed !== undefined && (committed.epoch === epoch || isSameRequest(committed, entry))) continue;
     const place = `${index}/${epoch}`;
-    const retry = next.uncommitted.has(place) ? null : findRetry(rules, next, entry, when);
+    // Followers report their copies of an entry too.
+    if (next.uncommitted.has(place)) continue;
+    const retry = findRetry(rules, next, entry, when);
     const uncommitted = new Map(next.uncommitted).set(place, entry);
     evictOldest(uncommitted, maxUncommitted);
     next = withTimelineEvent({ ...next, uncommitted }, retry);

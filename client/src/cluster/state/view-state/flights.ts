@@ -56,7 +56,7 @@ export class InFlightMessageTracker {
     if (this.#hasEnded(id)) return;
     const known = this.#flights.get(id);
     if (known !== undefined) {
-      this.#flights.set(id, { ...known, sentMs: Math.min(atMs, known.sentMs) });
+      this.#flights.set(id, { ...known, info, sentMs: Math.min(atMs, known.sentMs) });
       return;
     }
     this.#flights.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });

@@ -1,8 +1,11 @@
 import { type Epoch, evictOldest, getEpochAtIndex, type Index, type Observation } from '@quorate/shared/core';
-import type { NodeView } from './state.js';
+import { internalEntryKinds, type TraceEvent } from '@quorate/shared/trace';
+import { summarizeCommand } from '../narration/command-entry.js';
+import type { EntryContent, NodeView, TrackedMessage } from './state.js';
 
 /** Maximum number of overwritten entries to remember for one node. */
 const maxOverwritten = 16;
+const maxEntries = 64;
 
 /** Returns the highest index at which a node has a log entry or an accepted value. */
 export function getLogLength({ lastIndex, accepted }: Observation): Index {
@@ -32,4 +35,25 @@ export function trackOverwrites(
   const next = new Map([...(overwritten ?? []), ...lost]);
   evictOldest(next, maxOverwritten);
   return next;
+}
+
+/** Returns a node's entries after it has reported more of them. */
+export function trackEntries(
+  node: NodeView,
+  { entries, internal = [] }: Extract<TraceEvent, { readonly type: 'entryText' }>,
+): ReadonlyMap<string, EntryContent> {
+  const next = new Map(node.entries);
+  for (const [index, epoch, author, command, request] of entries)
+    next.set(`${index}/${epoch}`, { text: summarizeCommand(command), request: `${author} ${request}` });
+  for (const [index, epoch, kind] of internal) next.set(`${index}/${epoch}`, { kind });
+  evictOldest(next, maxEntries);
+  return next;
+}
+
+/** Returns what a message carries, or undefined if its sender has not reported that. */
+export function findSentContent({ info }: TrackedMessage): EntryContent | undefined {
+  const { value, entry } = info.summary;
+  if (typeof value === 'string') return { text: summarizeCommand(value) };
+  const kind = internalEntryKinds.find((each) => each === entry);
+  return kind && { kind };
 }

@@ -22,7 +22,7 @@ import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
 import { endLeases, noLeases, updateLeases } from './leases.js';
-import { trackOverwrites } from './log-entries.js';
+import { trackEntries, trackOverwrites } from './log-entries.js';
 import { recordBroadcastCopy } from './spread-stats.js';
 import { emptyViewState, type NodeView, type ViewState } from './state.js';
 import { alignPausedTimers, convertTimers } from './timers.js';
@@ -241,11 +241,20 @@ class ViewStateDraft {
       case 'delivery':
         this.#state = { ...this.#state, deliveries: addDeliveredMessage(this.#state.deliveries, event) };
         return;
+      case 'entryText':
+        this.#change(event, (node) => ({ ...node, entries: trackEntries(node, event) }));
+        return;
       case 'applied':
         this.#change(event, (node) => ({ ...node, digest: event.digest }));
         return;
       case 'started':
-        this.#change(event, (node) => ({ ...node, ...this.#startStateOf(node, event), sinceMs: atMs }));
+        this.#change(event, (node) => ({
+          ...node,
+          ...this.#startStateOf(node, event),
+          sinceMs: atMs,
+          // A restarted node rebuilds its store.
+          digest: event.incarnation > node.incarnation ? null : node.digest,
+        }));
         return;
       case 'stopped':
       case 'crashed':

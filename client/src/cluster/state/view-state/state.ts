@@ -1,5 +1,10 @@
 import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
-import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
+import type {
+  InternalLogEntryKind,
+  MessageFaultKind,
+  MessageId,
+  MessageLossReason,
+} from '@quorate/shared/trace';
 import type { Narration } from '../narration/narration-state.js';
 import { emptyNarration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
@@ -11,6 +16,14 @@ import type { TraceCounts } from './trace-counts.js';
 
 /** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
+
+/** A command or, for an entry without one, its kind. */
+export type EntryContent = {
+  readonly text?: string | undefined;
+  /** Identifies the client and its request. */
+  readonly request?: string;
+  readonly kind?: InternalLogEntryKind | undefined;
+};
 
 /** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
 export type NodeView = {
@@ -27,6 +40,8 @@ export type NodeView = {
   /** The node's own cluster time while it is paused. */
   readonly pausedAtMs?: number | undefined;
   readonly leases: LeaseDeadlines;
+  /** The entries that this node has itself reported, keyed by `index/epoch`. */
+  readonly entries?: ReadonlyMap<string, EntryContent>;
   /** The epochs of the entries that the node has most recently overwritten or truncated, by log index. */
   readonly overwritten?: ReadonlyMap<number, number> | undefined;
 };
@@ -121,17 +136,4 @@ export function emptyViewState(run: RunId | null): ViewState {
     down: new Set(),
     tallies: new Map(),
   };
-}
-
-/** Returns the highest epoch that is known to have had a leader, even if that leader is down now. */
-export function findLatestLedEpoch({ nodes, narration }: ViewState): number {
-  return Math.max(
-    0,
-    ...narration.events.flatMap((event) =>
-      event.kind === 'elected' || event.kind === 'proposes' ? event.epoch : [],
-    ),
-    ...[...nodes.values()].flatMap(({ id, observation }) =>
-      observation?.leader === id ? observation.epoch : [],
-    ),
-  );
 }

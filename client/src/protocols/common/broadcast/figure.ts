@@ -1,4 +1,5 @@
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
+import { findSentContent } from '../../../cluster/state/view-state/log-entries.js';
 import type { TrackedMessage } from '../../../cluster/state/view-state/state.js';
 import type { Detail } from '../../../figure/parts/details.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../../protocol-figure.js';
@@ -20,7 +21,7 @@ export const broadcastFigure: ProtocolFigure = {
     const { kind, entries } = message.info;
     return entries === 0
       ? describeBackground(message)
-      : { label: kind, value: findCarried(message, run)?.text };
+      : { label: kind, value: findSentContent(message)?.text ?? findCarried(message, run)?.text };
   },
   getLog({ id }, { state }) {
     const { before = 0, shown = [] } = state.deliveries.get(id) ?? {};

@@ -79,10 +79,10 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
   const { has, of, origin } = headline;
   const [by, message] = [name(origin), quoteUserText(headline.text)];
   if (headline.kind === 'delivered-by-all')
-    return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
+    return { text: text.allDelivered(by, message), why: text.allDeliveredWhy(by, of) };
   const isOngoing = true;
   if (run.wasSilent(origin) || (headline.kind === 'spreading' && !headline.isSenderDown))
-    return { text: text.spreads(message, has, of), why: own.spreadsWhy(by), isOngoing };
+    return { text: text.spreads(by, message, has, of), why: own.spreadsWhy(by), isOngoing };
   return headline.kind === 'spreading'
     ? {
         text: text.senderCrashed(by, message, has, of),
@@ -110,6 +110,8 @@ function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTim
   const known = broadcasts.get(name);
   // Ignore a message that the node already delivered in an earlier incarnation.
   if (known === undefined ? event.isRecovered : known.deliveredBy.has(node)) return narration;
+  // A Byzantine node has altered this copy.
+  if (known !== undefined && known.text !== text) return narration;
   const senderIncarnation = node === origin ? incarnation : (members.get(origin)?.incarnation ?? 0);
   const now: TrackedBroadcast = {
     origin,

@@ -4,7 +4,7 @@ import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
 import type { ConsensusText } from '../consensus.js';
-import { describeLostLeader } from '../describe-event.js';
+import { describeLostLeader, describeSubmission } from '../describe-event.js';
 import { eventText } from '../text.js';
 import type { Headline } from './headline.js';
 import { logText } from './text.js';
@@ -62,20 +62,23 @@ export function describeHeadline<Step extends string>(
       };
     case 'uncommitted': {
       const { node, entry, holders } = headline;
-      const [leader, word] = [node === run.self ? null : name(node), quoteUserText(entry.text)];
+      const leader = node === run.self ? null : name(node);
       const isOwnEpoch = run.state.narration.members.get(node)?.epoch === entry.epoch;
       const progress =
-        holders < needed
-          ? wording.appended(leader, word, needed - holders)
-          : wording.replicated(leader, word);
+        holders < needed ? wording.appended(leader, needed - holders) : wording.replicated(leader);
       return {
         // Copies alone do not commit an entry of an earlier epoch.
-        text: isOwnEpoch ? progress : wording.notCommitted(...quote(entry)),
+        text: isOwnEpoch
+          ? `${describeSubmission(run, entry)} ${progress}`
+          : wording.notCommitted(...quote(entry)),
         why: wording.notCommittedWhy(holders, of, needed),
       };
     }
     case 'voting':
-      return { text: text.voting(quoteUserText(headline.entry.text), needed - headline.votes), why: '' };
+      return {
+        text: `${describeSubmission(run, headline.entry)} ${text.voting(needed - headline.votes)}`,
+        why: '',
+      };
     case 'committed': {
       const { entry, count, holders, isRetry } = headline;
       const why = count === 1 ? wording.committedWhy(holders, of, needed) : wording.committedInARow(count);

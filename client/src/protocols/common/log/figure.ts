@@ -1,8 +1,12 @@
 import type { Epoch, Index, NodeId } from '@quorate/shared/core';
 import type { CommandLogEntry } from '../../../cluster/state/narration/command-entry.js';
 import { getCommittedEntry } from '../../../cluster/state/narration/log-entries.js';
-import { findEntryEpoch, getLogLength } from '../../../cluster/state/view-state/log-entries.js';
-import type { TrackedMessage } from '../../../cluster/state/view-state/state.js';
+import {
+  findEntryEpoch,
+  findSentContent,
+  getLogLength,
+} from '../../../cluster/state/view-state/log-entries.js';
+import type { EntryContent, TrackedMessage } from '../../../cluster/state/view-state/state.js';
 import type { LogSource } from '../../../figure/parts/cluster-logs.js';
 import type { Detail } from '../../../figure/parts/details.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
@@ -12,6 +16,9 @@ import { countTowardsQuorum, createValueCell, describeBackground, unknownValue }
 import { labelsText } from '../figure.text.js';
 
 /* The parts of a figure that Raft, Multi-Paxos and ZAB share. */
+
+/** How many of a node's own entries are searched for its latest value. */
+const maxLookBack = 16;
 
 /** Returns the command that was written at an index in an epoch. Without an epoch, returns the committed one. */
 function findCommand(
@@ -34,37 +41,55 @@ function findDelivery({ state }: DrawnRun, node: NodeId, index: Index): string |
   return state.deliveries.get(node)?.shown.findLast(({ id }) => id.endsWith(`/${index}`))?.preview;
 }
 
-function findInternalName({ state }: DrawnRun, index: Index, epoch: Epoch | undefined): string | undefined {
-  const kinds = state.narration.internalEntries.get(index);
+/** Returns a node's entry. If the node has not reported it, it is assumed to equal the other nodes' entries. */
+function findContent(run: DrawnRun, node: NodeId, index: Index, epoch: Epoch | undefined): EntryContent {
+  const own = run.state.nodes.get(node)?.entries?.get(`${index}/${epoch}`);
+  if (own !== undefined) return own;
+  const kinds = run.state.narration.internalEntries.get(index);
   const kind = epoch === undefined ? [...(kinds?.values() ?? [])].at(-1) : kinds?.get(epoch);
-  return kind && figureText.value.internalEntries[kind];
+  return { text: findCommand(run, index, epoch)?.text, kind };
+}
+
+/** Returns whether a node's committed entry repeats a request that is earlier in its log. */
+function isDuplicate({ entries, observation }: ReportedNode, { state }: DrawnRun, index: Index): boolean {
+  const getOwnEntry = (at: Index) => entries?.get(`${at}/${findEntryEpoch(observation, at)}`);
+  const request = getOwnEntry(index)?.request;
+  for (let at = index; at > 0; at -= 1) {
+    const entry = getOwnEntry(at);
+    // The node has reported only part of its log.
+    if (entry === undefined) return state.narration.duplicates.has(index);
+    if (request === undefined) return false;
+    if (at < index && entry.request === request) return true;
+  }
+  return false;
 }
 
 /** Returns a node's log. `formatId` returns what precedes an entry's command, such as its term. */
 export function getEntryLog(
-  { id: node, observation, overwritten }: ReportedNode,
+  reported: ReportedNode,
   run: DrawnRun,
   formatId: (epoch: Epoch, index: Index) => string,
 ): LogSource {
+  const { id: node, observation, overwritten } = reported;
   const getCell = (index: Index): LogCell => {
     const epoch = findEntryEpoch(observation, index);
-    const lost = overwritten?.has(index) ? findCommand(run, index, overwritten.get(index)) : undefined;
+    const lost = overwritten?.has(index) ? findContent(run, node, index, overwritten.get(index)) : undefined;
     if (epoch === undefined && index >= observation.firstIndex) return { overwritten: lost?.text };
     const isCommitted = index <= observation.commitIndex;
     const id = epoch === undefined ? '' : formatId(epoch, index);
-    const command =
-      (isCommitted ? findDelivery(run, node, index) : undefined) ?? findCommand(run, index, epoch)?.text;
+    const { text, kind } = findContent(run, node, index, epoch);
+    const command = (isCommitted ? findDelivery(run, node, index) : undefined) ?? text;
     const cell: LogCell = command
       ? createValueCell(command, isCommitted, id)
       : {
-          text: `${id} ${findInternalName(run, index, epoch) ?? unknownValue}`.trim(),
+          text: `${id} ${kind ? figureText.value.internalEntries[kind] : unknownValue}`.trim(),
           tone: 'muted',
           isCommitted,
         };
     return {
       ...cell,
       ...(isCommitted &&
-        run.state.narration.duplicates.has(index) && { text: labelsText.value.duplicate, tone: 'muted' }),
+        isDuplicate(reported, run, index) && { text: labelsText.value.duplicate, tone: 'muted' }),
       overwritten: lost?.text === command ? undefined : lost?.text,
     };
   };
@@ -72,14 +97,21 @@ export function getEntryLog(
 }
 
 /** Returns the last command that a node has applied. */
-export function findAppliedValue({ id, observation }: ReportedNode, run: DrawnRun): string | undefined {
-  let last = 0;
-  for (const index of run.state.narration.committed.keys())
-    if (index <= observation.appliedIndex) last = Math.max(last, index);
-  return (
-    findDelivery(run, id, observation.appliedIndex) ??
-    findCommand(run, last, findEntryEpoch(observation, last))?.text
+export function findAppliedValue(node: ReportedNode, run: DrawnRun): string | undefined {
+  const { id, observation } = node;
+  const { appliedIndex } = observation;
+  for (let back = 0; back < Math.min(appliedIndex, maxLookBack); back += 1) {
+    const index = appliedIndex - back;
+    if (isDuplicate(node, run, index)) continue;
+    const value =
+      findDelivery(run, id, index) ?? findContent(run, id, index, findEntryEpoch(observation, index)).text;
+    if (value !== undefined) return value;
+  }
+  // A busy cluster traces only some of its commands.
+  const traced = [...run.state.narration.committed.keys()].filter(
+    (index) => index <= appliedIndex - maxLookBack,
   );
+  return findCommand(run, Math.max(0, ...traced), undefined)?.text;
 }
 
 /** Returns how many voters a leader knows to store its first uncommitted entry, or undefined if it has none. */
@@ -100,16 +132,17 @@ export function countCopies(
 export function describeEntryMessage(
   label: string,
   index: Index,
-  { from, info }: TrackedMessage,
+  message: TrackedMessage,
   run: DrawnRun,
 ): MessageDescription {
+  const { from, info } = message;
   const sender = run.state.nodes.get(from)?.observation;
   // The sender may since have overwritten the entry with one from a later epoch.
   const epoch = Math.min(info.epoch, (sender && findEntryEpoch(sender, index)) ?? info.epoch);
-  const internal = findInternalName(run, index, epoch);
-  return internal === undefined
-    ? { label, value: findCommand(run, index, epoch)?.text }
-    : { label: `${label}, ${internal}` };
+  const { text, kind } = findSentContent(message) ?? findContent(run, from, index, epoch);
+  return kind === undefined
+    ? { label, value: text }
+    : { label: `${label}, ${figureText.value.internalEntries[kind]}` };
 }
 
 /** Describes a message with the entries from index `first`, as in "Append 2–3, tea". */

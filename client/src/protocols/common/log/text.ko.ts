@@ -48,9 +48,7 @@ export const log: typeof logText.value = {
       `결과를 받지 못해 같은 명령을 다시 보냈습니다. 새 엔트리의 인덱스는 ${formatNumber(index)}입니다.`,
     deduplicatedWhy: (original, duplicate) =>
       `인덱스 ${formatNumber(original)}, ${formatNumber(duplicate)}에 두 번 있지만 세션이 중복을 걸러 한 번만 실행됩니다.`,
-    voting: (word, missing) =>
-      missing > 0
-        ? `${appendKoreanParticle(`“${word}”`, '이/가')} 제안되었고, PREPARE가 ${missing}개 더 필요합니다.`
-        : `“${word}”의 prepare가 끝나 COMMIT을 주고받습니다.`,
+    voting: (missing) =>
+      missing > 0 ? `PREPARE가 ${missing}개 더 필요합니다.` : 'prepare가 끝나 COMMIT을 주고받습니다.',
   },
 };

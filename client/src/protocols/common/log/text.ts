@@ -55,9 +55,9 @@ export const logText = defineText('log', {
       `It got no result, so it sent the command again. The new entry has index ${formatNumber(index)}.`,
     deduplicatedWhy: (original: number, duplicate: number) =>
       `It is in the log at indexes ${formatNumber(original)} and ${formatNumber(duplicate)}, but its session ensures that it is executed once.`,
-    voting: (word: string, missing: number) =>
+    voting: (missing: number) =>
       missing > 0
-        ? `“${word}” is proposed, and needs ${formatCount(missing, 'more PREPARE')}.`
-        : `“${word}” is prepared, and the replicas exchange COMMITs.`,
+        ? `It needs ${formatCount(missing, 'more PREPARE')}.`
+        : 'It is prepared, and replicas exchange COMMITs.',
   },
 });

@@ -1,0 +1,139 @@
+import type { MultiPaxosState } from '../../../shared/src/protocols/multi-paxos/state.js';
+import type { Picture } from '../../src/workbench/picture/use-picture.js';
+import type { RealCluster, RealEntry, RealNode } from './real-cluster.js';
+
+const epochNames: Record<string, string> = {
+  raft: 'term',
+  pbft: 'view',
+  zab: 'epoch',
+  'multi-paxos': 'ballot',
+  custom: 'epoch',
+};
+const roleNames: Record<string, string> = {
+  leading: 'leader',
+  following: 'follower',
+  looking: 'election',
+  'prospective-leader': 'prospective leader',
+  'view-change': 'view change',
+  preparing: 'phase 1: prepare',
+  proposing: 'proposer',
+};
+
+/** Returns the English labels, values and log cells of a picture that differ from the nodes' real state. */
+export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): readonly string[] {
+  return real.nodes.flatMap((node, i) => {
+    const [actor, row] = [actors[i], rows[i]];
+    if (actor?.id !== node.id || row === undefined) return `${node.name} is not drawn`;
+    const latest = node.log.findLast(
+      (entry) => entry?.isApplied && !['no-op', 'corrupt'].includes(entry.value) && !isDuplicate(node, entry),
+    );
+    const status = actor.status?.text ?? '';
+    const cells = Array.from({ length: Math.max(row.length, node.log.length) + 1 }, (_, at) => {
+      const [{ text = '', isCommitted = false }, entry] = [row.getCell(at + 1), node.log[at]];
+      return [
+        `entry ${at + 1}`,
+        `${text} (${isCommitted})`,
+        `${formatEntry(node, entry)} (${entry?.isCommitted ?? false})`,
+      ];
+    });
+    return [
+      ['crashed', actor.isCrashed === true, !node.isUp],
+      ['crown', actor.isLeader === true, node.isLeader],
+      ['Byzantine', actor.isByzantine, real.listStrategies(node.id).length > 0],
+      ['role', actor.role?.text, formatRole(node, real)],
+      ['value', actor.value, latest?.value],
+      [
+        'tentative',
+        actor.isTentative === true,
+        node.isUp && real.protocol === 'paxos' && !latest?.isCommitted,
+      ],
+      [`"${status}"`, true, status.split(', ').every((label) => isStatusTrue(label, node, real))],
+      ...cells,
+    ].flatMap(([what, shown, actual]) =>
+      shown === actual ? [] : `${node.name}, ${what}: shown as ${shown}, but is ${actual}`,
+    );
+  });
+}
+
+function isDuplicate({ log }: RealNode, entry: RealEntry): boolean {
+  if (!entry.isCommitted || entry.request === undefined || entry.prefix === undefined) return false;
+  return log.find((each) => each?.request === entry.request && each?.author === entry.author) !== entry;
+}
+
+function formatEntry(node: RealNode, entry: RealEntry | undefined): string {
+  if (entry === undefined) return '';
+  return isDuplicate(node, entry) ? 'duplicate' : `${entry.prefix ?? ''} ${entry.value}`.trim();
+}
+
+function formatRole(node: RealNode, real: RealCluster): string {
+  if (!node.isUp) return 'crashed';
+  const role = (real.isStale(node) ? 'stale ' : '') + nameRole(node, real);
+  const epochName = epochNames[real.protocol];
+  const hasEpoch = epochName !== undefined && (node.epoch > 0 || ['raft', 'pbft'].includes(real.protocol));
+  const parts =
+    real.listStrategies(node.id).length > 0
+      ? ['Byzantine', role]
+      : [role, hasEpoch && `${epochName} ${node.epoch}`];
+  return parts.filter(Boolean).join(', ');
+}
+
+function nameRole(node: RealNode, real: RealCluster): string {
+  const {
+    role,
+    detail: { wanted },
+    commitIndex,
+  } = node;
+  if (wanted !== undefined && role !== 'proposing' && commitIndex === 0) return `wants ${wanted}`;
+  if (role !== 'member') return roleNames[role] ?? role;
+  const latest = real.findLatestBroadcast();
+  if (latest === undefined) return '';
+  if (latest.author === node.id) return 'sender';
+  return latest.holders.includes(node) ? 'delivered' : 'not delivered';
+}
+
+/** An unknown label counts as false. */
+function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean {
+  const [, count, needed, what = ''] = /^(\d+)\/(\d+) (\w+)$/.exec(label) ?? [];
+  if (count !== undefined)
+    return (
+      Number(needed) === real.quorum &&
+      Number(count) === Math.min(real.quorum, countResponses(what, node, real))
+    );
+  const suspects = real.nodes.filter(({ id }) => String(node.detail['suspects']).split(' ').includes(id));
+  const more = suspects.length > 1 ? ` +${suspects.length - 1}` : '';
+  const next = (node.slots?.executed ?? 0) + 1;
+  const listApplied = ({ log }: RealNode) => JSON.stringify(log.filter((entry) => entry?.isApplied));
+  const labels: Record<string, boolean> = {
+    '': !node.isUp || !real.isIsolated(node.id),
+    'holds the lease': (node.lease?.heldUntilMs ?? 0) > real.getTimeMs(node.id),
+    'granted a lease': (node.lease?.grantedUntilMs ?? 0) > real.getTimeMs(node.id),
+    'links cut': real.isIsolated(node.id),
+    'lossy links': real.faults.some((fault) => fault.kind === 'drop' && fault.from === node.id),
+    'fast clock': real.faults.some((fault) => fault.kind === 'clock' && fault.node === node.id),
+    'store differs': real.nodes.some(
+      (each) => each.appliedIndex === node.appliedIndex && listApplied(each) !== listApplied(node),
+    ),
+    [String(node.detail['phase'])]: real.protocol === 'zab',
+    [`n${real.voters.indexOf(node.id) + 1}`]: real.protocol === 'custom',
+    [`waits for no. ${next}`]: real.nodes.some(({ log }) =>
+      log.slice(next - 1).some((entry) => entry?.isCommitted),
+    ),
+  };
+  return labels[label] ?? suspects.some(({ name }) => label === `suspects ${name}${more}`);
+}
+
+function countResponses(what: string, node: RealNode, { protocol }: RealCluster): number {
+  const { id, votes, slots, progress, commitIndex } = node;
+  if (what === 'prepares' || what === 'commits')
+    return slots?.shown.find(({ sequence }) => sequence === slots.executed + 1)?.[what] ?? -1;
+  if (votes !== undefined)
+    return Object.values({ ...votes, ...(protocol === 'raft' && { [id]: 'yes' }) }).filter(
+      (vote) => vote === 'yes',
+    ).length;
+  if (progress !== undefined)
+    return (
+      1 + Object.entries(progress).filter(([other, { match }]) => other !== id && match > commitIndex).length
+    );
+  const { role } = node.state as MultiPaxosState;
+  return role.name === 'leading' ? new Set([id, ...(Object.values(role.open)[0]?.votes ?? [])]).size : -1;
+}

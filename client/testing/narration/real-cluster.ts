@@ -1,0 +1,289 @@
+import { type Observation, serverInstanceName, truncateText } from '@quorate/shared/core';
+import type { ClusterHistory } from '@quorate/shared/simulator';
+import { describeEntry } from '@quorate/shared/store';
+import { maxCommandTextLength, type TraceEvent } from '@quorate/shared/trace';
+import { formatPayloadPreview } from '@quorate/shared/wire';
+import { expect } from 'vitest';
+import type { MultiPaxosState } from '../../../shared/src/protocols/multi-paxos/state.js';
+import type { PaxosState } from '../../../shared/src/protocols/paxos/state.js';
+import type { PbftState } from '../../../shared/src/protocols/pbft/state.js';
+import type { RaftState } from '../../../shared/src/protocols/raft/state.js';
+import type { ZabState } from '../../../shared/src/protocols/zab/state.js';
+import type { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
+import type { RandomRun } from '../dev/random-run.js';
+
+/** A log entry, a PBFT batch, a delivery or an output. `author` is absent if it holds no command. */
+export type RealEntry = {
+  readonly value: string;
+  readonly isCommitted: boolean;
+  readonly isApplied: boolean;
+  readonly author?: string;
+  readonly request?: string;
+  readonly bytes?: string;
+  /** What precedes the value in a drawn log, such as the term. */
+  readonly prefix?: string;
+};
+
+export type RealNode = Observation & {
+  readonly id: string;
+  readonly name: string;
+  readonly isUp: boolean;
+  readonly isLeader: boolean;
+  readonly state: unknown;
+  /** The entries from index 1, with undefined for a gap. */
+  readonly log: readonly (RealEntry | undefined)[];
+};
+
+const leaderRoles = ['leader', 'leading', 'primary'];
+
+/** Reads a simulated cluster's state from its processes, without any of the code that the screen uses. */
+export class RealCluster {
+  /** A crashed node has the state in which it was last read. */
+  nodes: readonly RealNode[] = [];
+  /** Every entry that was read as committed. A node forgets its commit index when it restarts. */
+  readonly committed: RealEntry[] = [];
+  /** True once two nodes have had different contents for the same entry, ballot or broadcast. */
+  hasDiverged = false;
+  readonly submitted: RandomRun['submitted'];
+  readonly cluster: SimulatedCluster;
+  readonly #contents = new Map<string, string>();
+  readonly protocol: string;
+  readonly voters: readonly string[];
+  readonly quorum: number;
+  readonly #history: ClusterHistory;
+
+  constructor(
+    { cluster, submitted }: RandomRun,
+    readonly nameOf: (node: string) => string,
+  ) {
+    const { history, setup } = cluster.run ?? expect.fail('no run');
+    this.cluster = cluster;
+    this.submitted = submitted;
+    this.#history = history;
+    this.protocol = setup.protocol;
+    this.voters = setup.voters;
+    const faulty = this.protocol === 'pbft' ? Math.floor((this.voters.length - 1) / 3) : 0;
+    this.quorum = Math.floor((this.voters.length + faulty) / 2) + 1;
+    this.read();
+  }
+
+  read(): void {
+    const { cluster } = this.#history;
+    this.nodes = this.cluster.nodes.value.map(({ id }) => {
+      const name = this.nameOf(id);
+      const server = cluster.node(id).runtime?.run(cluster.options.run)?.instance(serverInstanceName);
+      if (server === undefined) return { ...this.node(id), isUp: false, isLeader: false };
+      const [own, { state }] = [server.observe(), server];
+      return {
+        ...own,
+        id,
+        name,
+        state,
+        isUp: true,
+        isLeader: leaderRoles.includes(own.role),
+        log: this.#readLog(id, state, own),
+      };
+    });
+    for (const { log, slots } of this.nodes) {
+      for (const [i, entry] of log.entries()) if (entry !== undefined) this.#remember(i, entry);
+      for (const { sequence, epoch, digest, prepares } of slots?.shown ?? [])
+        if (prepares >= this.quorum) this.#compare(`prepared ${epoch} ${sequence}`, digest);
+    }
+  }
+
+  #remember(i: number, entry: RealEntry): void {
+    const { isCommitted, prefix, author, request, value, bytes = value } = entry;
+    if (isCommitted) this.committed.push(entry);
+    const isBroadcast = this.#history.cluster.options.protocol.kind === 'broadcast';
+    const places = isBroadcast
+      ? [`${author} ${request}`]
+      : [prefix ? `${i} ${prefix}` : [], isCommitted ? `${i}` : []].flat();
+    for (const place of places) this.#compare(place, bytes);
+  }
+
+  #compare(place: string, content: string): void {
+    this.hasDiverged ||= (this.#contents.get(place) ?? content) !== content;
+    this.#contents.set(place, content);
+  }
+
+  node(id: string): RealNode {
+    return this.nodes.find((each) => each.id === id) ?? expect.fail(`${id} is not a node`);
+  }
+
+  get running(): readonly RealNode[] {
+    return this.nodes.filter(({ isUp }) => isUp);
+  }
+
+  get faults() {
+    return this.#history.cluster.faults.map(({ fault }) => fault);
+  }
+
+  /** Returns the cluster time at which a node has paused. */
+  getTimeMs(id: string): number {
+    return this.#history.trace.all.findLast(({ node }) => node === id)?.atMs ?? 0;
+  }
+
+  listStrategies(id: string): readonly string[] {
+    return this.#history.cluster.byzantineNodes.get(id)?.strategies ?? [];
+  }
+
+  /** Returns what the nodes have done, which their current state does not show. */
+  listEvents<Type extends TraceEvent['type']>(type: Type, node?: string) {
+    return this.#history.trace.all.filter(
+      (event): event is Extract<TraceEvent, { type: Type }> =>
+        event.type === type && event.node === (node ?? event.node) && event.instance === serverInstanceName,
+    );
+  }
+
+  /** A random run cuts only all links of a node. */
+  isIsolated(id: string): boolean {
+    return this.faults.some((fault) => fault.kind === 'cut' && fault.from === id);
+  }
+
+  /** Counts the running nodes that a node can reach, including itself. */
+  countReachable(id: string): number {
+    return this.isIsolated(id) ? 1 : this.running.filter((each) => !this.isIsolated(each.id)).length;
+  }
+
+  /** Returns the broadcast that was last to be delivered anywhere, and the running nodes that have delivered it unaltered. */
+  findLatestBroadcast() {
+    const firsts = new Map<string, { author: string; request: string; value: string }>();
+    for (const { origin: author, originIncarnation, sequence, preview: value } of this.listEvents(
+      'delivery',
+    )) {
+      const request = `${originIncarnation}/${sequence}`;
+      if (!firsts.has(author + request)) firsts.set(author + request, { author, request, value });
+    }
+    const latest = [...firsts.values()].at(-1);
+    if (latest === undefined) return undefined;
+    const { author, request, value } = latest;
+    const holders = this.running.filter(({ log }) =>
+      log.some((each) => each?.author === author && each.request === request && each.value === value),
+    );
+    return { author, value, holders };
+  }
+
+  isStale({ isLeader, epoch }: RealNode): boolean {
+    return (
+      isLeader &&
+      this.listEvents('role').some((each) => leaderRoles.includes(each.role) && each.epoch > epoch)
+    );
+  }
+
+  #readLog(id: string, state: unknown, own: Observation): RealNode['log'] {
+    const toEntry = (command: Uint8Array | null, prefix: string, i: number): RealEntry => ({
+      ...decode(command),
+      prefix,
+      bytes: String(command),
+      isCommitted: i < own.commitIndex,
+      isApplied: i < own.appliedIndex,
+    });
+    const final = { isCommitted: true, isApplied: true };
+    switch (this.protocol) {
+      case 'raft':
+        return (state as RaftState).log.entries.map((each, i) =>
+          toEntry(each.kind === 'command' ? each.command : null, `t${each.term}`, i),
+        );
+      case 'zab':
+        return (state as ZabState).history.entries.map(({ command, zxid }, i) =>
+          toEntry(command, `${zxid.epoch}:${zxid.counter}`, i),
+        );
+      case 'multi-paxos': {
+        const { log, accepted } = state as MultiPaxosState;
+        return Array.from(
+          { length: Math.max(log.entries.length, ...Object.keys(accepted).map(Number)) },
+          (_, i) => {
+            const proposal = log.entries[i] ?? accepted[i + 1];
+            return proposal && toEntry(proposal.value, `b${proposal.ballot}`, i);
+          },
+        );
+      }
+      case 'pbft':
+        return readBatches(state as PbftState, own, [
+          state,
+          ...this.nodes.map((each) => each.state),
+        ] as PbftState[]);
+      case 'paxos':
+        return readPaxosValues(state as PaxosState);
+      case 'custom': {
+        const incarnation = this.listEvents('started', id).at(-1)?.incarnation;
+        return this.listEvents('note', id)
+          .filter((note) => note.code === 'output' && note.incarnation === incarnation)
+          .map(({ data }) => ({ ...final, value: formatOutput(data['value']) }));
+      }
+      default:
+        return this.listEvents('delivery', id)
+          .filter(({ isRecovered }) => !isRecovered)
+          .map(({ origin, preview, originIncarnation, sequence }) => ({
+            ...final,
+            author: origin,
+            value: preview,
+            request: `${originIncarnation}/${sequence}`,
+          }));
+    }
+  }
+}
+
+/** Returns an output of the example Raft program: the value that it has applied, or the term that it leads. */
+function formatOutput(json: unknown): string {
+  const { type, term, command } = JSON.parse(String(json));
+  return type === 'leader' ? `leader(${term})` : String(command?.value ?? json);
+}
+
+/** Returns the value that a command writes. */
+export function omitPath(command: string): string {
+  return command.replace(/^put \S+ /, '');
+}
+
+function decode(command: Uint8Array | null): Pick<RealEntry, 'value' | 'author' | 'request'> {
+  if (command === null) return { value: 'no-op' };
+  const entry = describeEntry(command);
+  return entry === null
+    ? { value: 'corrupt' }
+    : { ...entry, value: omitPath(truncateText(entry.text, maxCommandTextLength)) };
+}
+
+/** A replica may know only a batch's digest, so the batch is looked up in all `replicas`. */
+function readBatches(
+  { slots, executed, view, isActive }: PbftState,
+  own: Observation,
+  replicas: readonly PbftState[],
+): RealNode['log'] {
+  const stored = replicas
+    .flatMap((each) => Object.values(each.slots))
+    .flatMap(({ storedBatches }) => storedBatches);
+  return Array.from({ length: own.slots?.last ?? 0 }, (_, i) => {
+    const slot = slots[i + 1];
+    const isCurrent = slot?.accepted?.body.view === view;
+    const signed = isCurrent
+      ? slot.accepted
+      : (slot?.prepared?.prePrepare ?? (isActive ? null : slot?.accepted));
+    const proposal = slot?.learned?.proposal ?? signed?.body;
+    if (proposal === undefined) return undefined;
+    const batch = stored.find(({ digest }) => digest === proposal.digest)?.batch ?? [];
+    const isWaiting = own.slots?.shown.some(
+      ({ sequence, phase }) => sequence === i + 1 && phase === 'committed',
+    );
+    return {
+      ...decode(batch[0]?.body.operations[0] ?? null),
+      isApplied: i < executed,
+      isCommitted: i < executed || isWaiting === true,
+    };
+  });
+}
+
+function readPaxosValues({
+  acceptor: { promised, accepted },
+  learner: { chosen },
+}: PaxosState): RealNode['log'] {
+  const read = ({ value }: NonNullable<typeof chosen>) => ({
+    author: value.by,
+    value: formatPayloadPreview(value.payload, 64),
+    isApplied: true,
+  });
+  return [
+    promised > 0 ? { value: `${promised}`, isCommitted: false, isApplied: false } : undefined,
+    accepted ? { ...read(accepted), prefix: `${accepted.ballot},`, isCommitted: false } : undefined,
+    chosen ? { ...read(chosen), isCommitted: true } : undefined,
+  ];
+}
