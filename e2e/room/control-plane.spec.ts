@@ -108,7 +108,7 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   expect((await ada.room()).studentPermissions).toBe('nothing');
   for (const { nodeState } of (await eve.tab.room()).tabs) expect(nodeState).toBe('running');
 
-  await ada.page.getByRole('radio', { name: 'crash their own node' }).click();
+  await ada.page.getByRole('radio', { name: 'crash or isolate their own node' }).click();
   await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('own-node');
   await expectCallSucceeds(eve.tab, 'crash()');
   await expectCallSucceeds(eve.tab, 'restart()');
