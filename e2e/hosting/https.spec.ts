@@ -7,6 +7,7 @@ import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { startWebKit } from '../support/safari.js';
+import { getActionBar } from '../support/screens/cluster-view.js';
 import { startHttpsServer } from '../support/server.js';
 import { generousRaftTimeouts, openTab, waitForJoin } from '../support/tabs.js';
 import { networkCheckTimeout, openPage, readQrLink } from './network-check.js';
@@ -132,7 +133,7 @@ test('on plain HTTP, a phone is asked to keep its screen on even if its node doe
   await host.page.evaluate(() =>
     window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }),
   );
-  await expect(page.getByRole('heading', { level: 1, name: 'Jun' })).toBeVisible();
+  await expect(getActionBar(page)).toBeVisible();
   await expect(page.getByText(keepOn)).toBeVisible();
   await browser.close();
 });

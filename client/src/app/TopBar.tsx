@@ -1,7 +1,6 @@
 import { getInvitation } from '../classroom/lobby/invite/invite.js';
 import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
-import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
 import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
@@ -81,7 +80,6 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         <ActionButton action={switchLanguage} />
         <ActionButton action={switchTheme} />
         {!isNarrow && <ActionButton action={toggleShortcutHelp} />}
-        {showsRun && room !== null && <KeepScreenOnHint />}
       </Menu>
     </header>
   );

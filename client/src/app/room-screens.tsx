@@ -4,6 +4,7 @@ import { Lobby } from '../classroom/lobby/Lobby.js';
 import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { NetworkDialog, SettingsDialog } from '../classroom/lobby/settings/SettingsDialog.js';
 import { UnloadGuard, UnsavedDataDialog } from '../classroom/lobby/UnsavedData.js';
+import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
 import { RejectedUpdatesList } from '../classroom/notices/RejectedUpdates.js';
 import { RoomNotices } from '../classroom/notices/RoomNotices.js';
 import { ProjectorPanelSender } from '../classroom/projector/ProjectedPanel.js';
@@ -73,6 +74,11 @@ function SelectedScreen() {
         </>
       );
     case 'cluster':
-      return <ClusterView />;
+      return (
+        <>
+          {room !== null && !isSpectator(room) && <KeepScreenOnHint isBanner />}
+          <ClusterView />
+        </>
+      );
   }
 }

@@ -43,7 +43,7 @@ export function isWaitingForHost({ cluster }: Stores<'cluster'>): boolean {
 }
 
 /** Asks the user to keep the screen on if their phone grants no wake lock, for example over plain HTTP. */
-export function KeepScreenOnHint() {
+export function KeepScreenOnHint({ isBanner = false }: { readonly isBanner?: boolean }) {
   if (canKeepScreenOn.value || !matchMedia('(pointer: coarse)').matches) return null;
-  return <p class="muted">{lobbyText.value.keepScreenOn}</p>;
+  return <p class={isBanner ? 'hint keep-screen-on' : 'muted'}>{lobbyText.value.keepScreenOn}</p>;
 }

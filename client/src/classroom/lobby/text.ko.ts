@@ -57,7 +57,7 @@ export const lobby: typeof lobbyText.value = {
         : `${crashes}개 다운까지 허용, 비잔틴 노드는 견디지 못함`,
   suggest: '추천',
   rotateVoters: '투표 노드 교대',
-  keepScreenOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
+  keepScreenOn: '화면을 켜 두세요. 꺼지면 노드 연결이 끊깁니다.',
   electionTakes: (time) => `리더 선출에 약 ${time} 걸립니다.`,
   start: (protocol) => `${protocol} 시작`,
   willStart: (host) => `${appendKoreanParticle(host, '이/가')} 시작하기를 기다립니다.`,

@@ -51,7 +51,7 @@ export const lobbyText = defineText('lobby', {
       : `tolerates ${crashes === 0 ? 'no crashes and' : `${formatCount(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
   suggest: 'Suggest',
   rotateVoters: 'Rotate voters',
-  keepScreenOn: 'Keep this screen on: your node is offline while it is locked.',
+  keepScreenOn: 'Keep this screen on, or your node goes offline.',
   electionTakes: (time: string) => `An election takes about ${time}.`,
   start: (protocol: string) => `Start ${protocol}`,
   willStart: (host: string) => `Waiting for ${host} to start.`,
