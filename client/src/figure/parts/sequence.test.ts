@@ -87,3 +87,8 @@ it('distinguishes a lost message from one that was never sent without its label'
   expect(draw('unsent')).toEqual([expect.anything(), atSender]);
   expect(draw('lost')).toEqual([expect.anything(), onTheWay]);
 });
+
+it('gives no space to messages for nodes that it does not show', () => {
+  const relays = [...'cwxyz'].map((to) => send('b', to, 'Relay'));
+  expect(listLabels([[send('a', 'b', 'tea')], relays])).toEqual(['tea', 'Relay']);
+});

@@ -111,11 +111,14 @@ type Extent = { readonly start: number; readonly end: number };
 /** Returns the extent of each row, and of the departure of each delayed message. */
 function stackRows(rows: Sequence['rows'], lanes: Lanes) {
   const departures = new Map<string, Extent>();
+  // In a class, the nodes also exchange messages with non-voters, which have no lanes.
+  const isShown = (item: Row[number]): boolean =>
+    !('from' in item) || (lanes.has(item.from) && lanes.has(item.to));
   let total = 0;
   const stacked = rows.flatMap((source) =>
     ('rows' in source ? source.rows : [source]).map((row) => {
       // A hostile node could report any number of messages.
-      const items = row.slice(0, lanes.size ** 2);
+      const items = row.filter(isShown).slice(0, lanes.size ** 2);
       const arrows = items.filter((item) => 'from' in item);
       const events = items.filter((item) => 'at' in item);
       const start = total;
