@@ -53,7 +53,12 @@ const cases = [
   ['gossip', 30] as const,
 ];
 
-const regressionSeeds: Record<string, readonly number[]> = { 'zab 5': [21], 'pbft 3': [21], 'pbft 4': [21] };
+const regressionSeeds: Record<string, readonly number[]> = {
+  'multi-paxos 5': [31],
+  'zab 5': [21],
+  'pbft 3': [21],
+  'pbft 4': [21],
+};
 
 test.each(cases)(
   '%s with %i nodes: nothing is covered, and everything shown is true',

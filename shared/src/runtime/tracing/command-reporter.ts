@@ -1,4 +1,4 @@
-import { evictOldest, truncateText, type WrittenEntry } from '../../core/index.js';
+import { equalBytes, evictOldest, truncateText, type WrittenEntry } from '../../core/index.js';
 import { decodeLogCommand, describeEntry, formatLogEntryText } from '../../store/index.js';
 import {
   type InternalLogEntryKind,
@@ -25,7 +25,7 @@ const maxReadableEntries = 128;
 export class CommandReporter {
   private waiting: WrittenEntry[] = [];
   private addedSinceFlush = 0;
-  private readonly emitted = new Set<string>();
+  private readonly emitted = new Map<string, WrittenEntry['command']>();
 
   add(entries: readonly WrittenEntry[]): void {
     this.addedSinceFlush += entries.length;
@@ -42,7 +42,8 @@ export class CommandReporter {
     if (waiting.length === 0) return null;
     this.waiting = [];
     this.addedSinceFlush = 0;
-    const fresh = waiting.filter(({ index, epoch }) => this.isNew(`${index}/${epoch}`));
+    const latest = new Map(waiting.map((entry) => [`${entry.index}/${entry.epoch}`, entry]));
+    const fresh = [...latest].flatMap(([position, entry]) => (this.isNew(position, entry) ? entry : []));
     const entries = fresh.flatMap(({ index, epoch, command }) => {
       const written = typeof command === 'string' ? null : describeEntry(command);
       if (written === null) return [];
@@ -58,9 +59,16 @@ export class CommandReporter {
     return entries.length === 0 ? null : { type: 'entryText', entries };
   }
 
-  private isNew(position: string): boolean {
-    if (this.emitted.has(position)) return false;
-    this.emitted.add(position);
+  /** Under a Byzantine leader, a Multi-Paxos acceptor can store two values for one slot and ballot in turn. */
+  private isNew(position: string, { command }: WrittenEntry): boolean {
+    const known = this.emitted.get(position);
+    if (
+      typeof known === 'object' && typeof command === 'object'
+        ? equalBytes(known, command)
+        : known === command
+    )
+      return false;
+    this.emitted.set(position, command);
     evictOldest(this.emitted, maxRemembered);
     return true;
   }
