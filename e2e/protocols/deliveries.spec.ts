@@ -46,7 +46,7 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
   await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
   await expect(getHeadline(page)).toHaveText('ada crashed. 2 of 3 delivered “hello”.');
-  await expect(getNodeRows(page).filter({ hasText: 'not delivered' })).toHaveCount(1);
+  await expect(getNodeRows(page).filter({ hasText: 'lacks ' })).toHaveCount(1);
 });
 
 test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {

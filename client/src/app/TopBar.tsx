@@ -15,7 +15,7 @@ import {
   toggleRoomCode,
   toggleShortcutHelp,
 } from '../workbench/actions/page-actions.js';
-import { clearFaults, replaySlowly } from '../workbench/actions/run-actions.js';
+import { clearFaults, isShowingNow, replaySlowly } from '../workbench/actions/run-actions.js';
 import { runControlsText } from '../workbench/controls.text.js';
 import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
 import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
@@ -24,6 +24,7 @@ import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { PanelsButton } from '../workbench/panels/PanelsButton.js';
 import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
+import { PlaybackIndicator } from '../workbench/playback/PlaybackIndicator.js';
 import { useStores } from '../workbench/stores/index.js';
 import {
   canManageRoom,
@@ -44,14 +45,16 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   const showsRun = view === 'cluster' && isRunActive(cluster);
   // Lessons and labs pause and resume the run themselves.
   const hasRunControls = isRunActive(cluster) && canControl(cluster) && !isGuided;
+  // A phone has no timeline to show that the picture is not live.
+  const isReplayOnPhone = isNarrow && !isShowingNow(stores);
   const isCrowded = hasRunControls || isNarrow;
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
     <header class="bar top-bar">
       {activity?.title ??
         (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
-      {showsRun && <ProtocolMenu />}
-      {showsRun && <ActionButton action={invite} />}
+      {showsRun && (isReplayOnPhone ? <PlaybackIndicator /> : <ProtocolMenu />)}
+      {showsRun && !isReplayOnPhone && <ActionButton action={invite} />}
       {view === 'lobby' && <ActionButton action={showCluster} />}
       {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
       {isTeacher(room) && <RejectedUpdatesBadge />}

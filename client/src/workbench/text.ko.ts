@@ -45,7 +45,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
     colluding: {
       name: '공모',
-      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 함께 모순된 메시지를 보냅니다.',
+      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 합의가 깨집니다.',
     },
     manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
     random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
@@ -55,7 +55,7 @@ export const byzantineState: typeof byzantineStateText.value = {
 };
 
 export const nodeState: typeof nodeStateText.value = {
-  unknown: '아직 보고 없음',
+  unknown: '상태 확인 중',
   running: '',
   candidate: '후보',
   leader: '리더',

@@ -25,7 +25,11 @@ export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): r
     const [actor, row] = [actors[i], rows[i]];
     if (actor?.id !== node.id || row === undefined) return `${node.name} is not drawn`;
     const latest = node.log.findLast(
-      (entry) => entry?.isApplied && !['no-op', 'corrupt'].includes(entry.value) && !isDuplicate(node, entry),
+      (entry) =>
+        entry &&
+        (entry.isApplied || real.protocol !== 'paxos') &&
+        !['no-op', 'corrupt'].includes(entry.value) &&
+        !isDuplicate(node, entry),
     );
     const status = actor.status?.text ?? '';
     const cells = Array.from({ length: Math.max(row.length, node.log.length) + 1 }, (_, at) => {
@@ -45,7 +49,7 @@ export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): r
       [
         'tentative',
         actor.isTentative === true,
-        node.isUp && real.protocol === 'paxos' && !latest?.isCommitted,
+        node.isUp && (latest === undefined ? real.protocol === 'paxos' : !latest.isCommitted),
       ],
       [`"${status}"`, true, status.split(', ').every((label) => isStatusTrue(label, node, real))],
       ...cells,
@@ -87,8 +91,8 @@ function nameRole(node: RealNode, real: RealCluster): string {
   if (role !== 'member') return roleNames[role] ?? role;
   const latest = real.findLatestBroadcast();
   if (latest === undefined) return '';
-  if (latest.author === node.id) return 'sender';
-  return latest.holders.includes(node) ? 'delivered' : 'not delivered';
+  if (latest.author === node.id) return `sent ${latest.value}`;
+  return `${latest.holders.includes(node) ? 'delivered' : 'lacks'} ${latest.value}`;
 }
 
 /** An unknown label counts as false. */

@@ -84,6 +84,8 @@ const commandClaims: Claims = {
     countCopies(parts).includes(parts.real.quorum - parts.n),
   '@ submitted V. A quorum has it, and @ awaits the replies': (parts) =>
     countCopies(parts).some((count) => count >= parts.real.quorum),
+  '@ submitted V. It is stuck at @, a stale leader': (parts) =>
+    parts.real.isStale(parts.b) && countCopies(parts).length > 0,
   '@ submitted V. It needs # more PREPAREs?': (parts) =>
     countPrepares(parts).includes(parts.real.quorum - parts.n),
   '@ submitted V. It is prepared, and replicas exchange COMMITs': (parts) =>
@@ -111,6 +113,12 @@ const commandClaims: Claims = {
   'V is chosen': ({ real, value }) => real.nodes.some(({ log }) => log[2]?.value === value),
   'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
   'All delivered @ V': (parts) => isDeliveredBy(parts, parts.real.running.length, parts.real.running.length),
+  'All delivered V and V, but in different orders': ({ real, values }) => {
+    const orders = real.running.map(({ log }) =>
+      log.flatMap((entry) => values.filter((each) => each === entry?.value)),
+    );
+    return orders.every((order) => new Set(order).size === 2) && new Set(orders.map(String)).size > 1;
+  },
   '# of # delivered @ V': (parts) => isDeliveredBy(parts, parts.n, parts.m),
   '@ crashed. # of # delivered V': (parts) => !parts.a.isUp && isDeliveredBy(parts, parts.n, parts.m),
   '@ crashed mid-broadcast: # delivered V, # ha(s|ve) not': (parts) =>
@@ -133,6 +141,15 @@ const byzantineClaims: Claims = {
     ),
   '@ can send conflicting entries only as the leader. Crash @ to start an election': (parts) =>
     uses(parts, 'equivocating') && !parts.a.isLeader && parts.b.isLeader,
+  '@ sent nothing about (V|a null request). The backups will time out and change the view': (parts) =>
+    uses(parts, 'silent') &&
+    parts.real.running.filter(({ leader }) => leader === parts.a.id).length >= parts.real.quorum,
+  '@ equivocated, but only V got # matching votes and is committed': (parts) =>
+    uses(parts, 'equivocating') &&
+    !hasDiverged(parts) &&
+    parts.real.nodes.some(({ log }) =>
+      log.some((entry) => entry?.value === parts.value && entry.isCommitted),
+    ),
   '@ follows the protocol again': ({ real, a }) => real.listStrategies(a.id).length === 0,
   '@ acknowledged entry #, but has only # entr(y|ies)': ({ real, a, n, m }) =>
     m === a.log.length &&

@@ -114,3 +114,22 @@ test('a replay draws a node as Byzantine only for the time that it was', async (
     expect(replay()).toEqual(expected);
   }
 });
+
+test('says how an equivocation has ended', async () => {
+  const { leader, other } = await openPhones('pbft', 1 / 4);
+  other.stores.commands.sendMessage('pizza');
+  await other.shows(/is committed/, 10_000);
+  performAction(adoptStrategy(leader.id, 'equivocating'), leader.stores);
+  await other.shows(/ is Byzantine/);
+  other.stores.commands.sendMessage('tea');
+  await other.shows(/equivocated, but only “tea” got 3 matching votes/, 10_000);
+});
+
+test('announces the replacement of a silent primary, which starts within half a minute at the default speed', async () => {
+  const { leader, other } = await openPhones('pbft', 1 / 40);
+  performAction(adoptStrategy(leader.id, 'silent'), leader.stores);
+  await other.shows(/ is Byzantine/);
+  other.stores.commands.sendMessage('tea');
+  await other.shows(/The backups will time out/, 3_000);
+  await other.shows(/^View change/, 27_000);
+});

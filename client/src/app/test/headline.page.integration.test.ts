@@ -65,6 +65,20 @@ test('says that a page is connecting until it has the nodes’ traces', async ()
   await student.shows(/leader/);
 });
 
+test('does not suggest that a stale leader can still commit', async () => {
+  const { sim, quorate, phones, leader, student } = await openPhones('raft', 1 / 4);
+  await sim.waitFor(quorate.faults.set(isolate(leader.id, phones)));
+  leader.stores.commands.sendMessage('tea');
+  await student.shows(/“tea”. It is stuck at .+, a stale leader/, 20_000);
+});
+
+test('says when nodes have delivered two broadcasts in different orders', async () => {
+  const { student, other } = await openPhones('gossip');
+  student.stores.commands.sendMessage('tea');
+  other.stores.commands.sendMessage('soup');
+  await student.shows(/in different orders/, 30_000);
+});
+
 test('reports a PBFT replica that has started a view change alone', async () => {
   const { sim, quorate, phones, student, other } = await openPhones('pbft', 1);
   await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));

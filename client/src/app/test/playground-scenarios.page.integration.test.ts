@@ -69,7 +69,7 @@ test.each([
   ['zab', ['PROPOSAL 1, tea', '1/3 ACKs', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
   ['pbft', ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '2/4 prepares', 'COMMIT 1, tea', '1/4 commits']],
   ['paxos', ['Prepare 1', 'Promise 1', '1/3 promises', 'Accept 1, tea', 'Accepted 1, tea']],
-  ['gossip', ['Gossip, tea', 'sender', 'not delivered', 'delivered']],
+  ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],
   ['reliable', ['Broadcast, tea']],
   ['best-effort', ['Broadcast, tea']],
 ])(

@@ -198,7 +198,7 @@ const newRunNoticeMs = 8_000;
 
 /** Names whoever replaced the run that this tab was showing. */
 function NewRunNotice() {
-  const { cluster, room, roster, navigation, commands } = useStores();
+  const { cluster, room, roster, navigation, commands, viewStore } = useStores();
   const { run, protocol, group } = cluster.status.value;
   // Opening another group or starting another activity replaces nobody's run.
   const activity = `${getAssignment(room)?.serial} ${group}`;
@@ -212,10 +212,12 @@ function NewRunNotice() {
     return () => clearTimeout(timer);
   }, [run]);
   const by = getRoomInfo(room)?.lastStartedBy ?? null;
-  // The notice would cover the sentence about the user's command.
-  if (commands.visibleLastMessage !== null) return null;
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;
+  // The notice would cover the sentence about the first command.
+  const { broadcasts, uncommitted, committed, proposals } = viewStore.now.value.narration;
+  const hasCommand = [broadcasts, uncommitted, committed, proposals].some(({ size }) => size > 0);
+  if (hasCommand || commands.visibleLastMessage !== null) return null;
   return (
     <Notice key={run}>
       <p>

@@ -1,5 +1,5 @@
 import type { Panel } from '../figure.js';
-import { type Box, estimateWidth, fitName, lineHeight } from '../shapes.js';
+import { type Box, clamp, estimateWidth, fitName, lineHeight } from '../shapes.js';
 import { figureText } from '../text.js';
 import { type LogCell, type LogRow, logRowHeight, logs, overwrittenWidth } from './logs.js';
 
@@ -17,8 +17,11 @@ export type ClusterLogs = {
   readonly columns?: readonly string[] | undefined;
 };
 
+type Column = { readonly index: number; readonly label: string; readonly width: number };
+
+const bandGap = 12;
 const nameWidth = 68;
-const widths = { text: 72, colour: 12 };
+const widths = { text: 72, shortText: 34, colour: 14 };
 /** Rows beyond this number get no space of their own where space is short. */
 const maxReservedRows = 5;
 /** Maximum number of columns in which only one other node has entries. */
@@ -31,15 +34,19 @@ export function measureClusterLogs(count: number): number {
 }
 
 /**
- * Returns a `logs` panel that fits any run. In a long log, the older entries keep only their colours. If there are
- * too many nodes, those with equal logs share a row.
+ * Returns a `logs` panel that fits any run. A long log continues in further bands while there is space, and then
+ * its older entries keep only their colours. If there are too many nodes, those with equal logs share a row.
  */
 export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
-    const shown =
-      columns?.map((label, i) => ({ index: i + 1, label, width: available / columns.length })) ??
-      chooseColumns(rows, available);
+    const height = lineHeight + rows.length * maxRowHeight + bandGap;
+    const bands = columns
+      ? [columns.map((label, i) => ({ index: i + 1, label, width: available / columns.length }))]
+      : chooseBands(rows, available, Math.floor((box.height + bandGap) / height));
+    return bands.flatMap((band, i) => drawBand(band, { ...box, y: box.y + i * height }));
+  };
+  const drawBand = (shown: readonly Column[], box: Box) => {
     const filled = rows.map((row) => ({ ...row, cells: shown.map(({ index }) => row.getCell(index)) }));
     const fitted = fitRows(filled, Math.max(1, Math.floor((box.height - lineHeight) / logRowHeight)));
     return logs({
@@ -54,29 +61,51 @@ export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
   return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
 }
 
+/** Divides the columns into at most `maxBands` bands. Only the first may have narrow ones. */
+function chooseBands(rows: ClusterLogs['rows'], available: number, maxBands: number): readonly Column[][] {
+  const [length, capacity] = [findLastColumn(rows), Math.max(1, Math.round(available / widths.text))];
+  const needed = Math.ceil(length / capacity);
+  const later = Math.min(maxBands, needed) - 1;
+  if (later < 1) return [chooseColumns(rows, available, length, true)];
+  const end = (needed - later) * capacity;
+  const createBand = (before: number): Column[] => {
+    const band = Array.from({ length: capacity }, (_, i) => describeColumn(rows, before + i + 1, length));
+    const scale = available / band.reduce((sum, { width }) => sum + width, 0);
+    return band.map(({ index, width }) => ({ index, label: `${index}`, width: width * scale }));
+  };
+  return [
+    end === capacity ? createBand(0) : chooseColumns(rows, available, end, false),
+    ...Array.from({ length: later }, (_, i) => createBand(end + i * capacity)),
+  ];
+}
+
 /**
- * Returns consecutive columns that end with the newest entry, and that start at index 1 for as long as possible.
+ * Returns consecutive columns that end with the entry at `length`, and that start at index 1 for as long as possible.
  * As many as fit are wide enough for text: the newest, then those in which the logs differ, then those with a value.
  */
-function chooseColumns(rows: ClusterLogs['rows'], available: number) {
+function chooseColumns(
+  rows: ClusterLogs['rows'],
+  available: number,
+  length: number,
+  isLast: boolean,
+): Column[] {
   const capacity = Math.max(1, Math.floor(available / widths.text));
-  const length = findLastColumn(rows);
   const minWide = Math.ceil(0.7 * capacity);
   const count = Math.min(
     length,
     minWide + Math.max(0, Math.floor((available - minWide * widths.text) / widths.colour)),
   );
   const columns = Array.from({ length: count }, (_, i) =>
-    describeColumn(rows, length - count + 1 + i, length),
+    describeColumn(rows, length - count + 1 + i, length, length > capacity),
   );
   const wide = new Set<number>();
   let free = available - count * widths.colour;
   for (const { index, width } of columns.toSorted((a, b) => b.priority - a.priority || b.index - a.index)) {
-    if (wide.size > 0 && width - widths.colour > free) continue;
+    if (wide.size > 0 && width - widths.colour > free) break;
     wide.add(index);
     free -= width - widths.colour;
   }
-  for (let index = length + 1; wide.size === columns.length && free >= widths.text; index += 1) {
+  for (let index = length + 1; isLast && wide.size === columns.length && free >= widths.text; index += 1) {
     columns.push({ index, width: widths.text, priority: 0 });
     wide.add(index);
     free -= widths.text;
@@ -94,14 +123,17 @@ function findLastColumn(rows: ClusterLogs['rows']): number {
   return Math.max(1, Math.min(longest, second + maxLead), rows.find(({ isSelf }) => isSelf)?.length ?? 0);
 }
 
-function describeColumn(rows: ClusterLogs['rows'], index: number, length: number) {
+function describeColumn(rows: ClusterLogs['rows'], index: number, length: number, isTight = false) {
   const cells = rows.map((row) => row.getCell(index));
   const isOverwritten = cells.some(({ overwritten }) => overwritten !== undefined);
   const differs = isOverwritten || new Set(cells.flatMap(({ tone }) => tone ?? [])).size > 1;
   const hasValue = cells.some(({ tone }) => typeof tone === 'number');
+  const textWidth = Math.max(0, ...cells.map(({ text = '' }) => estimateWidth(text))) + 9;
   return {
     index,
-    width: widths.text + (isOverwritten ? overwrittenWidth : 0),
+    width:
+      (isTight ? clamp(textWidth, widths.shortText, widths.text) : widths.text) +
+      (isOverwritten ? overwrittenWidth : 0),
     priority: [hasValue, differs, index === length].lastIndexOf(true),
   };
 }

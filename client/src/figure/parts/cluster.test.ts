@@ -58,8 +58,17 @@ function createRow(name: string, length: number) {
 }
 
 test('numbers a log from 1 without a gap, and keeps the text of its newest entries', () => {
-  const texts = listTexts(clusterLogs({ heading: 'index', rows: [createRow('Ada', 8)] }));
-  expect(texts.join(' ')).toBe('index 1 2 3 4 5 6 7 8 Ada v6 v7 v8');
+  const row = { name: 'Ada', length: 8, getCell: (index: number) => ({ text: `t${index} tea` }) };
+  const texts = listTexts(clusterLogs({ heading: 'index', rows: [row] }), {
+    ...phone,
+    height: measureClusterLogs(1),
+  });
+  expect(texts.join(' ')).toBe('index 1 2 3 4 5 6 7 8 Ada t4 tea t5 tea t6 tea t7 tea t8 tea');
+});
+
+test('continues a long log below itself where there is space', () => {
+  const texts = listTexts(clusterLogs({ heading: 'index', rows: [createRow('Ada', 6)] }));
+  expect(texts.join(' ')).toBe('index 1 2 3 4 Ada v1 v2 v3 v4 index 5 6 7 8 Ada v5 v6');
 });
 
 test('reads only the end of a log of any reported length', () => {

@@ -17,6 +17,8 @@ import { type Detail, drawDetail } from './details.js';
 export type LogCell = {
   /** The entry's command, or undefined if the position is empty. */
   readonly text?: string | undefined;
+  /** The command alone, if `text` may also include a term. */
+  readonly value?: string | undefined;
   readonly tone?: Tone | undefined;
   /** Whether the node knows that the entry is committed. */
   readonly isCommitted?: boolean;

@@ -1,3 +1,4 @@
+import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import { getOwn } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
@@ -33,8 +34,22 @@ export function countVotes({ observation: { votes } }: ReportedNode): number | u
 
 /** Returns a cell in a value's colour. `prefix` is a number such as the entry's term. */
 export function createValueCell(value: string, isCommitted: boolean, prefix = ''): LogCell {
-  return { text: `${prefix} ${value}`.trim(), tone: getValueTone(value), isCommitted };
+  return { text: `${prefix} ${value}`.trim(), value, tone: getValueTone(value), isCommitted };
 }
+
+/** How many of a log's entries are searched for its latest value. */
+export const maxLookBack = 16;
+
+/** Returns the last command in a log, or undefined if its last entries have none. */
+export function findLatestValue({ length, getCell }: LogSource): LatestValue | undefined {
+  for (let back = 0; back < Math.min(length, maxLookBack); back += 1) {
+    const { value, isCommitted } = getCell(length - back);
+    if (value !== undefined) return { value, isTentative: !isCommitted };
+  }
+  return undefined;
+}
+
+export type LatestValue = Pick<NodeDescription, 'value' | 'isTentative'>;
 
 export function describeHeartbeat(): MessageDescription {
   return { label: labelsText.value.heartbeat, routine: 'heartbeat' };

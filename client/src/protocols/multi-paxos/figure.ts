@@ -13,7 +13,7 @@ import {
   describeEntries,
   describeEntryMessage,
   describeOtherMessage,
-  findAppliedValue,
+  findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
@@ -23,7 +23,7 @@ export const multiPaxosFigure: ProtocolFigure = {
     const promises = countVotes(node);
     return {
       ...describeRole(node, run),
-      value: findAppliedValue(node, run),
+      ...findLatestEntry(node, run),
       status:
         promises === undefined
           ? (countAccepts(node, run) ?? describeLease(node, run))

@@ -9,22 +9,17 @@ import {
   createValueCell,
   describeBackground,
   describeRole,
+  findLatestValue,
   unknownValue,
 } from '../common/figure.js';
 import { labelsText } from '../common/figure.text.js';
 import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 
-/** How many executed sequence numbers are searched for a replica's latest value. */
-const maxLookBack = 16;
-
 export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {
-    const executed = node.observation.slots?.executed ?? 0;
-    let value: string | undefined;
-    for (let back = 0; back < Math.min(executed, maxLookBack); back += 1)
-      value ??= findSlotValue(node, run, executed - back);
-    return { ...describeRole(node, run), value, status: describeProgress(node, run), timer: 'view' };
+    const latest = findLatestValue(pbftFigure.getLog(node, run));
+    return { ...describeRole(node, run), ...latest, status: describeProgress(node, run), timer: 'view' };
   },
   describeMessage(message, run) {
     const { kind, epoch } = message.info;
@@ -75,10 +70,6 @@ function findSlotDigest(
   // A state transfer has covered this number, or the page has opened since.
   const proposals = [...state.narration.proposals.values()].filter((each) => each.sequence === sequence);
   return proposals.every(({ digest }) => digest === proposals[0]?.digest) ? proposals[0]?.digest : undefined;
-}
-
-function findSlotValue(node: ReportedNode, run: DrawnRun, sequence: number): string | undefined {
-  return findBatch(run, findSlotDigest(node, run, sequence)) || undefined;
 }
 
 function getCell(node: ReportedNode, run: DrawnRun, sequence: number): LogCell {

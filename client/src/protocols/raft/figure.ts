@@ -12,7 +12,7 @@ import {
   describeEntries,
   describeEntryMessage,
   describeOtherMessage,
-  findAppliedValue,
+  findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
 import type { ProtocolFigure } from '../protocol-figure.js';
@@ -24,7 +24,7 @@ export const raftFigure: ProtocolFigure = {
     const supporters = run.quorum.voters.filter((voter) => voter === node.id || votes?.[voter] === 'yes');
     return {
       ...describeRole(node, run),
-      value: findAppliedValue(node, run),
+      ...findLatestEntry(node, run),
       status: votes
         ? countTowardsQuorum('votes', supporters.length, run.quorum.needed)
         : countCopies(node, run, 'copies'),

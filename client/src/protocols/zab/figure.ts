@@ -25,7 +25,7 @@ import {
   describeEntries,
   describeEntryMessage,
   describeOtherMessage,
-  findAppliedValue,
+  findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
 import type { DrawnRun, ProtocolFigure } from '../protocol-figure.js';
@@ -52,7 +52,7 @@ export const zabFigure: ProtocolFigure = {
         : undefined;
     return {
       ...describeRole(node, run),
-      value: findAppliedValue(node, run),
+      ...findLatestEntry(node, run),
       status:
         votes === undefined
           ? (recovery ?? countCopies(node, run, 'acks'))

@@ -9,6 +9,9 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { safetyText } from '../safety/text.js';
 import { behaviourText } from './text.js';
 
+/** How long the conflicting messages are described before their outcome is, in real ms. */
+const conflictDisplayMs = 8_000;
+
 type Behaviour = Pick<ByzantineNodeInfo, 'node' | 'strategy'> & { readonly seenMs: number };
 
 /**
@@ -61,6 +64,8 @@ function describeMessages(
   const messages = listMessages(run, node, proposal);
   if (messages.some(({ reason }) => reason === 'forged')) return text.forged(who, value);
   if (messages.some((message) => getDigest(message) !== proposal.digest)) {
+    if (strategy === 'equivocating' && isCommitted && isSettled(run, proposal))
+      return text.outvoted(who, value, run.quorum.needed);
     const isProposal = messages.some(({ info }) => info.kind === 'PrePrepare');
     // Only the replicas that accept a proposal report its commands.
     const isArriving = messages.some(
@@ -78,8 +83,24 @@ function describeMessages(
     const parts = [...recipients].map(([sent, to]) => ({ value: sent, to: [...to].map(name) }));
     return isProposal ? text.proposed(who, parts, proposal.sequence) : text.voted(who, parts);
   }
-  if (strategy === 'silent') return messages.length === 0 ? text.silent(who, value, isCommitted) : null;
-  return text.effects[strategy]?.(who, value) ?? null;
+  if (strategy !== 'silent') return text.effects[strategy]?.(who, value) ?? null;
+  if (messages.length > 0) return null;
+  const sentence = text.silent(who, value, isCommitted);
+  return !isCommitted && isReplaceablePrimary(run, node) ? `${sentence} ${text.awaitsTimeout}` : sentence;
+}
+
+/** Returns whether a quorum of backups still follows a node. */
+function isReplaceablePrimary({ state, quorum }: NarratedRun, node: NodeId): boolean {
+  const backups = [...state.narration.members].filter(
+    ([id, { isUp, observation }]) => id !== node && isUp && observation?.leader === node,
+  );
+  return backups.length >= quorum.needed;
+}
+
+/** Returns whether there was time to read about a proposal, and no replica has executed another in its place. */
+function isSettled({ state, nowMs }: NarratedRun, { sequence, digest, seenMs }: AcceptedProposal): boolean {
+  const executed = [...state.batches.values()].flatMap((batches) => batches.get(sequence) ?? []);
+  return nowMs - seenMs > conflictDisplayMs && executed.every((each) => each === digest);
 }
 
 /** Returns a node's PRE-PREPAREs or PREPAREs for a sequence number, in the order of their recipients. */

@@ -117,6 +117,9 @@ export const behaviour: typeof behaviourText.value = {
     `${subject(who)} 다른 노드를 사칭해 ${appendKoreanParticle(value, '을/를')} 보냈지만, 서명이 틀려 거부되었습니다.`,
   silent: (who, value, isCommitted) =>
     `${subject(who)} ${value}에 대해 ${isCommitted ? '침묵했지만 나머지 노드가 커밋했습니다' : '아무것도 보내지 않았습니다'}.`,
+  awaitsTimeout: '타임아웃이 나면 뷰가 바뀝니다.',
+  outvoted: (who, value, needed) =>
+    `${subject(who)} 모순된 메시지를 보냈지만, ${needed}표가 일치한 ${value}만 커밋되었습니다.`,
   effects: {
     delaying: (who, value) => `${subject(who)} ${value}에 대한 메시지를 모두 늦춥니다.`,
     'corrupt-digest': (who, value) => `${subject(who)} ${value}에 대한 메시지를 변조했습니다.`,

@@ -162,6 +162,9 @@ export const behaviourText = defineText('behaviour', {
     `${who ?? 'You'} sent ${value} in other nodes’ names, but the forged signatures were rejected.`,
   silent: (who: Who, value: string, isCommitted: boolean) =>
     `${who ?? 'You'} sent nothing about ${value}${isCommitted ? ', but the others committed it' : ''}.`,
+  awaitsTimeout: 'The backups will time out and change the view.',
+  outvoted: (who: Who, value: string, needed: number) =>
+    `${who ?? 'You'} equivocated, but only ${value} got ${needed} matching votes and is committed.`,
   effects,
   unknown: 'a fake request',
   tolerated: (needed: number, of: number) =>

@@ -1,4 +1,5 @@
 import { getOwn } from '@quorate/shared/core';
+import { isNodeUp } from '../../api/availability.js';
 import type { ActiveFault } from '../../api/types.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
@@ -44,10 +45,15 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
   const actor = { id, name, isSelf, isByzantine, value: own?.value };
   if (own === undefined || !isResponding(member)) {
     const isCrashed = look === 'crashed';
-    const role: Detail = {
-      text: nodeStateText.value[look],
-      tone: isCrashed || look === 'silent' ? 'fault' : 'muted',
-    };
+    const isBack =
+      member.tab !== undefined && isNodeUp(member.tab) && source.state.narration.members.get(id)?.isReturning;
+    const role: Detail =
+      look === 'silent' && isBack
+        ? { text: pictureText.value.reconnecting }
+        : {
+            text: nodeStateText.value[look],
+            tone: isCrashed || look === 'silent' ? 'fault' : 'muted',
+          };
     return { ...actor, isCrashed, isSilent: !isCrashed, role };
   }
   const timer = getOwn(report?.timers, own.timer ?? '');

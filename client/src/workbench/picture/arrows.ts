@@ -41,9 +41,10 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
     source.members.some((each) => each.id === from && each.byzantineStrategies !== null);
   const faulty = reason === 'forged' ? pictureText.value.forged(text) : fault && `${text}, ${fault}`;
   const warning = isExposed ? faulty : undefined;
+  const fate = end === 'delivered' || end === 'lost' ? end : 'inFlight';
   return {
     ...{ id, from, to, tracked },
-    fate: end === 'delivered' || end === 'lost' ? end : 'inFlight',
+    fate: isExposed && reason === 'forged' ? 'delivered' : fate,
     label: warning ?? text,
     tone: warning ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
     isFaint: routine !== undefined,
@@ -53,7 +54,7 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
 
 /**
  * Returns the messages to draw between these actors: at most one arrow for each link and direction, and a dot for
- * every other message in flight. An arrow stays until `lingerMs` of cluster time after it was sent, so that it can
+ * the other messages in flight. An arrow stays until `lingerMs` of cluster time after it was sent, so that it can
  * be read. `untilMs` is when the first such arrow is due to disappear.
  */
 export function listArrows(source: PictureSource, actors: readonly string[], lingerMs: number) {
@@ -86,7 +87,12 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
     ...keepLatestWave([...ended, ...flying], source).toSorted((a, b) => rank(a) - rank(b)),
   ];
   const shown = keepOnePerLink(notable.length > 0 ? notable : listHeartbeats([...ended, ...flying], source));
-  const dots = flying.filter((arrow) => !shown.includes(arrow)).map((arrow) => ({ ...arrow, isFaint: true }));
+  // Routine traffic without an arrow would be unexplained dots. Single steps need them, because each delivers one.
+  const hasDot = (arrow: MessageArrow): boolean =>
+    !arrow.isFaint || state.clock.paused || (arrow.isHeartbeat && notable.length === 0);
+  const dots = flying
+    .filter((arrow) => hasDot(arrow) && !shown.includes(arrow))
+    .map((arrow) => ({ ...arrow, isFaint: true }));
   const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
   return {
     arrows: [...omitRepeatedLosses(shown, source), ...dots],

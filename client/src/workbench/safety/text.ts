@@ -84,7 +84,7 @@ export const safetyText = defineText('safety', {
     limit: (tolerated: number) =>
       `With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
     tooMany: (count: number, tolerated: number) =>
-      `${formatCount(count, 'node is', 'nodes are')} Byzantine, but this cluster tolerates f = ${tolerated}.`,
+      `${formatCount(count, 'node is', 'nodes are')} Byzantine, but this cluster tolerates f\u00a0=\u00a0${tolerated}.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
   /**

@@ -29,10 +29,18 @@ export function chooseProtocol(name: string): void {
 const maxSmallRoomNodes = 9;
 const usualGroupSize = 4;
 
+/** With PBFT's defaults, replacing a silent primary would take almost a minute at the default speed. */
+const pbftTimeouts = { retryMinMs: 200, viewTimeoutMs: 400 };
+
 /** Returns the options with which the lobby starts a protocol on this many nodes. */
 export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
   if (protocol === 'gossip' && nodes <= maxSmallRoomNodes) return { fanOutMax: nodes <= 3 ? 1 : 2 };
-  return pickedOptions.value[protocol] ?? getTextbookOptions(protocol);
+  return (
+    pickedOptions.value[protocol] ?? {
+      ...getTextbookOptions(protocol),
+      ...(protocol === 'pbft' && pbftTimeouts),
+    }
+  );
 }
 
 /** Changes some of the options for a protocol's next run. */

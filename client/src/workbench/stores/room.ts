@@ -104,7 +104,8 @@ export function getPresets(room: OptionalRoom): SuggestedCommandValues {
 
 /** Whether the user may type their own messages and commands instead of choosing presets. */
 export function canTypeFreely(room: OptionalRoom): boolean {
-  return room === null || getPresets(room).allowFreeText || canManageRoom(room);
+  if (room === null || canManageRoom(room)) return true;
+  return getRoomInfo(room)?.presets?.allowFreeText ?? isStudyGroup(room);
 }
 
 /** Returns whether the room is a single group that includes the host, and so needs no group number. */

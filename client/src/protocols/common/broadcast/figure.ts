@@ -12,7 +12,7 @@ export const broadcastFigure: ProtocolFigure = {
     const latest = findLatest(run);
     const progress = latest?.deliveredBy.has(node.id) ? text.delivered : text.notDelivered;
     return {
-      role: latest === undefined ? '' : latest.origin === node.id ? text.sender : progress,
+      role: latest === undefined ? '' : (latest.origin === node.id ? text.sender : progress)(latest.text),
       value: run.state.deliveries.get(node.id)?.shown.at(-1)?.preview,
       status: describeSuspects(node, run),
     };
@@ -35,17 +35,20 @@ export const broadcastFigure: ProtocolFigure = {
     };
   },
   getLogHeading: () => labelsText.value.headings.delivered,
-  /** Returns the copy of the latest broadcast that reached each node first. */
+  /** Returns the copy of the latest broadcast that reached each node first, or else its latest repair. */
   listTrail(run) {
     const latest = findLatest(run);
     if (latest === undefined) return [];
-    const first = new Map<string, TrackedMessage>();
+    const [first, repairs] = [new Map<string, TrackedMessage>(), new Map<string, TrackedMessage>()];
     for (const message of run.state.completed) {
       const { to, end, info } = message;
       const isNew = info.entries > 0 && end === 'delivered' && to !== latest.origin && !first.has(to);
-      if (isNew && findCarried(message, run) === latest) first.set(to, message);
+      if (!isNew) continue;
+      const carried = findCarried(message, run);
+      if (carried === latest) first.set(to, message);
+      else if (carried === undefined && latest.deliveredBy.has(to)) repairs.set(to, message);
     }
-    return [...first.values()];
+    return [...new Map([...repairs, ...first]).values()];
   },
 };
 

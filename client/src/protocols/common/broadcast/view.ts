@@ -78,8 +78,12 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
   }
   const { has, of, origin } = headline;
   const [by, message] = [name(origin), quoteUserText(headline.text)];
-  if (headline.kind === 'delivered-by-all')
-    return { text: text.allDelivered(by, message), why: text.allDeliveredWhy(by, of) };
+  if (headline.kind === 'delivered-by-all') {
+    const other = findReordered(run);
+    return other === undefined
+      ? { text: text.allDelivered(by, message), why: text.allDeliveredWhy(by, of) }
+      : { text: text.reordered(quoteUserText(other), message), why: text.reorderedWhy };
+  }
   const isOngoing = true;
   if (run.wasSilent(origin) || (headline.kind === 'spreading' && !headline.isSenderDown))
     return { text: text.spreads(by, message, has, of), why: own.spreadsWhy(by), isOngoing };
@@ -96,6 +100,21 @@ function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed:
         isOngoing,
         crashedNode: origin,
       };
+}
+
+/** Returns a different value that all running nodes have delivered, some before the latest broadcast and some after it. */
+function findReordered({ state: { narration, deliveries } }: NarratedRun): string | undefined {
+  const broadcasts = [...narration.broadcasts];
+  const [latestId = '', latest] = broadcasts.at(-1) ?? [];
+  const orders = [...narration.members].flatMap(([node, { isUp }]) =>
+    isUp ? [deliveries.get(node)?.shown.map(({ id }) => id) ?? []] : [],
+  );
+  return broadcasts.findLast(
+    ([id, { text }]) =>
+      text !== latest?.text &&
+      orders.every((order) => order.includes(id)) &&
+      new Set(orders.map((order) => order.indexOf(id) < order.indexOf(latestId))).size > 1,
+  )?.[1].text;
 }
 
 /** Maximum number of broadcasts to track. The oldest are evicted first. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { SubmittedCommand } from '../../../cluster/state/narration/command-entry.js';
+import { findLatestLedEpoch } from '../../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
@@ -64,8 +65,10 @@ export function describeHeadline<Step extends string>(
       const { node, entry, holders } = headline;
       const leader = node === run.self ? null : name(node);
       const isOwnEpoch = run.state.narration.members.get(node)?.epoch === entry.epoch;
-      const progress =
+      const isStale = entry.epoch < findLatestLedEpoch(run.state.narration);
+      const copying =
         holders < needed ? wording.appended(leader, needed - holders) : wording.replicated(leader);
+      const progress = isStale ? text.atStaleLeader(leader) : copying;
       return {
         // Copies alone do not commit an entry of an earlier epoch.
         text: isOwnEpoch

@@ -12,13 +12,18 @@ import type { Detail } from '../../../figure/parts/details.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
 import { figureText } from '../../../figure/text.js';
 import type { DrawnRun, MessageDescription, ReportedNode } from '../../protocol-figure.js';
-import { countTowardsQuorum, createValueCell, describeBackground, unknownValue } from '../figure.js';
+import {
+  countTowardsQuorum,
+  createValueCell,
+  describeBackground,
+  findLatestValue,
+  type LatestValue,
+  maxLookBack,
+  unknownValue,
+} from '../figure.js';
 import { labelsText } from '../figure.text.js';
 
 /* The parts of a figure that Raft, Multi-Paxos and ZAB share. */
-
-/** How many of a node's own entries are searched for its latest value. */
-const maxLookBack = 16;
 
 /** Returns the command that was written at an index in an epoch. Without an epoch, returns the committed one. */
 function findCommand(
@@ -89,29 +94,26 @@ export function getEntryLog(
     return {
       ...cell,
       ...(isCommitted &&
-        isDuplicate(reported, run, index) && { text: labelsText.value.duplicate, tone: 'muted' }),
+        isDuplicate(reported, run, index) && {
+          text: labelsText.value.duplicate,
+          value: undefined,
+          tone: 'muted',
+        }),
       overwritten: lost?.text === command ? undefined : lost?.text,
     };
   };
   return { length: Math.max(getLogLength(observation), ...(overwritten?.keys() ?? [])), getCell };
 }
 
-/** Returns the last command that a node has applied. */
-export function findAppliedValue(node: ReportedNode, run: DrawnRun): string | undefined {
-  const { id, observation } = node;
-  const { appliedIndex } = observation;
-  for (let back = 0; back < Math.min(appliedIndex, maxLookBack); back += 1) {
-    const index = appliedIndex - back;
-    if (isDuplicate(node, run, index)) continue;
-    const value =
-      findDelivery(run, id, index) ?? findContent(run, id, index, findEntryEpoch(observation, index)).text;
-    if (value !== undefined) return value;
-  }
+/** Returns the last command in a node's log. */
+export function findLatestEntry(node: ReportedNode, run: DrawnRun): LatestValue {
+  const latest = findLatestValue(getEntryLog(node, run, () => ''));
+  if (latest !== undefined) return latest;
   // A busy cluster traces only some of its commands.
   const traced = [...run.state.narration.committed.keys()].filter(
-    (index) => index <= appliedIndex - maxLookBack,
+    (index) => index <= node.observation.appliedIndex - maxLookBack,
   );
-  return findCommand(run, Math.max(0, ...traced), undefined)?.text;
+  return { value: findCommand(run, Math.max(0, ...traced), undefined)?.text };
 }
 
 /** Returns how many voters a leader knows to store its first uncommitted entry, or undefined if it has none. */

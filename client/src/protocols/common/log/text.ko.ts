@@ -40,6 +40,7 @@ export const logFamily: typeof logFamilyText.value = {
 
 export const log: typeof logText.value = {
   headline: {
+    atStaleLeader: (leader) => `이전 리더인 ${leader ?? '내 노드'}에서 멈춰 있습니다.`,
     twoLeadersWhy: (stale, older, newer) =>
       `${appendKoreanParticle(stale, '은/는')} 아직 ${older}에 머물러 있어 ${appendKoreanParticle(newer, '을/를')} 모릅니다.`,
     allDown: '모든 노드가 다운되었습니다.',

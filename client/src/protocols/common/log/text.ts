@@ -47,6 +47,7 @@ export const logText = defineText('log', {
      * Explains why two nodes act as leader at once. The old leader, `stale`, is still in the epoch `older`
      * (such as `term 2`) and has not learned of the epoch `newer`.
      */
+    atStaleLeader: (leader: string | null) => `It is stuck at ${leader ?? 'your node'}, a stale leader.`,
     twoLeadersWhy: (stale: string, older: string, newer: string) =>
       `${stale} is still in ${older} and has not learned of ${newer}.`,
     allDown: 'All nodes are down.',
