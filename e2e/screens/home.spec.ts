@@ -23,6 +23,27 @@ test('a click crashes the leader of the simulated cluster, and another restarts 
   await expect(row).toHaveAccessibleName(/follower/);
 });
 
+test('the picture moves while the cluster runs, and costs no frames while it is paused @full', async ({
+  page,
+  server,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(server.url);
+  const listMoving = () =>
+    page
+      .locator('.motion')
+      .evaluate((layer) =>
+        [...layer.children].flatMap((each) =>
+          each.getAnimations({ subtree: true }).length > 0 ? each.className : [],
+        ),
+      );
+  for (const kind of ['motion-ring', 'motion-dot'])
+    await expect.poll(listMoving, { intervals: [100], timeout: 60_000 }).toContain(kind);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect.poll(listMoving).toEqual([]);
+  await expect(page.locator('.motion-ring').first()).toBeAttached();
+});
+
 test('hosting takes one click even if the lazy chunks fail, and reuses the name that the host chose', async ({
   page,
   server,

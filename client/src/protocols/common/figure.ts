@@ -1,7 +1,7 @@
-import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import { getOwn } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import { type Detail, voteCount } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { getValueTone } from '../../figure/value-tone.js';
