@@ -3,6 +3,7 @@ import { getToneColour } from '../../figure/ShapeView.js';
 import { clamp, type Interval, interpolate, type MovingShape, type Shape } from '../../figure/shapes.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { useViewStore } from '../stores/index.js';
+import './picture.css';
 
 /** The displayed cluster time, and how fast it advances. `speed` is 0 in a still picture. */
 type Clock = { readonly nowMs: number; readonly speed: number };
