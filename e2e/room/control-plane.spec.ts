@@ -19,6 +19,7 @@ import {
   startRaft,
   type Tab,
   waitForFullMesh,
+  waitForJoin,
   waitForLeader,
 } from '../support/tabs.js';
 
@@ -268,7 +269,7 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   await ada.page.getByRole('button', { name: 'Readmit mia' }).click();
   await expect(ada.page.getByRole('button', { name: 'Readmit mia' })).toHaveCount(0);
   await mia.page.getByRole('link', { name: 'Try again' }).click();
-  await waitForFullMesh([ada, jun, mia]);
+  await waitForFullMesh([ada, jun, await waitForJoin(mia.page)]);
   expect(await mia.id()).toBe(id);
 });
 
