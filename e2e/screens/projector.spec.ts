@@ -113,3 +113,17 @@ test('a poll of moderate length fits on the projector together with the cluster 
   for (const choice of await page.locator('.projected-choice').all())
     await expect(choice).toBeInViewport({ ratio: 0.99 });
 });
+
+test('the teacher sees a poll’s question and answers during a run, also on a phone @full', async ({
+  page,
+}) => {
+  await open(page, 'commands=0');
+  const poll = { topic: 'own', about: ['Who wins?'], choices: ['Ada', 'Jun'] };
+  await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
+  await page.getByRole('button', { name: 'Show answers' }).click();
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 664 });
+    await expect(page.getByRole('heading', { name: 'Who wins?' })).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.counts')).toBeInViewport({ ratio: 0.99 });
+  }
+});

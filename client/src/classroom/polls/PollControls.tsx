@@ -21,7 +21,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   return (
-    <div class="buttons">
+    <div class="buttons poll-controls">
       {question.counts !== null && (
         <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? text.hideAnswers : text.showAnswers}
