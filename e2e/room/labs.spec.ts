@@ -92,11 +92,12 @@ test('two remaining members each play in a simulation, and move on together @ful
   await group.pageOf().close();
   const page = group.pageOf();
   await expect(page.getByText('each of you plays in a simulated cluster')).toBeVisible();
+  // A name labels both the node in the picture and the button below it.
   for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
-    await page.getByRole('button', { name }).click();
+    await page.getByRole('button', { name }).last().click();
   await expect(locateOwnRow(page)).toContainText('tea');
   for (const name of [/^Kim$/, 'Close my tab', 'Next round', 'Continue without waiting'])
-    await page.getByRole('button', { name }).click();
+    await page.getByRole('button', { name }).last().click();
   for (const each of group.openPages)
     await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();
 });
