@@ -86,13 +86,17 @@ async function visitAllPanels(page: Page, onProjector?: () => Promise<void>): Pr
  * Visits every screen and panel, including the projector view and earlier moments on the timeline.
  */
 async function visitAllScreens(page: Page): Promise<void> {
-  await showRoom(page);
-  await showCluster(page);
+  // A poll replaces all of a student's screens except the projector view.
+  const isAnswering = await page.locator('.poll-page').isVisible();
+  if (!isAnswering) {
+    await showRoom(page);
+    await showCluster(page);
+  }
   for (const key of ['b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
     await page.keyboard.press(key);
     await waitForRender(page);
   }
-  await visitAllPanels(page);
+  if (!isAnswering) await visitAllPanels(page);
 }
 
 /**
