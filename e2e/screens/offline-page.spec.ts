@@ -350,10 +350,11 @@ test('a lab can be played alone from the offline page @full', async ({ page }) =
     /^Jun$/,
     'Let my copy through',
   ])
-    await page.getByRole('button', { name }).click();
+    await page.getByRole('button', { name }).last().click();
   await expect(locateOwnRow(page)).toContainText('tea');
+  // A click on the node in the picture has the same effect as the button below it.
   for (const name of [/^Ada$/, 'Close my tab', 'Next round'])
-    await page.getByRole('button', { name }).click();
+    await page.getByRole('button', { name }).first().click();
   await expect(page).toHaveURL(/round=2/);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();
