@@ -37,8 +37,10 @@ test('the picture moves while the cluster runs, and costs no frames while it is 
           each.getAnimations({ subtree: true }).length > 0 ? each.className : [],
         ),
       );
-  for (const kind of ['motion-ring', 'motion-dot'])
-    await expect.poll(listMoving, { intervals: [100], timeout: 60_000 }).toContain(kind);
+  await expect.poll(listMoving).toContain('motion-ring');
+  // At this speed, heartbeats have no dots. An election's messages do.
+  await getNode(page, await findNodeName(page, 'leader')).click();
+  await expect.poll(listMoving, { intervals: [100], timeout: 60_000 }).toContain('motion-dot');
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect.poll(listMoving).toEqual([]);
   await expect(page.locator('.motion-ring').first()).toBeAttached();
