@@ -305,7 +305,10 @@ test('a student without a program is shown a link to the editor while the other 
   await student.page.keyboard.press('Escape');
   await saveDraft(student, 'election', source);
   await student.page.getByRole('button', { name: 'Restart', exact: true }).click();
-  await expect(host.page.getByText('3 of 3 nodes are running.')).toBeVisible(slowly);
+  await expect(host.page.getByRole('row', { name: /^Sam (follower|leader), epoch [1-9]/ })).toBeAttached(
+    slowly,
+  );
+  await expect(student.page.getByRole('heading', { name: 'No code to run' })).toBeHidden();
 });
 
 test('a program answers a request that is sent as soon as the run starts @full', async ({
