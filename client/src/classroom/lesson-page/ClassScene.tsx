@@ -1,4 +1,4 @@
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
 import { experimentStep, type Scene } from '../../activities/lesson/lesson.js';
 import { getStepSource } from '../../activities/lesson/step-source.js';
@@ -18,11 +18,18 @@ type Props = { readonly lesson: ClassLesson; readonly experiment: ExperimentSess
 /** Shows the displayed step's figure, or the invitation until the lesson has reached its first step. */
 export function ClassScene({ lesson, experiment }: Props) {
   const { entry, scene, status } = getShownLesson(lesson);
+  const [initialStep] = useState(scene?.step);
   if (scene === undefined) return <SettingUp entry={entry} isRunning={status === 'running'} />;
-  return <StepScene key={entry.id} {...{ lesson, scene, experiment }} />;
+  return <StepScene key={entry.id} {...{ lesson, scene, experiment }} isLate={scene.step === initialStep} />;
 }
 
-function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scene }) {
+type StepProps = Props & {
+  readonly scene: Scene;
+  /** Whether this page was opened after the lesson had reached the step. */
+  readonly isLate: boolean;
+};
+
+function StepScene({ lesson, scene, experiment, isLate }: StepProps) {
   const stores = useStores();
   const text = playerText.value;
   const { entry, scenes, status, replayTo, poll } = getShownLesson(lesson);
@@ -47,6 +54,9 @@ function StepScene({ lesson, scene, experiment }: Props & { readonly scene: Scen
       : recorded?.key === live?.key && recorded?.run.isUp(id) !== snapshot?.run.isUp(id),
   );
   if (isCurrent && !isCatchingUp && isAfterTask !== true) history.set(scene.step, snapshot);
+  // A late page fetches the trace in parts, so its last snapshot before the task may be from long before the step.
+  if (isCurrent && isLate && isAfterTask === true && scene.task?.action === 'closeTab')
+    history.delete(scene.step);
 
   const { headline, question } = useStepText(entry.lesson)(scene);
   const sentence = stores.navigation.isProjector && poll !== null ? question : headline;
