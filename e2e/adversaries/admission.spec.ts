@@ -112,11 +112,8 @@ test('a group recovers by itself once the teacher has removed a saboteur and her
     });
     await waitForLeader(tabs);
     expect(await impostor.join(await kim.code())).toBe('ok');
-    await eve.page.evaluate(async () => {
-      await window.quorate.pause();
-      await window.quorate.setLesson({ id: 'leader-election', status: 'running', scenes: [] });
-    });
-    await expect.poll(async () => (await kim.room()).lesson).not.toBeNull();
+    await eve.page.evaluate(() => window.quorate.pause());
+    await expect.poll(async () => (await kim.status()).paused).toBe(true);
 
     await kim.page.locator('.top-bar').getByText('⋯').click();
     await kim.page.getByRole('button', { name: 'Members…' }).click();
