@@ -62,7 +62,7 @@ test('the on-screen headline keeps reporting an agreement violation after later 
   );
   const shown = headline(stores);
   expect(shown).toMatch(
-    /^Agreement violated\. 2 nodes are Byzantine, but this cluster tolerates f = 1\. At number \d+, \S.* has “pizza” but .+ has a null request/,
+    /^Agreement violated\. 2 nodes are Byzantine, but this cluster tolerates f\s=\s1\. At number \d+, \S.* has “pizza” but .+ has a null request/,
   );
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');

@@ -8,10 +8,10 @@ import { electionTimeout } from './set-up.js';
 /** Clients retry without backoff, which would make a group wait for up to 20 seconds. */
 const clientOptions = { retryMinMs: 250, retryMaxMs: 250 };
 
-/**
- * Makes the first player a candidate without waiting for an election timeout. If it loses, Raft retries as usual.
- * The election runs at `labSpeed`. At full speed, a slow phone's timeout would expire and depose the new leader.
- */
+/** The speed of the first election. At full speed, a slow phone's timeout would expire and depose the new leader. */
+const electionSpeed = 1 / 10;
+
+/** Makes the first player a candidate without waiting for an election timeout. If it loses, Raft retries as usual. */
 async function startFirstElection(stage: Stage, players: readonly NodeId[]): Promise<void> {
   const [first] = takeNodes(1, players);
   const isBeforeElection = () => players.every((node) => stage.observe(node)?.epoch === 0);
@@ -28,12 +28,14 @@ export async function startWithLeader(
   players: readonly NodeId[],
   options: object = {},
 ): Promise<NodeId> {
-  await stage.setSpeed(labSpeed);
+  await stage.setSpeed(electionSpeed);
   await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
   if (!stage.cluster.hasSharedClock) await startFirstElection(stage, players);
-  return stage.until(() =>
+  const elected = await stage.until(() =>
     players.find((leader) =>
       players.every((node) => findSummary(stage, node)?.observation.leader === leader),
     ),
   );
+  await stage.setSpeed(labSpeed);
+  return elected;
 }
