@@ -126,7 +126,7 @@ export class LabTabs implements LabPlayers {
   }
 
   async chooseFromMenu(name: string | RegExp): Promise<void> {
-    await this.pageOf().locator('.top-bar > .menu > summary').click();
+    await this.pageOf().locator('.lab .top-bar > .menu > summary').click();
     await this.pageOf().getByRole('button', { name, exact: true }).click();
     await this.pageOf().getByRole('button', { name: 'Confirm for the whole group' }).click();
   }
