@@ -53,7 +53,7 @@ function breakCall({ call, mode, skipCalls = 0, error = 'UnknownError' }: Browse
   const parts = call.split('.');
   const last = parts.pop() ?? '';
   const owner = parts.reduce<unknown>((of, part) => Reflect.get(Object(of), part), globalThis);
-  // Web Locks and OPFS do not exist on plain HTTP.
+  // OPFS does not exist on plain HTTP.
   if (typeof owner !== 'object' && typeof owner !== 'function') return;
   if (owner === null) return;
   const found = Object.getOwnPropertyDescriptor(owner, last);

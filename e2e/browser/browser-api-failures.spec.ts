@@ -18,8 +18,6 @@ const requiredApis = [
 ];
 const optionalApis = [
   'localStorage',
-  'LockManager.prototype.request',
-  'LockManager.prototype.query',
   'BroadcastChannel',
   'SubtleCrypto.prototype.generateKey',
   'SubtleCrypto.prototype.exportKey',

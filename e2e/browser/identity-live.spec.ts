@@ -1,4 +1,6 @@
 import { expect } from '@playwright/test';
+import { freezePage, launchBrowserWithBackgroundTabs, openPageInRoom } from '../support/background.js';
+import { insecureHostname, insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
 import {
   getHostTab,
@@ -11,29 +13,54 @@ import {
   waitForStoresToAgree,
 } from '../support/tabs.js';
 
-test('tabs that share a name, including a duplicated tab, become distinct nodes @full', async ({
+test('the newest tab continues a node, and an older one can take it back or add a second node @full', async ({
   context,
   server,
 }) => {
-  const first = getHostTab(await openRoom(context, server.url, ['tiger']));
-  const second = await openTab(context, first.page.url());
+  const tabs = await openRoom(context, server.url, ['ada', 'jun', 'tiger']);
+  const [others, first] = [tabs.slice(0, 2), getItemOrThrow(tabs, 2)];
+  const id = await first.id();
+  await startRaft(tabs);
   // A duplicated tab has the original's URL and a copy of its session storage.
   const opening = context.waitForEvent('page');
-  await second.page.evaluate(() => window.open(location.href));
-  const third = await waitForJoin(await opening);
-  const tabs = [first, second, third];
-  const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  expect(new Set(ids).size).toBe(3);
-  const named = tabs.map((tab) => new URL(tab.page.url()).searchParams.get('name'));
-  expect(named).toEqual(['tiger', 'tiger 2', 'tiger 3']);
-  await waitForFullMesh(tabs);
-  await startRaft(tabs);
-  expect(await third.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  expect((await first.status()).voters).toHaveLength(3);
-  await second.page.reload();
-  expect(await (await waitForJoin(second.page)).id()).toBe(ids[1]);
+  await first.page.evaluate(() => void window.open(location.href));
+  const copy = await waitForJoin(await opening);
+  expect(await copy.id()).toBe(id);
+  expect(await copy.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+
+  await first.page.getByRole('link', { name: 'Continue here' }).click();
+  await copy.page.getByRole('button', { name: 'Add a second node' }).click();
+  await copy.page.waitForURL((url) => url.searchParams.get('name') === 'tiger 2');
+  expect(await (await waitForJoin(first.page)).id()).toBe(id);
+  expect(await (await waitForJoin(copy.page)).id()).not.toBe(id);
+  await waitForFullMesh([...others, first, copy]);
   await waitForStoresToAgree(tabs);
 });
+
+for (const hostname of ['localhost', insecureHostname])
+  test(`on ${hostname}, a new tab continues the node of a tab that froze as it was hidden @full`, async ({
+    launchOptions,
+    server,
+  }) => {
+    const browser = await launchBrowserWithBackgroundTabs(launchOptions, [insecureHostnameArg]);
+    try {
+      const address = Object.assign(new URL('/?host=1&name=ada', server.url), { hostname });
+      const former = await openPageInRoom(browser, address.href);
+      await former.evaluate(async () => {
+        await window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] });
+        await window.quorate.submit({ op: 'put', path: '/a', value: 1 });
+      });
+      const thaw = await freezePage(former);
+      const page = await openPageInRoom(browser, former.url());
+      const read = () => page.evaluate(() => window.quorate.submit({ op: 'get', path: '/a' }));
+      expect(await read()).toMatchObject({ value: 1 });
+      await thaw();
+      await expect.poll(() => former.content()).toContain('You continued in another tab');
+      expect(await read()).toMatchObject({ value: 1 });
+    } finally {
+      await browser.close();
+    }
+  });
 
 test('opening a room rewrites the URL so that reloading it restores the same node @full', async ({
   context,

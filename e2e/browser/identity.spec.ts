@@ -41,41 +41,38 @@ async function open(context: BrowserContext, origin: Origin, name: string, room 
 const identityOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('claimFromUrl');
 
 for (const origin of origins) {
-  /**
-   * Tag that moves a test to the full suite on plain HTTP, where it is slow. Without Web Locks, a tab can
-   * only take over a node's identity after the previous tab's lease expires.
-   */
+  /** Tag that moves the repetition on plain HTTP to the full suite. */
   const slow = origin === 'plain http' ? ' @full' : '';
   test.describe(`on ${origin}`, () => {
     test('a reloaded tab immediately becomes the same node with the same disk', async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
       expect(me).toMatchObject({ name: 'tiger', origin: 'new', disk: expect.stringContaining('created') });
       expect(me.nodeId).toMatch(/^[a-z2-7]{26}$/);
-      expect(await createHarnessCaller<IdentityHarness>(page)('hasLocks')).toBe(origin === 'a secure origin');
+      expect(await createHarnessCaller<IdentityHarness>(page)('isSecure')).toBe(origin === 'a secure origin');
       expect(await createHarnessCaller<IdentityHarness>(page)('canSign')).toBe(true);
       await page.reload();
       const again = await identityOf(page);
-      expect(again).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning', waited: 0 });
+      expect(again).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
       expect(again.disk).toContain('found');
       expect(again.generation).toBeGreaterThan(me.generation);
       expect(await createHarnessCaller<IdentityHarness>(page)('canSign')).toBe(true);
     });
 
-    test(`a second or duplicated tab with the same name becomes a new node with a numbered name${slow}`, async ({
-      profile,
-    }) => {
+    test(`a second or duplicated tab with the same name takes the node over${slow}`, async ({ profile }) => {
       const context = await profile.context();
       const first = await open(context, origin, 'tiger');
       const second = await open(context, origin, 'tiger');
-      expect(second.me).toMatchObject({ name: 'tiger 2', origin: 'new', waited: 0 });
+      expect(second.me).toMatchObject({ nodeId: first.me.nodeId, origin: 'returning' });
       // A duplicated tab has the original's URL and a copy of its session storage.
       const opening = context.waitForEvent('page');
       await first.page.evaluate(() => window.open(location.href));
       const duplicate = await opening;
       await duplicate.waitForLoadState();
       const third = await identityOf(duplicate);
-      expect(third).toMatchObject({ name: 'tiger 3', origin: 'new', waited: 0 });
-      expect(new Set([first.me.nodeId, second.me.nodeId, third.nodeId]).size).toBe(3);
+      expect(third).toMatchObject({ nodeId: first.me.nodeId, origin: 'returning' });
+      for (const { page } of [first, second])
+        await expect.poll(() => createHarnessCaller<IdentityHarness>(page)('isSuperseded')).toBe(true);
+      expect(await createHarnessCaller<IdentityHarness>(duplicate)('write')).toBe('null');
       const elsewhere = await open(context, origin, 'tiger', 'another-room-7');
       expect(elsewhere.me).toMatchObject({ name: 'tiger', origin: 'new' });
     });
@@ -83,7 +80,7 @@ for (const origin of origins) {
     test(`a new tab with the name of a closed tab becomes the same node${slow}`, async ({ profile }) => {
       const context = await profile.context();
       const first = await open(context, origin, 'tiger');
-      const second = await open(context, origin, 'tiger');
+      const second = await open(context, origin, 'tiger 2');
       await first.page.close({ runBeforeUnload: true });
       await second.page.close({ runBeforeUnload: true });
       const back = await open(context, origin, 'tiger 2');
@@ -92,7 +89,6 @@ for (const origin of origins) {
         nodeId: first.me.nodeId,
         name: 'tiger',
         origin: 'returning',
-        waited: 0,
       });
     });
 
@@ -109,8 +105,6 @@ for (const origin of origins) {
       await crashed;
       const back = await open(context, origin, 'tiger');
       expect(back.me).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
-      // Without Web Locks, the tab has to wait for the lease to expire, and reports that it is waiting.
-      expect(back.me.waited > 0).toBe(origin === 'plain http');
       await page.close();
       expect(await answered).toBe('gone');
     });
@@ -160,9 +154,8 @@ for (const origin of origins) {
       const otter = await open(context, origin, 'otter');
       const call = createHarnessCaller<IdentityHarness>(otter.page);
       expect((await call('listStored')).map(({ name }) => name)).toEqual(['otter', 'tiger']);
-      expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('held');
       await createHarnessCaller<IdentityHarness>(tiger.page)('leave');
-      expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('ok');
+      await call('forget', 'maple-otter-42', 'tiger');
       expect((await call('listStored')).map(({ name }) => name)).toEqual(['otter']);
       await tiger.page.reload();
       const again = await identityOf(tiger.page);
@@ -188,7 +181,6 @@ test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot wri
     await page.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));
     const successor = await createHarnessCaller<IdentityHarness>(page)('claimFromUrl');
     expect(successor).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
-    expect(successor.waited).toBeGreaterThan(0);
     await thaw();
     expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('superseded');
     await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('isSuperseded')).toBe(true);

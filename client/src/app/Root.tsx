@@ -175,6 +175,11 @@ function Joining() {
   );
 }
 
+const addNode: Action = {
+  label: () => errorPageText.value.addNode,
+  perform: async ({ connection }) => requireConnection(connection).addNode?.(),
+};
+
 function ProblemPage() {
   const connection = useConnection();
   const text = errorPageText.value;
@@ -185,7 +190,8 @@ function ProblemPage() {
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
   const name = isOver && 'name' in route ? route.name : null;
-  const isRemoved = problem?.code === 'removed';
+  const isSuperseded = problem?.code === 'superseded';
+  const canRetry = isSuperseded || problem?.code === 'removed';
   return (
     <main class="home">
       <h1>{problem === null ? text.title : headingOf(problem)}</h1>
@@ -203,13 +209,14 @@ function ProblemPage() {
             {text.openNew}
           </a>
         )}
-        {isRemoved && (
+        {canRetry && (
           <a class="button main" href={formatRoute(route.page, route)}>
-            {text.retry}
+            {isSuperseded ? text.continueHere : text.retry}
           </a>
         )}
+        {isSuperseded && route.page === 'join' && <ActionButton action={addNode} />}
         <a
-          class={name === null && !isRemoved ? 'button main' : 'button'}
+          class={name === null && !canRetry ? 'button main' : 'button'}
           href={formatRoute('home', { room: asked })}
         >
           {text.home}
@@ -219,13 +226,12 @@ function ProblemPage() {
   );
 }
 
-/**
- * Returns the heading of the error page. If the host ended the room or removed this tab, the heading does not
- * call that a failure.
- */
+/** Returns the heading of the error page. It does not call a person's deliberate action a failure. */
 function headingOf({ code }: RoomError): string {
   const text = errorPageText.value;
-  return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;
+  return code === 'ended' || code === 'removed' || code === 'superseded'
+    ? text.closedTitles[code]
+    : text.title;
 }
 
 /**

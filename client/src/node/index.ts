@@ -5,6 +5,7 @@ export {
   type IdentityClaim,
   type UnclaimedIdentity,
 } from './identity/claim.js';
+export { getNextNumberedName } from './identity/names.js';
 export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
 export { deriveNodeId, verifySignature } from './keys/index.js';
 export {

@@ -84,9 +84,7 @@ export class SimulatedConnection implements RoomConnection {
   }
 
   async storedIdentities(): Promise<readonly StoredIdentity[]> {
-    return exampleNames
-      .slice(0, 2)
-      .map((name, i) => ({ room: simulatedRoomCode, name, lastUsedMs: 2 - i, held: i === 1 }));
+    return exampleNames.slice(0, 2).map((name, i) => ({ room: simulatedRoomCode, name, lastUsedMs: 2 - i }));
   }
 
   async host(name: string): Promise<void> {

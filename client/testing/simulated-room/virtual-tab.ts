@@ -45,7 +45,6 @@ const noSecrets = {
 const applicationRetryMs = 1_000;
 /**
  * Maximum time that a page takes, after it is unfrozen, to notice that another page has taken over its node.
- * A page checks this whenever it renews its lease on the node's identity.
  */
 const takeoverDetectionMs = 2_000;
 /** Time allowed for a superseded page to shut down and close its connections. */
@@ -309,10 +308,7 @@ export class VirtualTab {
     });
   }
 
-  /**
-   * Opens the room in a second page while the current page is frozen. The frozen page cannot renew its lease
-   * on the node's identity, so the new page takes over the node.
-   */
+  /** Opens the room in a second page, which takes over the node while the current page is frozen. */
   takeOverFrozenPage(): void {
     if (!this.isFrozen) return;
     this.#endPreviousPage();

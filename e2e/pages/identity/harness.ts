@@ -6,11 +6,7 @@ import {
   createIdentity,
   type IdentityClaim,
 } from '../../../client/src/node/identity/claim.js';
-import {
-  forgetIdentity,
-  IdentityInUseError,
-  listStoredIdentities,
-} from '../../../client/src/node/identity/stored-identities.js';
+import { forgetIdentity, listStoredIdentities } from '../../../client/src/node/identity/stored-identities.js';
 import { deriveNodeId, verifySignature } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 
@@ -20,7 +16,6 @@ import { RemoteDisk } from '../disk/remote-disk.js';
  */
 let claimed: IdentityClaim | null = null;
 let disk: RemoteDisk | null = null;
-let waited = 0;
 let isSuperseded = false;
 
 type Outcome = {
@@ -29,18 +24,15 @@ type Outcome = {
   readonly origin: IdentityClaim['origin'];
   readonly generation: number;
   readonly disk: string;
-  /** Number of times that this tab reported waiting for another tab's lease on the identity to expire. */
-  readonly waited: number;
 };
 
 async function claimAndOpenDisk(options: ClaimIdentityOptions): Promise<Outcome> {
   const claim = await claimIdentity({
     ...options,
-    onWaiting: () => {
-      waited += 1;
-    },
     onSuperseded: () => {
       isSuperseded = true;
+      // An IndexedDB disk stays open, so that a test can check its fencing.
+      if (isSecureContext) disk?.close(() => undefined);
     },
   });
   claimed = claim;
@@ -53,7 +45,6 @@ async function claimAndOpenDisk(options: ClaimIdentityOptions): Promise<Outcome>
     origin: claim.origin,
     generation,
     disk: `${opened.kind} ${opened.created ? 'created' : 'found'}`,
-    waited,
   };
 }
 
@@ -107,16 +98,9 @@ const harness = {
       });
     }),
   listStored: () => listStoredIdentities(),
-  forget: async (code: string, name: string): Promise<string> => {
-    try {
-      await forgetIdentity(code, name);
-      return 'ok';
-    } catch (error) {
-      return error instanceof IdentityInUseError ? 'held' : String(error);
-    }
-  },
+  forget: forgetIdentity,
   removeDisk: removeStoredDisk,
-  hasLocks: () => 'locks' in navigator,
+  isSecure: () => isSecureContext,
 };
 
 export type IdentityHarness = typeof harness;

@@ -9,6 +9,7 @@ import {
   claimIdentity,
   createIdentity,
   forgetIdentity,
+  getNextNumberedName,
   type IdentityClaim,
   listStoredIdentities,
   type NodeFailure,
@@ -55,12 +56,8 @@ export class BrowserConnection implements RoomConnection {
   readonly room = new RoomSignals(new Quorate());
   readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
   readonly problem: Signal<RoomError | null> = signal(null);
-  /** What start-up is waiting for, if that is known. */
-  readonly #waitingFor: Signal<string | null> = signal(null);
   readonly #isSlow = signal(false);
-  readonly progress = computed(
-    () => this.#waitingFor.value ?? (this.#isSlow.value ? joiningText.value.slow : null),
-  );
+  readonly progress = computed(() => (this.#isSlow.value ? joiningText.value.slow : null));
   readonly obstacle: Signal<JoinObstacle | null> = signal(null);
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly invitedTo = readInvitation();
@@ -166,6 +163,16 @@ export class BrowserConnection implements RoomConnection {
     window.location.reload();
   }
 
+  async addNode(): Promise<void> {
+    const route = parseRoute();
+    if (route.page !== 'join') return;
+    const stored = await listStoredIdentities();
+    let name = getNextNumberedName(route.name);
+    while (stored.some((each) => each.room === route.room && each.name === name))
+      name = getNextNumberedName(name);
+    window.location.assign(formatRoute('join', { ...route, name }));
+  }
+
   async #leaveRoom(): Promise<void> {
     const room = this.#room;
     if (room !== null) await new Promise<void>((done) => room.leave(done));
@@ -190,6 +197,8 @@ export class BrowserConnection implements RoomConnection {
       // The first peer may already have reported that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
+      // The identity belongs to the newer tab, so it must not be deleted.
+      this.#throwIfSuperseded();
       const error = toQuorateError(cause);
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
@@ -201,7 +210,6 @@ export class BrowserConnection implements RoomConnection {
     } finally {
       clearTimeout(slowTimer);
       this.#isSlow.value = false;
-      this.#waitingFor.value = null;
       this.obstacle.value = null;
     }
   }
@@ -230,12 +238,9 @@ export class BrowserConnection implements RoomConnection {
       room,
       name,
       ...(fresh === undefined ? {} : { fresh }),
-      onWaiting: ({ name: waitingFor, remainingMs }) => {
-        this.#waitingFor.value = joiningText.value.waiting(waitingFor, Math.ceil(remainingMs / 1000));
-      },
-      onSuperseded: () => this.#stopAsSuperseded(joiningText.value.takenOver),
+      onSuperseded: () => this.#stopAsSuperseded(),
     });
-    this.#waitingFor.value = null;
+    this.#throwIfSuperseded();
     return this.#claimed;
   }
 
@@ -253,11 +258,16 @@ export class BrowserConnection implements RoomConnection {
   }
 
   /** Stops this tab because another tab has taken over its node. Two tabs must never act as the same node. */
-  #stopAsSuperseded(message: string): void {
+  #stopAsSuperseded(): void {
     this.#room?.halt();
     this.#signaling.close();
-    this.problem.value = { code: 'superseded', message };
+    this.problem.value = { code: 'superseded', message: '' };
     this.page.value = 'error';
+  }
+
+  #throwIfSuperseded(): void {
+    if (this.problem.value?.code === 'superseded')
+      throw new QuorateError('superseded', errorsText.value.superseded);
   }
 
   /**
@@ -297,6 +307,7 @@ export class BrowserConnection implements RoomConnection {
   ): Promise<Admission> {
     const signaling = this.#signaling;
     const onWaiting = (obstacle: JoinObstacle): void => {
+      this.#throwIfSuperseded();
       this.obstacle.value = obstacle;
     };
     const admission = await joinServer({ signaling, member, hostKey, ticket, policy, onWaiting }).catch(
@@ -331,6 +342,7 @@ export class BrowserConnection implements RoomConnection {
     admission: Admission,
     linkKey: string | null = null,
   ): Promise<void> {
+    this.#throwIfSuperseded();
     const { nodeId: self, code, name, claim } = member;
     const watching = claim === null;
     const storedKey =
@@ -403,7 +415,7 @@ export class BrowserConnection implements RoomConnection {
       if (state === 'online' && room.nodeHandle !== null) cacheWorkerScripts();
     });
     this.#signaling.onError((error) => {
-      if (error.code === 'replaced') return this.#stopAsSuperseded(error.message);
+      if (error.code === 'replaced') return this.#stopAsSuperseded();
       console.warn(`Signaling server error: ${error.message}`);
     });
     room.setServer(this.#signaling.state);

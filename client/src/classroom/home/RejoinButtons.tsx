@@ -10,7 +10,6 @@ import { enterRoom } from './enter-room.js';
 import { homeText } from './text.js';
 import './home.css';
 
-const identityPollIntervalMs = 2000;
 const maxButtons = 6;
 
 /**
@@ -32,10 +31,9 @@ export function RejoinButtons() {
       <h2>{text.rejoinTitle}</h2>
       <p class="hint">{text.rejoinText}</p>
       <div class="buttons">
-        {identities.map(({ room, name, held }) => (
+        {identities.map(({ room, name }) => (
           <Button
             key={`${room} ${name}`}
-            disabledReason={held === true ? text.inUse(name) : null}
             onClick={() => enterRoom(stores, { room, key: invitedTo?.key ?? null, name })}
           >
             {text.rejoinButton(name, room)}
@@ -49,17 +47,12 @@ export function RejoinButtons() {
 function useStoredIdentities(connection: RoomConnection): readonly StoredIdentity[] {
   const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
-    const refresh = (): void => {
-      connection.storedIdentities().then(setIdentities, (cause: unknown) => {
-        // Only log the failure here. The user sees a storage warning on joining.
-        console.warn('Could not read the names stored in this browser:', cause);
-        clearInterval(timer);
-      });
-    };
-    // Poll, because a name becomes available when the tab that uses it closes.
-    const timer = setInterval(refresh, identityPollIntervalMs);
-    refresh();
-    return () => clearInterval(timer);
+    // Only log a failure here. The user sees a storage warning on joining.
+    connection
+      .storedIdentities()
+      .then(setIdentities, (cause: unknown) =>
+        console.warn('Could not read the names stored in this browser:', cause),
+      );
   }, [connection]);
   return identities;
 }

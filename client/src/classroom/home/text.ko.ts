@@ -20,7 +20,6 @@ export const home: typeof homeText.value = {
   watchButton: '관람만 하기',
   rejoinTitle: '다시 들어가기',
   rejoinText: '이 브라우저에 디스크와 함께 저장된 노드입니다.',
-  inUse: (name) => `이 브라우저의 다른 탭에서 ${name} 노드를 쓰고 있습니다.`,
   rejoinButton: (name, room) => `${room}의 ${name}`,
   needName: '먼저 이름을 입력하세요.',
   forTeachers: '선생님용:',
@@ -37,9 +36,6 @@ export const joining: typeof joiningText.value = {
   title: '들어가는 중',
   leave: '취소',
   joined: '방에 들어왔습니다.',
-  waiting: (name, seconds) =>
-    `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
-  takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
   slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
   lostHostKey: '내가 호스트라면 이 브라우저에 호스트 키가 없는 것입니다.',
   obstacles: {
@@ -67,7 +63,10 @@ export const errorPage: typeof errorPageText.value = {
   closedTitles: {
     ended: '종료된 방입니다',
     removed: '호스트가 이 탭을 내보냈습니다',
+    superseded: '다른 탭에서 이어서 참여 중입니다',
   },
+  continueHere: '여기서 계속하기',
+  addNode: '노드 하나 더 추가',
   home: '첫 화면으로',
   retry: '다시 시도',
   openNew: '새 방 열기',

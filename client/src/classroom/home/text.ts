@@ -20,7 +20,6 @@ export const homeText = defineText('home', {
   watchButton: 'Watch only',
   rejoinTitle: 'Rejoin',
   rejoinText: 'These nodes are stored in this browser, with their disks.',
-  inUse: (name: string) => `${name} is open in another tab of this browser.`,
   rejoinButton: (name: string, room: string) => `${name} in ${room}`,
   needName: 'Enter your name first.',
   forTeachers: 'For teachers:',
@@ -37,9 +36,6 @@ export const joiningText = defineText('joining', {
   title: 'Joining',
   leave: 'Cancel',
   joined: 'You have joined.',
-  waiting: (name: string, seconds: number) =>
-    `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
-  takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
   slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
   lostHostKey: 'If you are the host, this browser did not store the host key.',
   obstacles: {
@@ -67,7 +63,10 @@ export const errorPageText = defineText('errorPage', {
   closedTitles: {
     ended: 'This room has ended',
     removed: 'This tab was removed',
+    superseded: 'You continued in another tab',
   },
+  continueHere: 'Continue here',
+  addNode: 'Add a second node',
   home: 'Home page',
   retry: 'Try again',
   openNew: 'Open a new room',

@@ -8,10 +8,8 @@ import {
   type StoredKeys,
   signWithKeys,
 } from '../keys/index.js';
-import { acquireIdentityLock } from './identity-lock.js';
-import type { IdentityLock } from './lock-types.js';
-import { getNextNumberedName } from './names.js';
 import { canStoreKeys, identityDatabase } from './store.js';
+import { type Takeover, takeOver } from './takeover.js';
 
 /** A node's id and key pair, not yet associated with any room. */
 export type UnclaimedIdentity = {
@@ -23,22 +21,18 @@ export type UnclaimedIdentity = {
 };
 
 /**
- * An identity that this tab holds exclusively until it calls `release` or closes. `keys` are passed to the
+ * An identity that this tab holds until it closes or a newer tab claims it. `keys` are passed to the
  * node worker, which signs protocol messages.
  */
 export type ClaimedIdentity = UnclaimedIdentity & {
   readonly room: string;
-  /**
-   * The node's display name. If another tab of this browser is using the requested name, a number is
-   * appended, as in "tiger 2".
-   */
   readonly name: string;
   /**
    * A counter that increases each time a tab takes over this identity. It is the fencing token for the node's
    * disk.
    */
   readonly generation: number;
-  /** Releases the identity. The node's disk must be closed first. */
+  /** Stops watching for a newer tab. */
   release(): void;
 };
 
@@ -59,24 +53,9 @@ export type ClaimIdentityOptions = {
    * before the room could be created.
    */
   readonly fresh?: UnclaimedIdentity;
-  /**
-   * Called while this tab waits for an unresponsive tab to give up the identity. `remainingMs` is the time
-   * left to wait.
-   */
-  readonly onWaiting?: (waiting: { readonly name: string; readonly remainingMs: number }) => void;
-  /**
-   * Called if another tab took over the node while this tab was suspended, in which case this tab must stop.
-   * This happens only without Web Locks, for example over plain HTTP.
-   */
+  /** Called when a newer tab of this browser takes over the node. This tab must then stop. */
   readonly onSuperseded?: () => void;
 };
-
-/** Maximum number of alternative names ("tiger 2", "tiger 3", …) to try when a name is already in use. */
-const maxNameAttempts = 200;
-
-class TooManyTabsError extends Error {
-  override readonly name = 'TooManyTabsError';
-}
 
 /** Creates an identity that is not in any room yet. Pass it to `claimIdentity` to store it. */
 export async function createIdentity(): Promise<UnclaimedIdentity> {
@@ -99,36 +78,23 @@ async function newKeys(): Promise<StoredKeys> {
  * Gives this tab exclusive use of the node identity stored for a room and display name. Creates a new
  * identity if none is stored or its disk is gone.
  *
- * If another tab is using the name, a number is appended ("tiger 2"). If that tab does not respond, the call
- * takes up to 6 s. Throws `TooManyTabsError` or `BrowserError`.
+ * A tab that is using the identity is superseded. Throws `BrowserError`.
  */
 export async function claimIdentity(options: ClaimIdentityOptions): Promise<IdentityClaim> {
-  let name = options.name;
-  for (let tries = 0; tries < maxNameAttempts; tries += 1, name = getNextNumberedName(name)) {
-    const asked = name;
-    const lock = await acquireIdentityLock({
-      room: options.room,
-      name,
-      onWaiting: (remainingMs) => options.onWaiting?.({ name: asked, remainingMs }),
-      onSuperseded: options.onSuperseded,
-    });
-    if (lock === null) continue;
-    try {
-      return await loadOrCreateIdentity(name, lock, options);
-    } catch (error) {
-      lock.release();
-      throw error;
-    }
+  const takeover = await takeOver(options.room, options.name, options.onSuperseded);
+  try {
+    return await loadOrCreateIdentity(takeover, options);
+  } catch (error) {
+    takeover.release();
+    throw error;
   }
-  throw new TooManyTabsError(`all names up to ${name} are taken by tabs of this browser`);
 }
 
 async function loadOrCreateIdentity(
-  name: string,
-  lock: IdentityLock,
+  takeover: Takeover,
   options: ClaimIdentityOptions,
 ): Promise<IdentityClaim> {
-  const { room, fresh } = options;
+  const { room, name, fresh } = options;
   const stored = await identityDatabase.use((database) => database.get('identities', [room, name]));
   if (stored !== undefined && fresh !== undefined && stored.nodeId !== fresh.nodeId)
     await removeStoredDisk(stored.nodeId);
@@ -139,11 +105,16 @@ async function loadOrCreateIdentity(
   const node = withKeys({ publicKey, privateKey });
   const record = { ...node.keys, room, name, nodeId: node.nodeId, lastUsedMs: Date.now() };
   await identityDatabase.use(async (database) => {
-    const transaction = database.transaction('identities', 'readwrite', { durability: 'strict' });
-    await Promise.all([transaction.store.put(record), transaction.done]);
+    const transaction = database.transaction(['identities', 'leases'], 'readwrite', { durability: 'strict' });
+    const write = async (): Promise<void> => {
+      const lease = await transaction.objectStore('leases').get([room, name]);
+      // A newer tab may have stored another key meanwhile.
+      if (lease?.generation === takeover.generation) await transaction.objectStore('identities').put(record);
+    };
+    await Promise.all([write(), transaction.done]);
   });
   return {
-    identity: { ...node, room, name, generation: lock.generation, release: () => lock.release() },
+    identity: { ...node, room, name, ...takeover },
     origin: isReturning ? 'returning' : stored === undefined || fresh !== undefined ? 'new' : 'disk-lost',
   };
 }

@@ -12,17 +12,8 @@ export type IdentityRecord = StoredKeys & {
   readonly lastUsedMs: number;
 };
 
-/**
- * A tab's time-limited lock on a display name in a room. `generation` increases each time another tab takes
- * the lock.
- */
-export type IdentityLease = {
-  readonly room: string;
-  readonly name: string;
-  readonly generation: number;
-  /** When the lease was last renewed, in ms since the Unix epoch. */
-  readonly renewedAtMs: number;
-};
+/** The right to use a display name in a room. `generation` increases each time another tab takes it over. */
+type IdentityLease = { readonly room: string; readonly name: string; readonly generation: number };
 
 interface Schema extends DBSchema {
   identities: { key: [string, string]; value: IdentityRecord };

@@ -11,8 +11,6 @@ export type StoredIdentity = {
   readonly room: string;
   readonly name: string;
   readonly lastUsedMs: number;
-  /** True if another tab of this browser is using the name. Absent if that cannot be determined. */
-  readonly held?: boolean;
 };
 
 /** An error to show to the user. `code` selects the translated message. */
@@ -85,6 +83,8 @@ export interface RoomConnection {
   leave(): Promise<void>;
   /** Discards this tab's identity and disk, and joins the room again under the same name. */
   joinAsNewNode?(): Promise<void>;
+  /** Joins the room under a numbered name, after a newer tab has taken over this tab's node. */
+  addNode?(): Promise<void>;
 }
 
 /** Returns the connection. Throws on a standalone page, which has none. */
