@@ -27,6 +27,8 @@ test('the newest tab continues a node, and an older one can take it back or add 
   const copy = await waitForJoin(await opening);
   expect(await copy.id()).toBe(id);
   expect(await copy.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+  await waitForStoresToAgree([...others, copy]);
+  await getHostTab(tabs).page.evaluate(() => window.quorate.stop());
 
   await first.page.getByRole('link', { name: 'Continue here' }).click();
   await copy.page.getByRole('button', { name: 'Add a second node' }).click();
@@ -34,7 +36,6 @@ test('the newest tab continues a node, and an older one can take it back or add 
   expect(await (await waitForJoin(first.page)).id()).toBe(id);
   expect(await (await waitForJoin(copy.page)).id()).not.toBe(id);
   await waitForFullMesh([...others, first, copy]);
-  await waitForStoresToAgree(tabs);
 });
 
 for (const hostname of ['localhost', insecureHostname])

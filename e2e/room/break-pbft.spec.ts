@@ -61,6 +61,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   await teacher.setViewportSize({ width: 1280, height: 720 });
   const link = `${server.url}/?room=${await host.code()}`;
   await teacher.getByRole('button', { name: 'Work in groups…' }).click();
+  await teacher.getByLabel('Seating').selectOption('Assign automatically');
   await teacher.getByLabel('Group size').selectOption('Groups of 4');
   const join = async (name: string): Promise<Tab> => {
     const phone = await browser.newContext({ isMobile: true, hasTouch: true });

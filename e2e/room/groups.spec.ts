@@ -27,7 +27,6 @@ async function join(context: BrowserContext, link: string, names: readonly strin
 async function openGroupLobby(context: BrowserContext, origin: string) {
   const host = await openTab(context, `${origin}/?host=1&name=Prof`);
   await press(host.page, 'Work in groups…');
-  await host.page.getByLabel('Group size').selectOption('Groups of 3');
   return { teacher: host.page, link: `${origin}/?room=${await host.code()}` };
 }
 
@@ -41,6 +40,8 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   server,
 }) => {
   const { teacher, link } = await openGroupLobby(context, server.url);
+  await teacher.getByLabel('Seating').selectOption('Assign automatically');
+  await teacher.getByLabel('Group size').selectOption('Groups of 3');
   const students = await join(context, link, ['Ada', 'Jun', 'Kim', 'Lea', 'Oto', 'Sam']);
   const [ada, lea] = [getItemOrThrow(students, 0), getItemOrThrow(students, 3)];
   await expect(lea.getByRole('main')).toContainText('You are in Group 2.Lea, Oto, Sam');
@@ -77,13 +78,42 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   await expect(stuck).toHaveText([/Group 2.*No quorum/]);
 });
 
+test('a student takes their seat back from another browser, and votes in the next run @full', async ({
+  browser,
+  context,
+  server,
+}) => {
+  const { teacher, link } = await openGroupLobby(context, server.url);
+  const students = await join(context, link, ['Ada', 'Jun', 'Kim']);
+  const [ada, jun] = [getItemOrThrow(students, 0), getItemOrThrow(students, 1)];
+  await teacher.getByLabel(otherActivity).selectOption('protocol/raft');
+  await press(teacher, 'Start: Raft');
+  await jun.waitForFunction(() => window.quorate.status().voters.length > 1);
+  await ada.close();
+
+  const privateWindow = await browser.newContext();
+  const back = getItemOrThrow(await join(privateWindow, link, ['ada']), 0);
+  await press(back, /^I am Ada/);
+  await expect(jun.getByText(/Is Ada back/)).toContainText(await back.locator('main .mono').innerText());
+  await press(jun, 'Confirm');
+  const notice = back.getByRole('status').filter({ hasText: 'You have your seat back' });
+  await notice.getByRole('button', { name: 'Start a new run' }).click();
+  await back.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
+  expect((await new Tab(jun).room()).group?.members).toHaveLength(3);
+  await privateWindow.close();
+
+  const original = await context.newPage();
+  await original.goto(`${link}&name=Ada`);
+  await press(original, 'Join as a new node');
+  await expect(original.getByRole('button', { name: /^I am ada/ })).toBeVisible();
+});
+
 test('students choose their table, and the projector follows the teacher to the results @full', async ({
   context,
   server,
 }) => {
   const { teacher, link } = await openGroupLobby(context, server.url);
   const { page: projector } = await openTab(context, `${link}&watch=1`);
-  await teacher.getByLabel('Seating').selectOption('Students choose');
   const students = await join(context, link, ['Ada', 'Jun', 'Kim']);
   for (const page of students.slice(1)) await press(page, /^Group 5/);
   await teacher.locator('summary', { hasText: 'Ada' }).click();

@@ -21,6 +21,8 @@ export type NodeInfo = {
   readonly name: string;
   /** The name without the numeric suffix. Present only if a suffix was added. */
   readonly chosenName?: string;
+  /** The node that now has this node's seat, because the student returned without this node's key and disk. */
+  readonly replacedBy?: string;
   /** Present if the tab is an additional node that a participant has opened on the same device. */
   readonly extra?: true;
   readonly self: boolean;

@@ -27,7 +27,14 @@ export type GroupAssignment = {
   readonly generations?: readonly { readonly number: number; readonly generation: number }[];
   /** The groups that tabs have most recently been moved out of. */
   readonly formerSeats?: readonly { readonly node: string; readonly number: number }[];
+  /** Where a group continues its lab if none of its members has the group's document any more. */
+  readonly checkpoints?: readonly (Pick<LabProgress, 'revision' | 'round' | 'move' | 'verdicts'> & {
+    readonly number: number;
+  })[];
 };
+
+/** A request of the tab `node` for the seat of the absent member `seat`, or for a new seat if that is null. */
+export type SeatClaim = { readonly node: string; readonly seat: string | null };
 
 export type Group = { readonly number: number; readonly members: readonly string[] };
 
@@ -44,6 +51,8 @@ export type GroupWork = Required<SeatingOptions> & {
   readonly size: number;
   /** The groups that have members, ordered by number. */
   readonly groups: readonly Group[];
+  /** The unanswered claims, oldest first. */
+  readonly claims?: readonly SeatClaim[];
   /** Null while the groups are in the lobby. */
   readonly assignment: GroupAssignment | null;
 };
@@ -151,9 +160,16 @@ export interface GroupsApi {
    * choice, but cannot change it once the groups have started. The host and co-hosts can move anyone.
    */
   join(group: number, node?: string): Promise<void>;
+  /** Asks for an absent member's seat, or with null for a new one. Only for a tab that has no seat. */
+  claimSeat(seat: string | null): Promise<void>;
   /**
-   * Replaces whatever the room is doing with an activity for every group. Tabs without a group, and the members
-   * of groups that are too small, join other groups first. Host and co-hosts only.
+   * Confirms or declines one of `GroupWork.claims`. The seat's tablemates may do so unless the room is locked.
+   * Confirming revokes the absent member's key, and does not make the claimant a voter in the current run.
+   */
+  answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void>;
+  /**
+   * Replaces whatever the room is doing with an activity for every group. Tabs without a group are given one, and
+   * every member who has not left the room keeps their seat. Host and co-hosts only.
    */
   start(activity: GroupActivity): Promise<void>;
   /** Ends the activity and returns every group to the lobby. Host and co-hosts only. */

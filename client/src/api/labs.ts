@@ -1,8 +1,8 @@
 import type { Facts } from './lessons.js';
 
-/** A player went absent, the set-up timed out, the run was replaced, or the teacher moved the group. */
+/** A player went absent, the set-up timed out, the run was replaced or lost too many disks, or the teacher moved the group. */
 export type LabSetback = {
-  readonly cause: 'absent' | 'timeout' | 'otherRun' | 'moved';
+  readonly cause: 'absent' | 'timeout' | 'otherRun' | 'disksLost' | 'moved';
   readonly nodes: readonly string[];
 };
 
@@ -31,6 +31,8 @@ export type LabProgress = {
   readonly players: readonly string[];
   /** The members that the group has chosen to play this round without. */
   readonly excluded?: readonly string[];
+  /** The members that were absent when the group last chose to go on. It does not wait for them to return. */
+  readonly absent?: readonly string[];
   /** Why the latest attempt was abandoned, while the group is back at the prediction. */
   readonly setback?: LabSetback;
   /** The latest intervention, as its author reported it. */

@@ -3,7 +3,7 @@ import { completeSeating, dealToGroups, findGroupOf } from './seating.js';
 
 const listStudents = (count: number): string[] => Array.from({ length: count }, (_, i) => `student ${i}`);
 const deal = (count: number, size: number) =>
-  completeSeating({ size, seating: 'dealt', groups: [] }, listStudents(count)).map(({ members }) => members);
+  completeSeating({ size, groups: [] }, listStudents(count)).map(({ members }) => members);
 
 test.each([
   [8, 4, [4, 4]],
@@ -25,10 +25,10 @@ test('gives every student of any class a place in a group of three to six', () =
     }
 });
 
-test('keeps a chosen table of three, drops absent students, and moves one who sits alone', () => {
+test('moves neither an absent student nor one who sits alone', () => {
   const groups = ['abc', 'defx', 'g'].map((members, i) => ({ number: i + 1, members: [...members] }));
-  const seated = completeSeating({ size: 4, seating: 'choice', groups }, [...'abcdefg']);
-  expect(seated.map(({ members }) => members.join(''))).toEqual(['abcg', 'def']);
+  const seated = completeSeating({ size: 4, groups }, [...'abcdefgh']);
+  expect(seated.map(({ members }) => members.join(''))).toEqual(['abc', 'defx', 'gh']);
 });
 
 test.each([

@@ -51,43 +51,35 @@ export function dealToGroups(
 }
 
 /**
- * Returns the groups with which an activity starts: they contain exactly the tabs in `present`. A group that is
- * too small is dealt to the others if they have space, so nine students in fours become groups of five and four.
- * A table that its members chose is kept if it has at least three of them.
+ * Deals the students who have no seat, and moves nobody else. A new group that would be too small is dealt to the
+ * others if they have space, so nine students in fours become groups of five and four.
  */
-export function completeSeating(
-  { size, groups, seating }: Seating & Pick<GroupWork, 'seating'>,
-  present: readonly string[],
-): readonly Group[] {
-  const absent = groups.flatMap(({ members }) => members.filter((node) => !present.includes(node)));
-  let result = dealToGroups(
-    { size, groups: absent.reduce((left, node) => moveToGroup(left, node, null), groups) },
-    present.filter((node) => findGroupOf(groups, node) === undefined),
+export function completeSeating({ size, groups }: Seating, students: readonly string[]): readonly Group[] {
+  const unseated = students.filter((node) => findGroupOf(groups, node) === undefined);
+  const dealt = dealToGroups({ size, groups }, unseated);
+  const leftover = dealt.find(
+    ({ members }) => members.length < size && members.every((node) => unseated.includes(node)),
   );
-  const minSize = seating === 'choice' ? Math.min(size, usualSize.min) : size;
+  if (leftover === undefined) return dealt;
   const capacity = getGroupCapacity(size);
-  for (;;) {
-    const [smallest] = sortBySize([...result].reverse());
-    const others = result.filter((group) => group !== smallest);
-    const space = others.reduce((sum, { members }) => sum + Math.max(0, capacity - members.length), 0);
-    if (smallest === undefined || smallest.members.length >= minSize) return result;
-    if (smallest.members.length > space)
-      return fillGroup(result, smallest, Math.min(size, usualSize.min), seating);
-    result = dealToGroups({ size: capacity, groups: others }, smallest.members);
-  }
+  const others = dealt.filter((group) => group !== leftover);
+  const space = others.reduce((sum, { members }) => sum + Math.max(0, capacity - members.length), 0);
+  return leftover.members.length > space
+    ? fillGroup(dealt, leftover, Math.min(size, usualSize.min), unseated)
+    : dealToGroups({ size: capacity, groups: others }, leftover.members);
 }
 
-/** Moves the last arrivals of the largest groups to `group` until it has `size` members, unless they chose their seats. */
+/** Moves the last arrivals of the largest groups to `group` until it has `size` members, if they are `movable`. */
 function fillGroup(
   groups: readonly Group[],
   group: Group,
   size: number,
-  seating: GroupWork['seating'],
+  movable: readonly string[],
 ): readonly Group[] {
   let result = groups;
-  for (let count = group.members.length; count < size && seating === 'dealt'; count += 1) {
-    const spare = sortBySize(result).at(-1)?.members.slice(size).at(-1);
-    if (spare !== undefined) result = moveToGroup(result, spare, group.number);
+  for (let count = group.members.length; count < size; count += 1) {
+    const last = sortBySize(result).at(-1)?.members.slice(size).at(-1);
+    if (last !== undefined && movable.includes(last)) result = moveToGroup(result, last, group.number);
   }
   return result;
 }

@@ -13,13 +13,13 @@ import type { Action } from '../workbench/actions/action.js';
 import { ActionButton } from '../workbench/actions/action.js';
 import { leaveRoom } from '../workbench/actions/page-actions.js';
 import { didFeaturesFail, features, LoadingMessage, Slot } from '../workbench/feature.js';
-import { NodeFailureNotice } from '../workbench/frame/NodeFailureNotice.js';
+import { joinAsNewNode, NodeFailureNotice } from '../workbench/frame/NodeFailureNotice.js';
 import { Overlay } from '../workbench/frame/Overlay.js';
 import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
 import { useConnection, useStores } from '../workbench/stores/index.js';
-import { isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
+import { getRoomInfo, isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
 import { errorsText, noticesText } from '../workbench/stores/text.js';
 import { loadRunScreens } from './load-run-screens.js';
 
@@ -181,7 +181,7 @@ const addNode: Action = {
 };
 
 function ProblemPage() {
-  const connection = useConnection();
+  const { connection, room } = useStores();
   const text = errorPageText.value;
   const problem = requireConnection(connection).problem.value;
   const route = parseRoute();
@@ -191,6 +191,8 @@ function ProblemPage() {
   const isOver = problem?.code === 'ended';
   const name = isOver && 'name' in route ? route.name : null;
   const isSuperseded = problem?.code === 'superseded';
+  // The server cannot tell a removed key from one that was replaced while its tab was closed.
+  const mayBeReplaced = problem?.code === 'removed' && route.page === 'join' && getRoomInfo(room) === null;
   const canRetry = isSuperseded || problem?.code === 'removed';
   return (
     <main class="home">
@@ -203,7 +205,9 @@ function ProblemPage() {
           <ProblemDetail problem={problem} asked={asked} />
         </>
       )}
+      {mayBeReplaced && <p>{text.replaced}</p>}
       <div class="buttons">
+        {mayBeReplaced && <ActionButton action={joinAsNewNode} />}
         {name !== null && (
           <a class="button main" href={formatRoute('host', { name })}>
             {text.openNew}

@@ -23,7 +23,11 @@ export class LiveCluster implements Cluster {
     this.#room = room;
     this.nodes = computed(() => {
       const { tabs = none, group = null } = room.info.value ?? {};
-      return group?.members.flatMap((member) => tabs.find(({ id }) => id === member) ?? []) ?? tabs;
+      return (
+        group?.members.flatMap((member) =>
+          tabs.filter(({ id, replacedBy }) => member === (replacedBy ?? id)),
+        ) ?? tabs
+      );
     });
     this.status = room.status;
     this.faults = room.faults;

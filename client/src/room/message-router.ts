@@ -106,6 +106,9 @@ export class MessageRouter {
       peer,
       shared.filter((id) => id === self || !isListed(id)),
     );
+    // A tab without a seat needs the names of the seats that it might claim.
+    if (document.version?.document.groupWork?.includesHost && document.groupOf(peer) === null)
+      antiEntropy.sendRecords(peer, document.version?.document.group?.members ?? []);
     if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
     if (this.#catchUpRounds === 0) this.#scheduleCatchUp();
     this.#catchUpRounds = catchUp.rounds;

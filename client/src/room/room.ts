@@ -13,6 +13,7 @@ import type { DocumentChange } from './document/changes.js';
 import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
 import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole, listSigners } from './document/permissions.js';
+import { getCurrentKey, listDistrusted } from './document/replaced-keys.js';
 import type { RoomDocumentVersion } from './document/signed.js';
 import type { GroupReports } from './groups/group-reports.js';
 import type { GroupSync } from './groups/group-sync.js';
@@ -199,7 +200,9 @@ export class Room {
       version: document.room.version?.document.version ?? 0,
       group: this.groupSync.info(),
       ...fromRecords,
-      removed: this.holders.completeRemoved(fromRecords.removed),
+      removed: this.holders
+        .completeRemoved(fromRecords.removed)
+        .filter(({ id }) => getCurrentKey(this.document, id) === id),
       unreachable: this.reachability.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
       offers: this.#components.commands.offers,
@@ -339,8 +342,8 @@ export class Room {
     const { document } = version;
     this.groupSync.follow();
     this.groupReports.follow();
-    this.trace.buffer.followRuns(document.runs, document.removed);
-    this.trace.summaries.followRuns(document.runs, document.removed);
+    this.trace.buffer.followRuns(document.runs, listDistrusted(document));
+    this.trace.summaries.followRuns(document.runs, listDistrusted(document));
     this.trace.follow();
     this.byzantine.follow(document);
     this.answers.sendPending();

@@ -13,11 +13,11 @@ const groupSize = 3;
 const settledWithinMs = 150_000;
 const restartedWithinMs = 20_000;
 /** Slow timers keep the simulation of several idle clusters cheap. */
-const options = { heartbeatMs: 500, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
+export const options = { heartbeatMs: 500, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
 
 type Action = Pick<UserAction, 'text' | 'call'>;
 
-class ViolationError extends Error {
+export class ViolationError extends Error {
   constructor(readonly violation: RoomViolation) {
     super(violation.reason);
   }
@@ -44,7 +44,7 @@ export async function fuzzGroups({ seed, tabs, steps }: RoomFuzzOptions): Promis
   return { seed, violation, virtualMs: sim.clock.now(), outcomes, transcript };
 }
 
-function toViolation(error: unknown): RoomViolation {
+export function toViolation(error: unknown): RoomViolation {
   if (error instanceof ViolationError) return error.violation;
   return { invariant: 'node-assertion', reason: (error instanceof Error && error.stack) || String(error) };
 }

@@ -4,6 +4,7 @@ import { listSeeds } from '@quorate/shared/testing/seeds';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fuzzGroups } from './group-fuzzer.js';
 import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
+import { fuzzSeats } from './seat-fuzzer.js';
 
 beforeEach(() => {
   // Tabs log every attack that they detect, which would flood the test output.
@@ -21,6 +22,14 @@ test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and c
   const { violation, transcript } = await fuzzGroups({ seed, tabs: 7 + (seed % 4), steps: 30 });
   expect(violation, transcript.join('\n')).toBeNull();
 });
+
+test.each(listSeeds([20, 40], 4))(
+  'students with seed %d keep their seats however they return',
+  async (seed) => {
+    const { violation, transcript } = await fuzzSeats({ seed, tabs: 7 + (seed % 3), steps: 30 });
+    expect(violation, transcript.join('\n')).toBeNull();
+  },
+);
 
 test('the room fuzzer produces identical runs for the same seed and different runs for different seeds', async () => {
   const fingerprints = await Promise.all(

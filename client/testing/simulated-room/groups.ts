@@ -1,4 +1,6 @@
+import type { SeatClaim } from '../../src/api/groups.js';
 import type { GroupActivity } from '../../src/api/types.js';
+import { listPossibleSeats } from '../../src/room/groups/seat-claims.js';
 import type { SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -32,4 +34,35 @@ export async function startGroups(
 export function listGroupTabs({ host, tabs }: SimulatedRoom): readonly (readonly VirtualTab[])[] {
   const groups = host.version?.document.groupWork?.groups ?? [];
   return groups.map(({ members }) => members.flatMap((member) => tabs.find(({ id }) => id === member) ?? []));
+}
+
+/** Opens a tab that has no seat, and claims `seat` once its page offers that. Returns the claim. */
+export async function claimSeat(sim: SimulatedRoom, tab: VirtualTab, seat: string): Promise<SeatClaim> {
+  tab.open();
+  const isOffered = (): boolean => {
+    const { groupWork, tabs } = tab.room.info();
+    const seats = groupWork === null ? [] : listPossibleSeats(groupWork, tabs, tab.id);
+    return seats.some(({ id, presence }) => id === seat && presence !== 'here');
+  };
+  sim.advanceUntil(() => tab.isOpen && isOffered());
+  await sim.advanceWithPromises(1_000);
+  await sim.waitFor(tab.quorate.groups.claimSeat(seat));
+  return { node: tab.id, seat };
+}
+
+/** Brings a student back in a browser that has stored nothing. `confirmer` gives them their seat. */
+export async function returnWithoutStorage(
+  sim: SimulatedRoom,
+  tab: VirtualTab,
+  confirmer = sim.host,
+): Promise<void> {
+  const seat = tab.id;
+  if (tab.isOpen) tab.close();
+  tab.clearStorage();
+  const claim = await claimSeat(sim, tab, seat);
+  const { room, quorate } = confirmer;
+  const isAsked = () => room.document?.groupWork?.claims?.some(({ node }) => node === tab.id) === true;
+  sim.advanceUntil(() => isAsked() && !room.reachability.isPresent(seat));
+  await sim.waitFor(quorate.groups.answerClaim(claim, true));
+  await sim.advanceWithPromises(3_000);
 }

@@ -122,8 +122,7 @@ export class LabDriver {
     );
     let seen = '';
     const unsubscribe = this.store.subscribe(() => {
-      const { progress, answers } = this.store.read();
-      const state = [progress.revision, getReadiness(progress, answers).awaited.length].join();
+      const state = [this.progress.revision, this.readiness.awaited.length].join();
       if (state !== seen) reacting.request();
       seen = state;
     });
@@ -183,6 +182,12 @@ export class LabDriver {
     return this.store.read().members.filter((node) => tabs.some(({ id }) => id === node));
   }
 
+  /** The members who have finished with the current step or result, and the players that they are waiting for. */
+  get readiness(): ReturnType<typeof getReadiness> {
+    const { progress, answers } = this.store.read();
+    return getReadiness({ ...progress, players: this.#listExpected(progress) }, answers);
+  }
+
   listMoves(player: NodeId): readonly LabMove[] {
     const { context } = this;
     if (!context.players.includes(player) || !context.stage.isUp(player)) return [];
@@ -206,7 +211,7 @@ export class LabDriver {
 
   /** Starts the round with the members that are present. */
   start(seen = this.progress): Promise<void> {
-    return this.#record(startAttempt(this.lab, seen, this.listPresent()));
+    return this.#record(startAttempt(this.lab, this.#noteAbsent(seen), this.listPresent()));
   }
 
   /** Starts the round again. If a player is absent, the group first decides whether to wait. */
@@ -219,7 +224,9 @@ export class LabDriver {
     const present = this.listPresent();
     // An absent member is left out anyway, and may play again after returning.
     const excluded = present.filter((node) => nodes.includes(node) || seen.excluded?.includes(node));
-    return this.#record(startAttempt(this.lab, { ...seen, excluded }, present, nodes.length === 0));
+    return this.#record(
+      startAttempt(this.lab, { ...this.#noteAbsent(seen), excluded }, present, nodes.length === 0),
+    );
   }
 
   /** Records that a member has finished with a step or a result. The group proceeds once every player has. */
@@ -229,7 +236,7 @@ export class LabDriver {
 
   /** Leaves a step or a result without waiting for the other players. */
   proceed(seen = this.progress): Promise<void> {
-    return this.#record(this.#getSuccessor(seen));
+    return this.#record(this.#getSuccessor(this.#noteAbsent(seen)));
   }
 
   complete(result: StepResult = {}, seen = this.progress): Promise<void> {
@@ -286,6 +293,8 @@ export class LabDriver {
       };
     // Only a modified tab records a round that does not exist.
     if (progress.round > this.lab.rounds.length) return openRound(this.lab, progress, 1);
+    if (progress.phase === 'play' && this.#hasLostMajority())
+      return abandonAttempt(this.lab, progress, 'disksLost');
     if (progress.phase !== 'setUp') return null;
     const absent = this.#listAbsent(progress);
     if (absent.length > 0 && this.#hasLasted('absent', returnMs))
@@ -355,7 +364,7 @@ export class LabDriver {
 
   #isEveryPlayerReady(progress: LabProgress): boolean {
     if (progress.pause !== null || !isAwaitingPlayers(this.lab, progress)) return false;
-    const { ready, awaited } = getReadiness(progress, this.store.read().answers);
+    const { ready, awaited } = this.readiness;
     return ready.length > 0 && awaited.length === 0;
   }
 
@@ -369,10 +378,10 @@ export class LabDriver {
   }
 
   #getRestarted(progress: LabProgress): LabProgress {
-    const absent = this.#listAbsent(progress);
+    const absent = without(this.#listExpected(progress), ...this.listPresent());
     return absent.length > 0
       ? abandonAttempt(this.lab, progress, 'absent', absent)
-      : startAttempt(this.lab, progress, this.listPresent());
+      : startAttempt(this.lab, this.#noteAbsent(progress), this.listPresent());
   }
 
   async #setUp(stage: Stage, progress: LabProgress): Promise<LabProgress> {
@@ -434,6 +443,27 @@ export class LabDriver {
 
   #listAbsent({ players }: LabProgress): readonly NodeId[] {
     return without(players, ...this.listPresent());
+  }
+
+  /** Returns the players under their current keys, except those that the group has gone on without and are still absent. */
+  #listExpected({ players, absent = [] }: LabProgress): readonly NodeId[] {
+    const current = players.map((node) => this.#findReplacement(node) ?? node);
+    return without(current, ...without(absent, ...this.listPresent()));
+  }
+
+  #noteAbsent(progress: LabProgress): LabProgress {
+    return { ...progress, absent: without(this.store.read().members, ...this.listPresent()) };
+  }
+
+  /** Returns whether so many voters have been replaced that the others can never form a majority again. */
+  #hasLostMajority(): boolean {
+    const { voters } = this.cluster.readStatus();
+    const lost = voters.filter((node) => this.#findReplacement(node) !== undefined);
+    return lost.length > 0 && 2 * lost.length >= voters.length;
+  }
+
+  #findReplacement(node: NodeId): NodeId | undefined {
+    return this.cluster.nodes.peek().find(({ id }) => id === node)?.replacedBy;
   }
 
   #createStage(): Stage {

@@ -20,6 +20,8 @@ export const labsText = defineText('labs', {
     timeout: (names: string) =>
       `The cluster did not start in time.${names === '' ? '' : ` It was waiting for ${names}.`}`,
     otherRun: (): string => 'The round’s cluster was stopped or replaced, so the round has to start again.',
+    disksLost: (): string =>
+      'At least half of the nodes lost their disks, so that cluster can never have a majority again. Start again, and press Crash instead of closing a private tab.',
     moved: (): string => 'The host moved the group to the start of this round.',
   },
   awaitedMove: (names: string) => `${names} can make the next move. Take your time.`,

@@ -74,6 +74,8 @@ export class BrowserConnection implements RoomConnection {
    */
   readonly #mayBeOutdated = parseRoute().page === 'home';
   #claimed: IdentityClaim | null = null;
+  /** The identity of the latest claim, even if joining with it has failed. */
+  #lastIdentity: IdentityClaim['identity'] | null = null;
   #room: Room | null = null;
 
   constructor() {
@@ -154,8 +156,8 @@ export class BrowserConnection implements RoomConnection {
   }
 
   async joinAsNewNode(): Promise<void> {
-    if (this.#claimed === null) return;
-    const { identity } = this.#claimed;
+    const identity = this.#lastIdentity;
+    if (identity === null) return;
     await this.#leaveRoom();
     identity.release();
     await forgetIdentity(identity.room, identity.name);
@@ -241,6 +243,7 @@ export class BrowserConnection implements RoomConnection {
       onSuperseded: () => this.#stopAsSuperseded(),
     });
     this.#throwIfSuperseded();
+    this.#lastIdentity = this.#claimed.identity;
     return this.#claimed;
   }
 

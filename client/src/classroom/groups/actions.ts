@@ -21,7 +21,7 @@ export const formGroups: Action = {
   kind: () => 'main',
   perform: controlRoom(async (api, { cluster }) => {
     if (isRunActive(cluster)) await api.stop();
-    await api.groups.split(defaultGroupSize);
+    await api.groups.split(defaultGroupSize, { seating: 'choice' });
   }),
 };
 

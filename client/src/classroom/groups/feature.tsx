@@ -23,15 +23,23 @@ import { Overview } from './overview/Overview.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { loadQuestions } from './results/results.js';
 import { listUnsavedResults } from './results/results-csv.js';
+import { ClaimPrompt, EmptyDiskNotice } from './seats/SeatNotices.js';
+import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
 export const groups: Feature = {
   slots: {
     aboveStart: ({ room }) => canManageRoom(room) && <GroupLabsCard />,
     page: renderPage,
-    notices: ({ room }) => {
+    notices: ({ room, navigation }) => {
       const group = getCurrentGroup(room);
-      return group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />;
+      return (
+        <>
+          {group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />}
+          {!navigation.isProjector && <ClaimPrompt />}
+          <EmptyDiskNotice />
+        </>
+      );
     },
     belowTopBar: ({ room }) => {
       const [group, assignment] = [getCurrentGroup(room), getAssignment(room)];
@@ -69,6 +77,7 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (!info?.groupWork || isRunActive(cluster) || info.lesson !== null || info.poll !== null) return false;
   const { groupWork: work, group } = info;
   const { assignment } = work;
+  if (isSeatInQuestion(stores, work)) return <SeatQuestion work={work} />;
   if (assignment === null) return !navigation.isProjector && <GroupLobby work={work} />;
   if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
   if (!isSupervising(stores)) return <GroupLobby work={work} />;

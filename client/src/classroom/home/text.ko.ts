@@ -65,6 +65,7 @@ export const errorPage: typeof errorPageText.value = {
     removed: '호스트가 이 탭을 내보냈습니다',
     superseded: '다른 탭에서 이어서 참여 중입니다',
   },
+  replaced: '자리를 다른 브라우저로 옮긴 경우에도 이렇게 됩니다. 자리를 되찾으려면 새 노드로 들어가세요.',
   continueHere: '여기서 계속하기',
   addNode: '노드 하나 더 추가',
   home: '첫 화면으로',

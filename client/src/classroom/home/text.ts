@@ -65,6 +65,8 @@ export const errorPageText = defineText('errorPage', {
     removed: 'This tab was removed',
     superseded: 'You continued in another tab',
   },
+  replaced:
+    'This also happens if you took your seat to another browser. To bring it back, join as a new node.',
   continueHere: 'Continue here',
   addNode: 'Add a second node',
   home: 'Home page',

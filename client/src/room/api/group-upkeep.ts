@@ -1,14 +1,8 @@
 import { Throttle } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import {
-  dealToGroups,
-  findGroupOf,
-  getGroupCapacity,
-  maxGroupMembers,
-  moveToGroup,
-} from '../../api/seating.js';
-import type { TabInfo } from '../../api/types.js';
+import { dealToGroups, findGroupOf, getGroupCapacity } from '../../api/seating.js';
 import type { DocumentChange } from '../document/changes.js';
+import { listPossibleSeats } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { catchQuorateError } from '../tools/done.js';
 import { listStudents } from './groups.js';
@@ -23,7 +17,9 @@ const checkEveryMs = 250;
 export function maintainGroups(room: Room): void {
   let isChanging = false;
   const check = (): void => {
-    const change = isChanging ? null : (seatArrivals(room) ?? startFirstRun(room));
+    const change = isChanging
+      ? null
+      : (seatArrivals(room) ?? revokeReplacedCoHost(room) ?? startFirstRun(room));
     if (change === null) return;
     isChanging = true;
     room.change(change, (error) => {
@@ -43,27 +39,30 @@ function seatArrivals(room: Room): DocumentChange | null {
   const work = room.document?.groupWork;
   if (work?.seating !== 'dealt' || !room.isActingHost) return null;
   const present = listStudents(room, work);
-  const arrivals = present.filter((node) => findGroupOf(work.groups, node) === undefined);
-  if (arrivals.length === 0) return null;
   const { tabs } = room.info();
+  const arrivals = present.filter(
+    (node) =>
+      findGroupOf(work.groups, node) === undefined && listPossibleSeats(work, tabs, node).length === 0,
+  );
+  if (arrivals.length === 0) return null;
   const size = work.assignment === null ? work.size : getGroupCapacity(work.size);
-  const groups = arrivals.reduce((seated, node) => {
-    const former = findGroupOf(seated, findFormerTab(tabs, node) ?? '');
-    return former !== undefined && former.members.length < maxGroupMembers
-      ? moveToGroup(seated, node, former.number)
-      : dealToGroups({ size, groups: seated }, [node], (member) => present.includes(member));
-  }, work.groups);
+  const groups = dealToGroups({ size, groups: work.groups }, arrivals, (member) => present.includes(member));
   return {
     kind: 'seat',
     seats: arrivals.map((node) => ({ node, group: findGroupOf(groups, node)?.number ?? null })),
   };
 }
 
-/** Returns a closed tab with the same name. A student who closes a private window returns as a new node. */
-function findFormerTab(tabs: readonly TabInfo[], node: string): string | undefined {
-  const nameOf = (tab?: TabInfo): string | undefined => tab?.chosenName ?? tab?.name;
-  const name = nameOf(tabs.find(({ id }) => id === node));
-  return tabs.findLast((tab) => tab.presence !== 'here' && nameOf(tab) === name)?.id;
+/** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */
+function revokeReplacedCoHost({ document, isHost, admission, holders }: Room): DocumentChange | null {
+  if (!isHost || document === null) return null;
+  const { charter, admission: rules } = admission.policy;
+  for (const { node } of document.replaced) {
+    if (charter.coHosts.includes(node)) return { kind: 'dismiss', node, holders: holders.listIds() };
+    if (rules.formerCoHosts.includes(node) && !document.removed.includes(node))
+      return { kind: 'remove', nodes: [node], holders: holders.listIds() };
+  }
+  return null;
 }
 
 function startFirstRun(room: Room): DocumentChange | null {

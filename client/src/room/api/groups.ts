@@ -1,7 +1,8 @@
 import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { completeSeating, dealToGroups, findGroupOf } from '../../api/seating.js';
+import type { SeatClaim } from '../../api/groups.js';
+import { completeSeating, findGroupOf, moveToGroup } from '../../api/seating.js';
 import type {
   GroupActivity,
   GroupInfo,
@@ -16,6 +17,7 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
 import { requireGroupWork } from '../document/group-changes.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
+import { seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument, restartCrashedNodesForNewRun } from './async-commands.js';
 import { buildAssignedRun } from './new-run.js';
@@ -41,8 +43,9 @@ export class RoomGroupsApi implements GroupsApi {
     const { room } = this.#preconditions.requireControl();
     const { seating = 'dealt', includesHost = false } = options ?? {};
     if (typeof how === 'number') {
+      if (seating === 'dealt') await waitForArrivals(room);
       const students = seating === 'dealt' ? listStudents(room, { includesHost, groups: [] }) : [];
-      const groups = dealToGroups({ size: how, groups: [] }, students);
+      const groups = completeSeating({ size: how, groups: [] }, students);
       return this.#change('setSeating', { seating: { size: how, seating, includesHost, groups } });
     }
     if (!Array.isArray(how) || how.length === 0 || !how.every(Array.isArray))
@@ -62,11 +65,29 @@ export class RoomGroupsApi implements GroupsApi {
     await (room.isSigner ? this.#change('seat', { seats: [seat] }) : this.#change('join', seat));
   }
 
+  claimSeat(seat: string | null): Promise<void> {
+    return this.#change('claimSeat', { node: this.#preconditions.room?.self, seat });
+  }
+
+  async answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    const group = this.list().find(({ members }) => members.includes(claim?.seat ?? ''));
+    const holders = room.isSigner ? room.holders.listIds() : [];
+    const isDeserted = !group?.members.some((node) => room.reachability.isPresent(node));
+    const checkpoint = (isDeserted && group?.report?.lab) || null;
+    await this.#change('answerClaim', { claim, isConfirmed, holders, checkpoint });
+  }
+
   async start(given: GroupActivity): Promise<void> {
     await waitForArrivals(this.#preconditions.requireControl().room);
     const { room, document } = this.#preconditions.requireControl();
     const work = requireGroupWork(document);
-    const groups = completeSeating(work, listStudents(room, work));
+    const { tabs } = room.info();
+    const staying = tabs
+      .filter(({ presence }) => presence === 'left')
+      .reduce((seated, { id }) => moveToGroup(seated, id, null), work.groups);
+    const students = listStudents(room, work).filter((node) => !seemsToHaveSeat(work, tabs, node));
+    const groups = completeSeating({ size: work.size, groups: staying }, students);
     if (groups.length === 0) throw new QuorateError('no-group', 'No student has joined yet.');
     // Two teachers can start at once, so the serial number cannot come from the document's version.
     const serial = Math.floor(room.page.random() * 2 ** 32);
@@ -133,7 +154,7 @@ export class RoomGroupsApi implements GroupsApi {
   }
 }
 
-/** Waits for the students who are just joining. Without one of them, their group might be dissolved as too small. */
+/** Waits for the students who are just joining, because the number of groups depends on them. */
 async function waitForArrivals({ reachability, page }: Room): Promise<void> {
   for (let ms = 0; ms < arrivalTimeoutMs && reachability.isAnyoneArriving; ms += arrivalPollMs)
     await new Promise<void>((resolve) => void page.scheduler.after(arrivalPollMs, resolve));
@@ -150,8 +171,8 @@ export function listStudents(
   room: Room,
   { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
 ): string[] {
-  const takesPart = ({ id, host, coHost }: TabInfo): boolean =>
-    (host ? includesHost : !coHost) || findGroupOf(groups, id) !== undefined;
+  const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
+    (host ? includesHost : !coHost || replacedBy !== undefined) || findGroupOf(groups, id) !== undefined;
   const tabs = room.info().tabs.filter((tab) => !tab.watching && tab.presence === 'here' && takesPart(tab));
   return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }

@@ -2,6 +2,7 @@ import { QuorateError } from '../../api/error.js';
 import type { MemberInfo, MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
+import { getCurrentKey } from '../document/replaced-keys.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
 import { assertNameIsFree, checkDisplayName } from './checks.js';
@@ -39,7 +40,11 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
           .holders.list()
           .map(({ nodeId }) => nodeId),
       );
-      const nodes = [given].flat().map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
+      const nodes = [given]
+        .flat()
+        // The student may have changed keys since the teacher selected them.
+        .map((node) => getCurrentKey(requireSigner().document, node))
+        .map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
       await change({ kind: 'remove', nodes, holders: listHolders() });
     },
     waiting: () =>

@@ -2,6 +2,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
+import { listDistrusted } from '../document/replaced-keys.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Room } from '../room.js';
@@ -35,7 +36,7 @@ export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring 
     // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
     const proved = evidence.provenByzantineNodes(run.id);
-    const removed = room.document?.removed.filter((node) => nodeRunsServer(run, node));
+    const removed = listDistrusted(room.document).filter((node) => nodeRunsServer(run, node));
     return safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   };
   announceViolations(room, getVerdict);

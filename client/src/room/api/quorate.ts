@@ -39,6 +39,7 @@ import {
 } from '../document/document.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import { listDistrusted } from '../document/replaced-keys.js';
 import { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
@@ -132,7 +133,7 @@ export class Quorate implements QuorateApi {
     // A restarted node recovers from disk, so discard the crashed incarnation's state.
     room.onChange(() => {
       if (room.nodeHandle?.alive === false) observed.forgetOwn();
-      observed.forget(room.document?.removed ?? []);
+      observed.forget(listDistrusted(room.document));
     });
   }
 

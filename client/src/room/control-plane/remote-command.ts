@@ -111,6 +111,6 @@ export function runsInClusterTime(command: RemoteCommand): boolean {
  * allowed for the commands that every student sends to the same tab, which cannot link to all of them.
  */
 export function canUseTunnel(command: RemoteCommand): boolean {
-  if (command.type === 'change') return ['breakpointHit', 'join'].includes(command.change.kind);
+  if (command.type === 'change') return ['breakpointHit', 'join', 'claimSeat'].includes(command.change.kind);
   return ['answer', 'offer', 'overrun'].includes(command.type);
 }

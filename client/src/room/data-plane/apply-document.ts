@@ -8,6 +8,7 @@ import {
   type RoomDocument,
   type RunEntry,
 } from '../document/document.js';
+import { listDistrusted } from '../document/replaced-keys.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
@@ -21,7 +22,10 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     retired: run.retired,
     participants: listParticipants(document, run, protocol),
     // A broadcast has no list of participants from which a lesson could omit a node.
-    removed: [...document.removed, ...((protocol.kind === 'broadcast' && document.lesson?.excluded) || [])],
+    removed: [
+      ...listDistrusted(document),
+      ...((protocol.kind === 'broadcast' && document.lesson?.excluded) || []),
+    ],
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.
   settings.setSpeed(run.speed, run.paused || settings.isPaused);

@@ -53,7 +53,7 @@ function startEpoch(
   return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
 }
 
-function removeMembers(
+export function removeMembers(
   { document, policy }: RoomDocumentVersion,
   nodes: readonly NodeId[],
   holders: readonly NodeId[],

@@ -25,6 +25,7 @@ import { applyGroupChange, assertNoGroupWork } from './group-changes.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
+import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
 import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -57,6 +58,7 @@ export function applyDocumentChange(
     document: {
       ...document,
       ...fields,
+      ...pruneSeats({ ...document, ...fields }),
       poll: getPollIfRunActive({ runs, poll }),
       version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
@@ -124,6 +126,10 @@ function computeChangedFields(
       return document.lesson?.status === 'waiting' && document.lesson.scenes.length === change.reached
         ? { lesson: { ...document.lesson, view: change.view } }
         : {};
+    case 'claimSeat':
+      return claimSeat(document, change);
+    case 'answerClaim':
+      return answerClaim(version, change, requester);
     case 'setSeating':
     case 'seat':
     case 'join':

@@ -19,7 +19,9 @@ import {
   GroupAnswerSchema,
   GroupListSchema,
   GroupNumberSchema,
+  LabCheckpointSchema,
   RoundSchema,
+  SeatClaimSchema,
   SeatingSchema,
 } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
@@ -126,6 +128,15 @@ export const DocumentChangeSchema = v.variant('kind', [
   }),
   /** Records a student's own choice of a group. */
   v.object({ kind: v.literal('join'), node: NodeIdSchema, group: GroupNumberSchema }),
+  v.object({ kind: v.literal('claimSeat'), ...SeatClaimSchema.entries }),
+  /** Confirms or declines a claim. A student's `checkpoint` is ignored, and their answer never starts an epoch. */
+  v.object({
+    kind: v.literal('answerClaim'),
+    claim: v.object({ node: NodeIdSchema, seat: NodeIdSchema }),
+    isConfirmed: v.boolean(),
+    holders,
+    checkpoint: v.nullable(LabCheckpointSchema),
+  }),
   /** Starts an activity in every group, or ends it if `start` is null. */
   v.object({
     kind: v.literal('assign'),

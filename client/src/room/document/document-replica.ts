@@ -207,7 +207,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
    */
   change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
     const isLimited =
-      ['reveal', 'endByzantine', 'join'].includes(change.kind) &&
+      ['reveal', 'endByzantine', 'join', 'claimSeat', 'answerClaim'].includes(change.kind) &&
       !isController(this.#version && this.combine(this.#version), by);
     if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));

@@ -17,6 +17,7 @@ import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
+import { ReplacedKeysSchema } from './replaced-keys.js';
 import { RunIdSchema } from './run-id.js';
 
 /**
@@ -163,6 +164,7 @@ export const RoomDocumentSchema = v.object({
   presets: v.optional(v.nullable(PresetValuesSchema), null),
   /** The room's groups and their assignment, or null if the room is one cluster. */
   groupWork: v.optional(v.nullable(GroupWorkSchema), null),
+  replaced: v.optional(ReplacedKeysSchema, []),
   /** See `RoomInfo.participation`. */
   participation: v.optional(v.nullable(v.object({ exempt: v.nullable(CounterSchema) })), null),
   /** Words that are redacted on every screen. */
@@ -202,6 +204,7 @@ export function createRoomDocument(
     lesson: null,
     presets,
     groupWork: null,
+    replaced: [],
     participation: null,
     hiddenWords: [],
   };

@@ -10,6 +10,7 @@ import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document
 import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { GroupLessonSchema, maxScenes } from './lesson.js';
+import { reassignAnswers } from './replaced-keys.js';
 import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
 
 /** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
@@ -136,7 +137,8 @@ export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVe
 
 /** Returns the room document with a group's activity in place of the room's. */
 export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
-  const { number, version, changes, speed, poll, lab, answers } = group;
+  const { number, version, changes, speed, poll, lab } = group;
+  const answers = reassignAnswers(room, group.answers);
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
   const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);

@@ -5,6 +5,7 @@ import { findGroupOf } from '../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../api/types.js';
 import type { RoomDocument } from './document.js';
 import type { GroupDocument, GroupDocumentVersion } from './group-document.js';
+import { getCurrentKey, reassignAnswers } from './replaced-keys.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
 
@@ -31,14 +32,21 @@ export function startGenerations(work: GroupWork, removed: readonly NodeId[]): G
     generation: nextCounterValue(getGeneration(assignment, number)),
   }));
   const kept = generations.filter(({ number }) => !affected.has(number));
-  return { ...work, assignment: { ...assignment, generations: [...kept, ...started] } };
+  const checkpoints = assignment.checkpoints?.filter(({ number }) => !affected.has(number)) ?? [];
+  return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }
 
 /** Returns whether a version has a new verdict, or a new answer by a member other than its signer. */
-export function addsResults(before: GroupDocument, { document, signer }: GroupDocumentVersion): boolean {
+export function addsResults(
+  room: RoomDocument,
+  before: GroupDocument,
+  { document, signer }: GroupDocumentVersion,
+): boolean {
   const listResults = ({ lab, answers }: GroupDocument): string[] => [
     ...(lab?.verdicts ?? []).flatMap((verdict, round) => (verdict === null ? [] : `${round} ${verdict}`)),
-    ...answers.flatMap((answer) => (answer.node === signer ? [] : JSON.stringify(answer))),
+    ...reassignAnswers(room, answers).flatMap((answer) =>
+      answer.node === signer ? [] : JSON.stringify(answer),
+    ),
   ];
   const known = new Set(listResults(before));
   return listResults(document).some((result) => !known.has(result));
@@ -50,10 +58,11 @@ export function addsResults(before: GroupDocument, { document, signer }: GroupDo
  * is among `resultAuthors`.
  */
 export function inheritProgress(
-  { host, groupWork }: RoomDocument,
+  room: RoomDocument,
   { document: { generation: _, ...earlier }, signer }: GroupDocumentVersion,
   resultAuthors: NodeId[],
 ): Partial<GroupDocument> {
+  const { host, groupWork } = room;
   const { number, version, lab, lesson, answers, runs } = earlier;
   const { activity, move } = groupWork?.assignment ?? {};
   const members = groupWork?.groups.find((group) => group.number === number)?.members ?? [];
@@ -62,12 +71,12 @@ export function inheritProgress(
     revision: advance(before.revision),
     move: before.move === move?.serial ? before.move : 0,
   });
-  const isTrusted = (node: NodeId): boolean => node === host || members.includes(node);
+  const isTrusted = (node: NodeId): boolean => node === host || members.includes(getCurrentKey(room, node));
   const keepsResults = resultAuthors.every(isTrusted);
   const common = {
     resultAuthors: keepsResults ? resultAuthors : [],
     version: advance(version),
-    answers: (keepsResults ? answers : []).filter(
+    answers: (keepsResults ? reassignAnswers(room, answers) : []).filter(
       (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
     ),
   };
@@ -86,5 +95,17 @@ export function inheritProgress(
     ...common,
     progress: round,
     lab: { ...initialProgress, ...inheritCounters(lab), round, phase, verdicts },
+  };
+}
+
+/** Returns the progress from which a member without the group's document starts. Any signed version replaces it. */
+export function restoreCheckpoint({ groupWork }: RoomDocument, group: number): Partial<GroupDocument> {
+  const checkpoint = groupWork?.assignment?.checkpoints?.find(({ number }) => number === group);
+  if (checkpoint === undefined) return {};
+  const { revision, round, move, verdicts } = checkpoint;
+  return {
+    lab: { ...initialProgress, revision: Math.min(revision, maxInheritedCounter), round, move, verdicts },
+    // Any member may have reported these verdicts.
+    resultAuthors: [...(groupWork?.groups.find(({ number }) => number === group)?.members ?? [])],
   };
 }

@@ -16,9 +16,10 @@ import {
   signGroupDocument,
   verifyGroupSignature,
 } from './group-document.js';
-import { addsResults, inheritProgress } from './group-generation.js';
+import { addsResults, inheritProgress, restoreCheckpoint } from './group-generation.js';
 import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
 import { isController } from './permissions.js';
+import { getCurrentKey } from './replaced-keys.js';
 import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from './signed.js';
 
 /** Every change sends the whole document, so a padded one would make correct members exceed their quotas. */
@@ -54,7 +55,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
         : createGroupVersion(
             room.document,
             key,
-            own && inheritProgress(room.document, own, stored.resultAuthors),
+            own
+              ? inheritProgress(room.document, own, stored.resultAuthors)
+              : restoreCheckpoint(room.document, key.number),
           ),
     );
     this.#stored = isOwn ? stored : emptyStoredGroups;
@@ -66,13 +69,19 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     this.#resultAuthors = (before?.signed === null ? before.document : stored).resultAuthors;
     this.onVersion((next) => {
       this.#addResultAuthors(next.document.resultAuthors);
-      if (before && addsResults(before.document, next)) this.#addResultAuthors([next.signer]);
+      if (before && addsResults(this.room.document, before.document, next))
+        this.#addResultAuthors([next.signer]);
       before = next;
     });
   }
 
   #addResultAuthors(nodes: readonly NodeId[]): void {
-    this.#resultAuthors = [...new Set([...this.#resultAuthors, ...nodes])].slice(-maxAuthors);
+    this.#resultAuthors = this.#toAuthors([...this.#resultAuthors, ...nodes]);
+  }
+
+  /** Lists each seat once, so that one student's former keys cannot displace another author. */
+  #toAuthors(nodes: readonly NodeId[]): NodeId[] {
+    return [...new Set(nodes.map((node) => getCurrentKey(this.room.document, node)))].slice(-maxAuthors);
   }
 
   /** The newest signed version, which may belong to an earlier generation. */
@@ -117,7 +126,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   ): void {
     const { lab, lesson } = document.group ?? {};
     const hasProgressed = lab !== before.lab || (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0);
-    const authors = [...new Set([...before.authors, previous, ...this.#requesters])].slice(-maxAuthors);
+    const authors = this.#toAuthors([...before.authors, previous, ...this.#requesters]);
     const progress = before.progress + Number(hasProgressed);
     const header = { ...this.key, authors, progress, resultAuthors: this.#resultAuthors };
     signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));

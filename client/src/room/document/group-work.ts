@@ -3,11 +3,13 @@ import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import type { AnswerTally, GroupAnswer } from '../../api/types.js';
+import { LabProgressSchema } from './lab.js';
 import { WordingSchema } from './lesson.js';
 
 /** Maximum number of answers that a group keeps. The oldest is dropped first. */
 export const maxGroupAnswers = 16 * maxGroupMembers;
 export const maxFormerSeats = 32;
+export const maxSeatClaims = 64;
 
 const NameSchema = v.pipe(v.string(), v.maxLength(80));
 const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
@@ -47,9 +49,16 @@ export const GroupActivitySchema = v.variant('kind', [
   v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
 ]);
 
+export const SeatClaimSchema = v.object({ node: NodeIdSchema, seat: v.nullable(NodeIdSchema) });
+export const LabCheckpointSchema = v.object({
+  ...v.pick(LabProgressSchema, ['revision', 'round', 'move']).entries,
+  verdicts: v.pipe(LabProgressSchema.entries.verdicts, v.readonly()),
+});
+
 /** Validates a `GroupWork`. */
 export const GroupWorkSchema = v.object({
   ...SeatingSchema.entries,
+  claims: v.exactOptional(v.pipe(v.array(SeatClaimSchema), v.maxLength(maxSeatClaims), v.readonly())),
   assignment: v.nullable(
     v.object({
       serial: CounterSchema,
@@ -59,6 +68,13 @@ export const GroupWorkSchema = v.object({
       generations: v.exactOptional(
         v.pipe(
           v.array(v.object({ number: GroupNumberSchema, generation: CounterSchema })),
+          v.maxLength(maxGroups),
+          v.readonly(),
+        ),
+      ),
+      checkpoints: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema })),
           v.maxLength(maxGroups),
           v.readonly(),
         ),

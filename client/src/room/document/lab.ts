@@ -18,8 +18,12 @@ export const LabProgressSchema = v.object({
   move: CounterSchema,
   players: NodesSchema,
   excluded: OptionalNodesSchema,
+  absent: OptionalNodesSchema,
   setback: v.exactOptional(
-    v.object({ cause: v.picklist(['absent', 'timeout', 'otherRun', 'moved']), nodes: NodesSchema }),
+    v.object({
+      cause: v.picklist(['absent', 'timeout', 'otherRun', 'disksLost', 'moved']),
+      nodes: NodesSchema,
+    }),
   ),
   intervention: v.exactOptional(
     v.object({ kind: v.picklist(['restart', 'skip', 'reopen']), by: NodeIdSchema, revision: CounterSchema }),

@@ -32,6 +32,8 @@ const notStudents: readonly DocumentChangeKind[] = [
   'setSeating',
   'seat',
   'join',
+  'claimSeat',
+  'answerClaim',
   'assign',
   'pauseGroups',
   'moveGroups',

@@ -1,6 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
+import type { SeatClaim } from '../../api/groups.js';
+import { findGroupOf } from '../../api/seating.js';
 import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
@@ -45,6 +47,8 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   setSeating: 'co-host',
   seat: 'co-host',
   join: 'owner',
+  claimSeat: 'owner',
+  answerClaim: 'co-host',
   assign: 'co-host',
   pauseGroups: 'co-host',
   moveGroups: 'co-host',
@@ -117,8 +121,9 @@ export function listNodesWithControlPermission(version: RoomDocumentVersion): re
 export function checkDocumentChangePermission(
   version: RoomDocumentVersion | null,
   node: NodeId,
-  change: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
+  change: { readonly kind: DocumentChangeKind; readonly node?: NodeId; readonly claim?: SeatClaim },
 ): PermissionDenial {
+  if (version !== null && change.claim && mayAnswerAsTablemate(version, node, change.claim)) return null;
   if (version?.document.group !== undefined) {
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
     if (getRoomRole(version, node) === 'student') return 'not-host';
@@ -135,6 +140,20 @@ export function checkDocumentChangePermission(
   if (needed === 'owner' && change.node === node && version !== null && !isRemovedFromRoom(version, node))
     return null;
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
+}
+
+/**
+ * Each confirmed claim revokes a key. Students can revoke no more than this, so they can neither change keys for ever
+ * nor start an epoch.
+ */
+const maxRemovedForTablemates = 192;
+
+function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat }: SeatClaim): boolean {
+  const { groupWork, admission, removed } = version.document;
+  if (groupWork === null || seat === null || seat === node) return false;
+  if (admission.locked || removed.length >= maxRemovedForTablemates) return false;
+  const isTeachersSeat = !groupWork.includesHost && getRoomRole(version, seat) !== 'student';
+  return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
 }
 
 type FaultChange = Extract<DocumentChange, { kind: 'faults' }>;

@@ -16,9 +16,9 @@ import { hashText } from '../tools/hash.js';
 
 /**
  * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of
- * them appears to be present, and if one that is present does not reply.
+ * them appears to be present, if one that is present does not reply, and if none of those present does.
  */
-const catchUpMs = { alone: 2_000, unanswered: 6_000 } as const;
+const catchUpMs = { alone: 2_000, unanswered: 6_000, unlinked: 30_000 } as const;
 /** A visitor repeats its digest every five seconds. It has closed the group if none arrives in this many real ms. */
 const visitorTimeoutMs = 12_000;
 
@@ -188,10 +188,11 @@ export class GroupSync {
     if (this.#isCaughtUp || this.#replica === null) return;
     const others = this.#members.filter((node) => reachability.present.has(node));
     const waitedMs = scheduler.now() - this.#sinceMs;
+    const answered = others.filter((node) => this.#contacts.get(node) === true).length;
     this.#isCaughtUp =
       others.length === 0
         ? waitedMs >= catchUpMs.alone && (reachability.hasMemberList || waitedMs >= catchUpMs.unanswered)
-        : waitedMs >= catchUpMs.unanswered || others.every((node) => this.#contacts.get(node) === true);
+        : answered === others.length || waitedMs >= catchUpMs[answered > 0 ? 'unanswered' : 'unlinked'];
     if (this.#isCaughtUp) changed.emit();
   }
 

@@ -132,15 +132,20 @@ describe('a group', () => {
     sim.advanceUntil(() => coordinator() === at(one, 2).id, 10_000);
   });
 
-  test('is not coordinated by a returning member until that member has its progress', async () => {
-    const { sim, one } = await startTwoGroups(lab);
-    const first = at(one, 0);
-    first.close();
-    await sim.waitFor(at(one, 1).quorate.groups.setLab({ ...initialProgress, revision: 1 }));
-    first.open();
-    sim.advanceUntil(() => first.room.groupSync.coordinator === first.id);
-    expect(first.room.info().group?.lab?.revision).toBe(1);
-  });
+  test.each([1, 2_000])(
+    'is not coordinated by a member who returns with a delay of %d ms until it has the progress',
+    async (delayMs) => {
+      const { sim, one } = await startTwoGroups(lab);
+      const first = at(one, 0);
+      first.close();
+      await sim.waitFor(at(one, 1).quorate.groups.setLab({ ...initialProgress, revision: 1 }));
+      sim.advance(100);
+      sim.network.latencyMs = () => delayMs;
+      first.open();
+      sim.advanceUntil(() => first.room.groupSync.coordinator === first.id);
+      expect(first.room.info().group?.lab?.revision).toBe(1);
+    },
+  );
 
   test('passes its progress to a returning member after the last signer has moved to another group', async () => {
     const { sim, one, teacher } = await startTwoGroups(lab);
@@ -255,15 +260,20 @@ describe('seating', () => {
     expect((await startGroups(sim, 3, lab)).map(({ length }) => length)).toEqual([3, 3]);
   });
 
-  test('returns a student who has lost their storage to their own group', async () => {
-    const { sim, two } = await startTwoGroups(lab);
-    const student = at(two, 1);
-    student.close();
-    student.clearStorage();
-    sim.advance(1_000);
-    student.open();
-    sim.advanceUntil(() => student.room.info().group !== null);
-    expect(student.room.info().group?.number).toBe(2);
+  test.each([
+    ['dealt', [2]],
+    ['choice', [2, 3]],
+  ] as const)('keeps %s tables although the phones %j are locked at the start', async (seating, asleep) => {
+    const sim = createSimulatedRoom(13, 1, { isFast: true });
+    const { groups } = sim.host.quorate;
+    const tables = [1, 5, 9].map((first) => sim.tabs.slice(first, first + 4).map(({ id }) => id));
+    await sim.waitFor(groups.split(tables, { seating }));
+    for (const i of asleep) sim.tab(i).kill();
+    sim.advance(60_000);
+    await sim.waitFor(groups.start(lab));
+    for (const i of asleep) sim.tab(i).open();
+    sim.advanceUntil(() => asleep.every((i) => sim.tab(i).room.info().group?.number === 1));
+    expect(groups.list().map(({ members }) => members)).toEqual(tables);
   });
 
   test('lets students choose their own table until the start, and deals the rest', async () => {

@@ -93,7 +93,7 @@ function openTab(
         return 'sent';
       },
     },
-    reachability: { isPresent: (node) => tabs.has(node) },
+    reachability: { hasMemberList: true, isInScope: () => true, isPresent: (node) => tabs.has(node) },
     links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
     dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
   });

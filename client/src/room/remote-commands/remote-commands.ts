@@ -56,7 +56,7 @@ export type RemoteCommandsDependencies = {
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
-  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'hasMemberList' | 'isInScope'>;
   readonly roster: Pick<Roster, 'get'>;
   readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
@@ -108,6 +108,8 @@ export class RemoteCommands {
     if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
     if (dataPlane.nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer.'));
+    const obstacle = this.#checkClaim(change);
+    if (obstacle !== null) return done(obstacle);
     const isOfGroup = document.group !== null && isActivityChange(change);
     if (isOfGroup && this.#context.groupSync.isCutOff)
       return done(
@@ -227,6 +229,8 @@ export class RemoteCommands {
 
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
     const { self, document } = this.#context;
+    const obstacle = command.type === 'change' ? this.#checkClaim(command.change) : null;
+    if (obstacle !== null) return done(obstacle);
     if (command.type === 'change') return document.change(command.change, from, done);
     if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
     if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
@@ -238,6 +242,21 @@ export class RemoteCommands {
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);
     else this.#applyToNode(from, action, done);
+  }
+
+  /** Checks what the document does not show about a claim: that the claimant has a node, and the seat's tab is absent. */
+  #checkClaim(change: DocumentChange): QuorateError | null {
+    const { reachability, roster } = this.#context;
+    if (change.kind === 'claimSeat' && roster.get(change.node)?.ticket.watch !== false)
+      return new QuorateError('watching', 'An observer cannot join a group.');
+    const seat =
+      change.kind === 'claimSeat'
+        ? change.seat
+        : change.kind === 'answerClaim' && change.isConfirmed && change.claim.seat;
+    if (!seat) return null;
+    if (!reachability.hasMemberList && !reachability.isInScope(seat))
+      return new QuorateError('unreachable', 'The server is not connected.');
+    return reachability.isPresent(seat) ? new QuorateError('not-allowed', 'That student is present.') : null;
   }
 
   #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {

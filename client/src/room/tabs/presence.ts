@@ -13,6 +13,7 @@ import { Listeners } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
 import { findActiveRunForNode } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
+import { getCurrentKey } from '../document/replaced-keys.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
@@ -26,6 +27,16 @@ import { assignUniqueNames } from './unique-names.js';
 
 /** Rate limits on the new tickets that a linked tab may present, because each costs a verification. */
 const newTicketLimits = { burst: 4, perSecond: 0.5 } as const;
+
+const closedTab = {
+  self: false,
+  host: false,
+  coHost: false,
+  presence: 'crashed',
+  link: 'closed',
+  links: [],
+  roundTripMs: null,
+} as const;
 
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
 export class TabPresenceTracker {
@@ -58,12 +69,26 @@ export class TabPresenceTracker {
       this.#named = { inputs, names: this.#displayNames() };
     const { names } = this.#named;
     return {
-      tabs: this.#tabs(names),
+      tabs: this.#withReplacedNodes(this.#tabs(names)),
       removed: this.#removed(names),
       projectorReplay: this.#projectorReplay(),
       projectorOverlay,
       projectorPanel: panel && { name: panel.name, data: panel.data },
     };
+  }
+
+  /** Marks the replaced nodes, and adds those that the current run or round still names. */
+  #withReplacedNodes(tabs: TabInfo[]): TabInfo[] {
+    const { replaced = [], runs, group } = this.#context.document.version?.document ?? {};
+    if (replaced.length === 0) return tabs;
+    const named = [...(runs?.at(-1)?.servers ?? []), ...(group?.lab?.players ?? [])];
+    const byId = new Map(tabs.map((tab) => [tab.id, tab]));
+    for (const { node: id, by } of replaced) {
+      const successor = byId.get(by);
+      const tab = byId.get(id) ?? (successor && named.includes(id) && { ...successor, ...closedTab, id });
+      if (tab) byId.set(id, { ...tab, name: successor?.name ?? tab.name, replacedBy: by });
+    }
+    return [...byId.values()];
   }
 
   getAvailability(node: NodeId): NodeAvailability {
@@ -250,6 +275,7 @@ export class TabPresenceTracker {
     // Teachers and the names that they have assigned come first, then the order of admission.
     const rank = ({ id, left }: TabRecord): number => {
       const role = getRoomRole(version, id);
+      if (getCurrentKey(version?.document, id) !== id) return 3;
       if (role === 'host') return 0;
       if (left || isRemovedFromRoom(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;

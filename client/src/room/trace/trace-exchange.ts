@@ -10,6 +10,7 @@ import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
 import { getRoomRole, listSigners } from '../document/permissions.js';
+import { listDistrusted } from '../document/replaced-keys.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import { findRoute } from '../tabs/find-route.js';
@@ -226,7 +227,7 @@ export class TraceExchange {
    * nodes or the peer connections change.
    */
   follow(): void {
-    const removed = this.#context.document.version?.document.removed ?? [];
+    const removed = listDistrusted(this.#context.document.version?.document);
     for (const node of removed) this.faultCounts.forget(node);
     this.#fetcher.followRemovals(removed, (node) => {
       this.#reader.rewind(node);

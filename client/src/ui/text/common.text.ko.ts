@@ -2,6 +2,7 @@ import type { commonText } from './common.text.js';
 
 export const common: typeof commonText.value = {
   you: '이 탭',
+  replacedNode: (name) => `옛 ${name}`,
   watcher: '프로젝터',
   host: '호스트',
   close: '닫기',

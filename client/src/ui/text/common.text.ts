@@ -3,6 +3,7 @@ import { defineText } from './language.js';
 /** Words and short phrases that many screens use. */
 export const commonText = defineText('common', {
   you: 'this tab',
+  replacedNode: (name: string) => `ex-${name}`,
   watcher: 'Projector',
   host: 'host',
   close: 'Close',

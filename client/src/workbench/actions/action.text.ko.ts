@@ -29,5 +29,10 @@ export const action: typeof actionText.value = {
   startOver: '처음부터 다시',
   erases: '모든 사람의 노드에서 데이터가 지워집니다.',
   eraseAndStart: (protocol) => `지우고 ${protocol} 시작`,
+  shortcuts: {
+    adjacentNode: '이전, 다음 노드',
+    stepBack: '이전 이벤트로',
+    goToNow: '현재로',
+  },
   startedBy: (name, protocol) => `${name} 님이 ${protocol} 실행을 새로 시작했습니다.`,
 };

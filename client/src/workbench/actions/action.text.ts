@@ -30,5 +30,10 @@ export const actionText = defineText('action', {
   startOver: 'Start over',
   erases: 'This erases every node’s data, for everyone.',
   eraseAndStart: (protocol: string) => `Erase and start ${protocol}`,
+  shortcuts: {
+    adjacentNode: 'previous, next node',
+    stepBack: 'previous event',
+    goToNow: 'back to now',
+  },
   startedBy: (name: string, protocol: string) => `${name} started a new run of ${protocol}.`,
 });

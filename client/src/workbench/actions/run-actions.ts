@@ -9,7 +9,6 @@ import { canTypeFreely, getRoomInfo } from '../stores/room.js';
 import type { Action } from './action.js';
 import { controlRun } from './action.js';
 import { actionText } from './action.text.js';
-import { shortcutText } from './text.js';
 
 /* The actions of the screens that show a run. */
 
@@ -24,7 +23,7 @@ export const typeCommand: Action = {
 };
 
 const selectAdjacentNode: Action = {
-  label: () => shortcutText.value.adjacentNode,
+  label: () => actionText.value.shortcuts.adjacentNode,
   shortcut: {
     keys: ['ArrowLeft', 'ArrowRight'],
     repeats: true,
@@ -40,7 +39,7 @@ const selectAdjacentNode: Action = {
 
 export const stepBack: Action = {
   label: () => `◀ ${narrationText.value.before}`,
-  shortcut: { keys: ['b'], help: () => shortcutText.value.stepBack },
+  shortcut: { keys: ['b'], help: () => actionText.value.shortcuts.stepBack },
   disabledReason: ({ timeline }) =>
     timeline.previousEventIndex() === null ? narrationText.value.nothingBefore : null,
   perform: ({ timeline }) => timeline.stepBack(),
@@ -82,7 +81,7 @@ export function isShowingNow({ cluster, room, roster, viewStore, timeline }: Sto
 export const goToNow: Action = {
   label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
   kind: (stores) => (isShowingNow(stores) ? 'plain' : 'main'),
-  shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
+  shortcut: { keys: ['n'], help: () => actionText.value.shortcuts.goToNow },
   disabledReason: (stores) => (isShowingNow(stores) ? narrationText.value.isNow : null),
   perform: ({ timeline }) => timeline.goToNow(),
 };

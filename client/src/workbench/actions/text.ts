@@ -4,9 +4,6 @@ import { defineText } from '../../ui/text/language.js';
 export const shortcutText = defineText('shortcuts', {
   title: 'Keyboard shortcuts',
   togglePause: 'pause, resume',
-  adjacentNode: 'previous, next node',
-  stepBack: 'previous event',
-  goToNow: 'back to now',
   toggleProjector: 'toggle the projector view',
   roomCode: 'room code and QR code',
   switchTheme: 'dark, light',

@@ -12,7 +12,7 @@ const restartOwnNode: Action = {
   perform: controlRun((control) => control.restart()),
 };
 
-const joinAsNewNode: Action = {
+export const joinAsNewNode: Action = {
   label: () => nodeFailureText.value.joinAsNew,
   perform: async ({ connection }) => requireConnection(connection).joinAsNewNode?.(),
 };

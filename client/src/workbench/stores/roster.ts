@@ -66,5 +66,6 @@ export class Roster {
 
 /** Returns a tab's display name. Spectators have no name and get a generic label. */
 export function tabName(tab: NodeInfo): string {
+  if (tab.replacedBy !== undefined) return commonText.value.replacedNode(tab.name);
   return tab.watching ? commonText.value.watcher : tab.name;
 }

@@ -6,7 +6,7 @@ import { ActionButton } from '../../../workbench/actions/action.js';
 import { replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { waitText } from '../../stage/text.js';
 import type { LabDriver } from '../driver.js';
-import { findOutcome, findStep, getReadiness, type Intent, isAwaitingPlayers } from '../progress.js';
+import { findOutcome, findStep, type Intent, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
@@ -51,8 +51,8 @@ type ReadyProps = LabViewProps & {
 
 function ReadyButtons({ view, target, label, canReplay = false, disabledReason }: ReadyProps) {
   const text = labsText.value;
-  const { progress, answers } = target.store.read();
-  const { ready, replaying } = getReadiness(progress, answers);
+  const { progress } = target;
+  const { ready, replaying } = target.readiness;
   // A teacher, and a learner who plays every member, wait for nobody.
   const member = target.cluster.hasSharedClock ? null : view.member;
   const choose = (intent: Intent): void => {
@@ -117,15 +117,15 @@ function ReadyButtons({ view, target, label, canReplay = false, disabledReason }
 /** Says who has asked to play again, whom a member is waiting for, or who has to come back. */
 function describeReadiness({ formatNames }: LabView, target: LabDriver, member: string): string {
   const text = labsText.value;
-  const { progress, answers } = target.store.read();
-  const { ready, replaying, awaited } = getReadiness(progress, answers);
+  const { progress } = target;
+  const { ready, replaying, awaited } = target.readiness;
   if (replaying.length > 0 && !replaying.includes(member))
     return text.replayRequested(formatNames(replaying));
   if (ready.includes(member))
     return findStep(target.lab, progress)?.isAnonymous === true || awaited.length === 0
       ? text.waitingForAll
       : waitText.value.waitingFor(formatNames(awaited));
-  const closed = progress.players.filter((node) =>
+  const closed = awaited.filter((node) =>
     target.cluster.nodes.value.some(({ id, presence }) => id === node && presence === 'crashed'),
   );
   return closed.length === 0 ? '' : text.mayReturn(formatNames(closed));

@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { LabIntervention, LabProgress } from '../../../api/labs.js';
 import type { Stores } from '../../../workbench/stores/index.js';
 import { markUpFacts } from '../../lesson/step-text.js';
+import { without } from '../../stage/nodes.js';
 import { waitText } from '../../stage/text.js';
 import { isPaused, type LabDriver } from '../driver.js';
 import { getPredictions, getRound } from '../progress.js';
@@ -51,7 +52,8 @@ export function createLabView(
     /** The player that the user acts as, or null if the user does not play in this round. */
     self: findOwn(active, progress.players),
     present,
-    absent: shared.members.filter((node) => !present.includes(node)),
+    /** The absent members that the group has not yet gone on without. */
+    absent: without(shared.members, ...present, ...(shared.progress.absent ?? [])),
     /** The facts as the round's text takes them. The round's definition has checked their type. */
     textFacts: markUpFacts(progress.facts, (id) => roster.tab(id) && roster.nameOf(id)) as never,
     getPrediction: (round = progress.round) => getPredictions(shared.answers, round)[member ?? ''],

@@ -9,6 +9,7 @@ import { lobbyText } from '../../lobby/text.js';
 import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
+import { PossibleSeats } from '../seats/SeatQuestion.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import { listTables } from './tables.js';
@@ -71,6 +72,7 @@ function StudentLobby({ work }: Props) {
           ))}
         </div>
       )}
+      <PossibleSeats work={work} />
       <KeepScreenOnHint />
       <div>
         <LeaveButton />

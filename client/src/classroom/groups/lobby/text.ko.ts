@@ -27,7 +27,7 @@ export const groupLobby: typeof groupLobbyText.value = {
   groups: '그룹',
   counts: (students, groups) => `학생 ${students}명, 그룹 ${groups}개`,
   noStudents: '들어온 학생이 여기에 표시됩니다.',
-  moveHint: '이름을 누르면 그룹을 옮길 수 있습니다. 남는 학생은 시작할 때 다른 그룹에 합류합니다.',
+  moveHint: '이름을 누르면 그룹을 옮길 수 있습니다. 그룹이 없는 학생은 시작할 때 배정됩니다.',
   unseated: '미배정',
   offline: (name) => `${name} (오프라인)`,
   groupOf: (name) => `${name}의 그룹`,

@@ -29,7 +29,7 @@ export const groupLobbyText = defineText('groupLobby', {
   counts: (students: number, groups: number) =>
     `${formatCount(students, 'student')}, ${formatCount(groups, 'group')}`,
   noStudents: 'Students appear here as they join.',
-  moveHint: 'Select a name to move that student. At the start, leftover students join the other groups.',
+  moveHint: 'Select a name to move that student. At the start, students without a group are given one.',
   unseated: 'No group',
   offline: (name: string) => `${name} (offline)`,
   groupOf: (name: string) => `${name}’s group`,

@@ -13,7 +13,7 @@ export function findRejoinedVoters(
   );
   const rejoined = new Map<string, NodeInfo>();
   for (const gone of tabs) {
-    if (gone.presence === 'here' || !voters.includes(gone.id)) continue;
+    if (gone.presence === 'here' || gone.replacedBy !== undefined || !voters.includes(gone.id)) continue;
     const at = free.findIndex((tab) => (tab.chosenName ?? tab.name) === (gone.chosenName ?? gone.name));
     for (const tab of at < 0 ? [] : free.splice(at, 1)) rejoined.set(gone.id, tab);
   }

@@ -1,0 +1,18 @@
+import { defineText } from '../../../ui/text/language.js';
+
+export const seatsText = defineText('seats', {
+  question: 'Have you been here before?',
+  intro: 'This browser has no seat in the room. If one of these is yours, take it back.',
+  claim: (name: string) => `I am ${name}`,
+  isNew: 'I am new here',
+  stillOpen: (name: string) =>
+    `${name}’s tab is still connected. To continue here instead, close that tab and wait a moment.`,
+  askTablemate: 'Ask someone in your group, or the host, to confirm. Show them this code:',
+  askHost: 'The room is locked, so ask the host to confirm. Show them this code:',
+  request: (name: string, code: string) =>
+    `Is ${name} back in another browser? Confirm only if their screen shows ${code}.`,
+  confirm: 'Confirm',
+  decline: 'Decline',
+  emptyDisk:
+    'You have your seat back, but your disk stayed in the other browser. A node that has forgotten its votes could vote twice, so yours votes only from the next run.',
+});

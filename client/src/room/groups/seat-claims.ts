@@ -1,0 +1,31 @@
+import type { GroupWork, SeatClaim } from '../../api/groups.js';
+import { findGroupOf } from '../../api/seating.js';
+import type { TabInfo } from '../../api/types.js';
+import { normalizeNameForComparison } from '../tabs/unique-names.js';
+
+export function findClaim({ claims }: GroupWork, node: string): SeatClaim | undefined {
+  return claims?.find((claim) => claim.node === node);
+}
+
+/** Returns the seated tabs that have the same name as `node`, or have replaced it. */
+function listNamesakes({ groups }: GroupWork, tabs: readonly TabInfo[], node: string): TabInfo[] {
+  const nameOf = ({ chosenName, name }: TabInfo): string => normalizeNameForComparison(chosenName ?? name);
+  const own = tabs.find(({ id }) => id === node);
+  return tabs.filter(
+    (tab) => own && findGroupOf(groups, tab.id) && (tab.id === own.replacedBy || nameOf(tab) === nameOf(own)),
+  );
+}
+
+/** Returns the seats that may belong to the student at an unseated tab: those with their name, then the absent ones. */
+export function listPossibleSeats(work: GroupWork, tabs: readonly TabInfo[], node: string): TabInfo[] {
+  if (findGroupOf(work.groups, node) || findClaim(work, node)?.seat === null) return [];
+  const absent = tabs.filter(({ id, presence }) => presence === 'crashed' && findGroupOf(work.groups, id));
+  return [...new Set([...listNamesakes(work, tabs, node), ...absent])];
+}
+
+/** Returns whether an unseated tab has claimed a seat, or has a seated student's name and has not said that it is new. */
+export function seemsToHaveSeat(work: GroupWork, tabs: readonly TabInfo[], node: string): boolean {
+  if (findGroupOf(work.groups, node)) return false;
+  const claim = findClaim(work, node);
+  return claim ? claim.seat !== null : listNamesakes(work, tabs, node).length > 0;
+}

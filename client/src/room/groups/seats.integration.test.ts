@@ -1,0 +1,202 @@
+import { describe, expect, test } from 'vitest';
+import {
+  claimSeat,
+  listGroupTabs,
+  raftActivity,
+  returnWithoutStorage,
+  startGroups,
+} from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { initialProgress } from '../../api/labs.js';
+import { encodeControlMessage } from '../control-plane/messages.js';
+import type { DocumentChange } from '../document/changes.js';
+
+async function startClass(activity = raftActivity) {
+  const sim = createSimulatedRoom(8, 1, { isFast: true });
+  const tabs = {
+    ada: sim.tab(1),
+    jun: sim.tab(2),
+    kim: sim.tab(3),
+    outsider: sim.tab(4),
+    newcomer: sim.tab(7),
+  };
+  tabs.newcomer.close();
+  tabs.newcomer.clearStorage();
+  await startGroups(sim, [sim.tabs.slice(1, 4), sim.tabs.slice(4, 7)], activity);
+  const teacher = sim.host.quorate;
+  /** Asks the host for a change as a modified tab would, without the sender's own checks. */
+  const forge = ({ mesh }: VirtualTab, change: DocumentChange): void => {
+    mesh.want(sim.host.id, 'attack');
+    sim.advance(1_000);
+    const command = { type: 'change', change } as const;
+    mesh.send(sim.host.id, 'control', encodeControlMessage({ type: 'command', id: 1_000_000, command }));
+    sim.advance(1_000);
+  };
+  const claim = { node: tabs.newcomer.id, seat: tabs.ada.id };
+  const confirmation = {
+    kind: 'answerClaim',
+    claim,
+    isConfirmed: true,
+    holders: [],
+    checkpoint: null,
+  } as const;
+  const firstSeat = () => teacher.groups.list()[0]?.members[0];
+  return { sim, ...tabs, teacher, forge, claim, confirmation, firstSeat };
+}
+
+const lab = { kind: 'lab', id: 'crash-raft' } as const;
+
+describe('a student who returns without their key', () => {
+  test('gets their seat and name back, and votes only in the next run', async () => {
+    const { sim, ada, jun, kim, teacher } = await startClass();
+    const {
+      id: former,
+      room: { run },
+    } = ada;
+    await sim.waitFor(teacher.members.rename(former, 'Ada'));
+    await returnWithoutStorage(sim, ada, kim);
+    expect(ada.room.run).toEqual(run);
+    expect(teacher.room().removed).toEqual([]);
+    for (const { quorate } of [ada, jun])
+      expect(quorate.room().tabs.filter(({ name }) => name === 'Ada')).toMatchObject([
+        { id: ada.id, presence: 'here' },
+        { id: former, presence: 'crashed', replacedBy: ada.id },
+      ]);
+    await sim.waitFor(ada.quorate.groups.restart());
+    expect(ada.room.run?.voters).toEqual([ada.id, jun.id, kim.id]);
+  });
+
+  test('is not dealt a second seat at the start', async () => {
+    const { sim, ada, teacher } = await startClass(lab);
+    const { groups } = teacher.room().groupWork ?? {};
+    ada.kill();
+    ada.clearStorage();
+    ada.open();
+    sim.advance(2_000);
+    await sim.waitFor(teacher.groups.start(lab));
+    expect(teacher.room().groupWork?.groups).toEqual(groups);
+  });
+
+  test('has one answer in a poll', async () => {
+    const { sim, ada, jun } = await startClass(lab);
+    await sim.waitFor(ada.quorate.polls.open({ topic: 'lesson', about: ['step'], choices: ['a', 'b'] }));
+    await sim.waitFor(ada.quorate.polls.answer(0));
+    sim.advance(500);
+    await returnWithoutStorage(sim, ada, jun);
+    expect(ada.quorate.room().poll).toMatchObject({ answered: 1, ownAnswer: 0 });
+    await sim.waitFor(ada.quorate.polls.answer(1));
+    sim.advance(500);
+    await sim.waitFor(jun.quorate.polls.reveal(0));
+    expect(jun.quorate.room().poll?.counts?.last).toEqual([0, 1]);
+  });
+
+  test.each([
+    ['ada', []],
+    ['kim', ['forged']],
+  ] as const)('remains the author of a verdict: removing %s leaves %j', async (name, verdicts) => {
+    const room = await startClass(lab);
+    const { sim, ada, jun, teacher } = room;
+    const selected = room[name].id;
+    await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, verdicts: ['forged'] }));
+    sim.advance(500);
+    await returnWithoutStorage(sim, ada, jun);
+    await returnWithoutStorage(sim, ada, jun);
+    await sim.waitFor(teacher.members.remove(selected));
+    sim.advance(5_000);
+    expect(room[name].endReason).toBe('removed');
+    expect(jun.quorate.room().group?.lab?.verdicts).toEqual(verdicts);
+  });
+
+  test.each([
+    ['founder', 0],
+    ['co-host', 2],
+  ])('gets back the seat of a study group’s %s', async (role, index) => {
+    const sim = createSimulatedRoom(3, 1, { isFast: true });
+    const { groups, members } = sim.host.quorate;
+    for (const { id } of sim.tabs.slice(1)) await sim.waitFor(members.appoint(id));
+    await sim.waitFor(groups.split([sim.tabs.map(({ id }) => id)], { includesHost: true }));
+    await sim.waitFor(groups.start(lab));
+    sim.advance(3_000);
+    const [student, friend, former] = [sim.tab(index), sim.tab(1), sim.tab(index).id];
+    await returnWithoutStorage(sim, student, friend);
+    expect(student.quorate.room().group?.members).toEqual(sim.tabs.map(({ id }) => id));
+    expect(student.quorate.room().tabs.find(({ self }) => self)?.name).toBe(student.name);
+    expect(friend.room.document?.removed).toEqual(role === 'founder' ? [] : [former]);
+    await sim.waitFor(friend.quorate.groups.stop());
+  });
+});
+
+describe('a claim', () => {
+  test('needs a tablemate’s confirmation, which revokes the former key', async () => {
+    const { sim, ada, jun, outsider, newcomer, teacher, forge, confirmation, firstSeat } =
+      await startClass(lab);
+    const holders = teacher.members.list().length;
+    ada.close();
+    await claimSeat(sim, newcomer, ada.id);
+    for (const tab of [newcomer, outsider]) forge(tab, confirmation);
+    expect(firstSeat()).toBe(ada.id);
+    forge(jun, confirmation);
+    expect(firstSeat()).toBe(newcomer.id);
+    expect(teacher.members.list()).toHaveLength(holders);
+    ada.open();
+    expect(ada.refusal).toBe('removed');
+  });
+
+  test('cannot take the seat of a student who has come back', async () => {
+    const { sim, ada, jun, newcomer, outsider, teacher, forge, claim, confirmation, firstSeat } =
+      await startClass(lab);
+    for (const tab of [ada, outsider]) tab.close();
+    await claimSeat(sim, newcomer, ada.id);
+    ada.open();
+    forge(jun, confirmation);
+    await expect(teacher.groups.answerClaim(claim, true)).rejects.toMatchObject({ code: 'not-allowed' });
+    expect(firstSeat()).toBe(ada.id);
+  });
+
+  test('is confirmed only by the teacher in a locked room', async () => {
+    const { sim, ada, jun, newcomer, teacher, forge, claim, confirmation, firstSeat } = await startClass(lab);
+    ada.close();
+    await sim.waitFor(teacher.members.lock());
+    newcomer.open();
+    forge(jun, { kind: 'claimSeat', ...claim });
+    forge(jun, { ...confirmation, holders: [newcomer.id] });
+    expect(newcomer.refusal).toBe('room-locked');
+    await sim.waitFor(teacher.members.admit(newcomer.id));
+    await claimSeat(sim, newcomer, ada.id);
+    forge(jun, confirmation);
+    expect(firstSeat()).toBe(ada.id);
+    await sim.waitFor(teacher.groups.answerClaim(claim, true));
+    expect(firstSeat()).toBe(newcomer.id);
+  });
+
+  test('cannot come from a seated student, an observer or another tab', async () => {
+    const { sim, ada, jun, outsider, teacher, forge, claim } = await startClass(lab);
+    ada.close();
+    for (const tab of [outsider, sim.openWatcher()])
+      forge(tab, { kind: 'claimSeat', node: tab.id, seat: ada.id });
+    forge(jun, { kind: 'claimSeat', ...claim });
+    expect(teacher.room().groupWork?.claims).toBeUndefined();
+  });
+
+  test.each(['node', 'seat'] as const)('ends when its %s is removed', async (field) => {
+    const { sim, ada, newcomer, teacher, claim } = await startClass(lab);
+    ada.close();
+    await claimSeat(sim, newcomer, ada.id);
+    await sim.waitFor(teacher.members.remove(claim[field]));
+    await expect(sim.waitFor(teacher.groups.answerClaim(claim, true))).rejects.toMatchObject({
+      code: 'conflict',
+    });
+  });
+
+  test('can be declined, and its tab can then ask for a new seat', async () => {
+    const { sim, ada, jun, newcomer, teacher, claim, firstSeat } = await startClass(lab);
+    ada.close();
+    await claimSeat(sim, newcomer, ada.id);
+    await sim.waitFor(jun.quorate.groups.answerClaim(claim, false));
+    expect(teacher.room().groupWork?.claims).toEqual([]);
+    await sim.waitFor(newcomer.quorate.groups.claimSeat(null));
+    sim.advanceUntil(() => listGroupTabs(sim).flat().includes(newcomer));
+    expect(firstSeat()).toBe(ada.id);
+  });
+});
