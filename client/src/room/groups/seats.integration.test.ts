@@ -150,7 +150,9 @@ describe('a claim', () => {
     await claimSeat(sim, newcomer, ada.id);
     ada.open();
     forge(jun, confirmation);
-    await expect(teacher.groups.answerClaim(claim, true)).rejects.toMatchObject({ code: 'not-allowed' });
+    await expect(sim.waitFor(teacher.groups.answerClaim(claim, true))).rejects.toMatchObject({
+      code: 'not-allowed',
+    });
     expect(firstSeat()).toBe(ada.id);
   });
 
