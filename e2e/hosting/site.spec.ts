@@ -79,6 +79,9 @@ test('the static site runs lessons and the editor under a sub-path, and explains
   await page.goto(site);
   await page.locator('.nodes-picture svg').waitFor();
   await expect(page.getByLabel('Room code or link')).toBeHidden();
+  await page.getByRole('link', { name: 'Start a simulated cluster' }).click();
+  await page.locator('.cluster-view').waitFor();
+  await page.goto(site);
   await page.getByRole('link', { name: 'Host a class' }).click();
   await expect(page.locator(':target')).toContainText('Host a class');
   await page.getByRole('link', { name: 'Take a lesson' }).click();

@@ -140,12 +140,10 @@ test('two replicas that are played by hand violate agreement in the playground @
   await expect(page.getByText('Agreement violated').first()).toBeVisible();
 });
 
-test('a group of three plays both colluders in a simulation @full', async ({ context, server }) => {
-  const { teacher, group } = await openLab(context, server.url, 'break-pbft', 3);
-  await teacher.page.evaluate(() => window.quorate.groups.moveTo(4));
-  for (const each of group.openPages) await expect(each.getByText('4/5')).toBeVisible();
-  await group.startRound();
-  const page = group.pageOf();
+test('a lone learner plays both colluders in a simulation @full', async ({ page, server }) => {
+  await page.goto(`${server.url}/playground/?lab=break-pbft&round=4`);
+  await page.locator('.step-question button').first().click();
+  await page.getByRole('button', { name: 'Start round' }).click();
   await page.getByRole('button', { name: 'I am ready' }).click();
   await expect(page.getByText('Show a hint')).toBeVisible();
   await expect(page.getByText('both of you send pizza')).toBeHidden();

@@ -52,6 +52,6 @@ test('a lab names the member that it waits for, and restarts the round without t
   const page = group.pageOf();
   await expect(page.getByText(/^Still waiting for/)).toBeVisible(stepTimeout);
   await group.chooseFromMenu(/^Restart round without/);
-  await expect(page.locator('.lab-heading')).toContainText('Simulated');
+  await expect(page.getByRole('rowheader')).toContainText(['Iris', 'Kofi'], stepTimeout);
   await expect(teacher.page.getByRole('alert')).toHaveCount(0);
 });

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
 import { getNodeRows } from '../support/screens/cluster-view.js';
-import { getItemOrThrow, openTab, Tab, waitForJoin } from '../support/tabs.js';
+import { getItemOrThrow, openTab, Tab } from '../support/tabs.js';
 
 const phone = { width: 390, height: 664 };
 const otherActivity = 'Or a lesson, or free experiments';
@@ -150,31 +150,4 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
   await press(teacher, 'Back to the whole class');
   await expect(teacher.getByRole('button', { name: 'Teach a lesson…' })).toBeVisible();
-});
-
-test('a student hosts a study group from a phone, and takes part like the others', async ({
-  page: ada,
-  context,
-  server,
-}) => {
-  await ada.setViewportSize(phone);
-  await ada.goto(server.url);
-  await press(ada, 'Start a study group');
-  await ada.getByLabel('Your name').fill('Ada');
-  await press(ada, 'Invite the others');
-  await expect(ada.locator('.group-lobby .qr')).toBeInViewport({ ratio: 1 });
-  const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
-  const jun = getItemOrThrow(await join(context, link, ['Jun']), 0);
-  await expect(jun.getByText('Ada, Jun')).toBeVisible();
-  await press(ada, 'Start: Crash Raft');
-  await expect(jun.locator('.step-choices kbd:visible')).toHaveText(['A', 'B', 'C']);
-  await jun.getByText('It goes to the leader first').click();
-  await expect(jun.getByText('Waiting for a prediction from Ada.')).toBeVisible();
-  await ada.getByText('It goes to the leader first').click();
-  await expect(jun.getByRole('button', { name: 'Start round' })).toBeVisible();
-
-  await ada.locator('.top-bar summary').click();
-  await press(ada, 'End the activity…');
-  await press(ada, 'End the activity');
-  await expect(ada.getByRole('region', { name: 'Choose a lab' })).toBeVisible();
 });

@@ -1,6 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import { findRoles, getSolution, solutions } from '../../client/testing/labs/solutions.js';
+import {
+  broadcastHeldCopies,
+  findRoles,
+  getSolution,
+  solutions,
+} from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
@@ -66,7 +71,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(page.getByText('Your predictions differ')).toBeHidden();
 });
 
-// Break PBFT needs four players, and has its own tests.
+// Break PBFT has its own tests.
 for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'break-pbft'))
   for (const size of [3, 6])
     test(`a group of ${size} finishes ${id} @full`, async ({ context, server }) => {
@@ -84,20 +89,28 @@ for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'br
       expect(summary.match(/^Answer: .+\nYou predicted/gm)).toHaveLength(rounds.length);
     });
 
-test('two remaining members each play in a simulation, and move on together @full', async ({
+test('a group of three finishes Break PBFT with a spare node @full', async ({ context, server }) => {
+  test.slow();
+  const { group } = await openLab(context, server.url, 'break-pbft', 3);
+  for (const round of [1, 2, 3, 4, 5])
+    await test.step(`round ${round}`, () => group.playRound(getSolution('break-pbft', round)));
+  await expect(group.pageOf().getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+});
+
+test('two remaining members play with a spare node, whose holder makes its move @full', async ({
   context,
   server,
 }) => {
   const { group } = await openLab(context, server.url, 'get-the-message-through', 3);
   await group.pageOf().close();
-  const page = group.pageOf();
-  await expect(page.getByText('each of you plays in a simulated cluster')).toBeVisible();
-  // A name labels both the node in the picture and the button below it.
-  for (const name of [/Nothing$/, 'Start without waiting', /^Broadcast/, /^Jun$/, 'Let my copy through'])
-    await page.getByRole('button', { name }).last().click();
-  await expect(locateOwnRow(page)).toContainText('tea');
-  for (const name of [/^Kim$/, 'Close my tab', 'Next round', 'Continue without waiting'])
-    await page.getByRole('button', { name }).last().click();
-  for (const each of group.openPages)
-    await expect(each.getByText('Previous round: Only some nodes delivered')).toBeVisible();
+  const holder = group.pageOf();
+  await expect(holder.getByText('spare nodes fill the empty places')).toBeVisible();
+  for (const name of [/Nothing$/, 'Start without waiting'])
+    await holder.getByRole('button', { name }).click();
+  const { sender } = await broadcastHeldCopies(group);
+  await holder.getByText('Play a spare').click();
+  await holder.getByRole('button', { name: 'Iris: Let my copy through' }).click();
+  await expect(holder.getByRole('row', { name: /^Iris/ })).toContainText('tea');
+  await group.close(sender);
+  expect(await holder.locator('.lab-verdict').innerText()).toBe('Only some nodes delivered');
 });

@@ -12,7 +12,7 @@ import {
   waitForStep,
 } from '../support/screens/lessons.js';
 import { openParticipant } from '../support/screens/lobby.js';
-import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
 import { fullOrSweep } from '../support/tags.js';
 
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
@@ -84,9 +84,7 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(projector.getByText('This lesson needs 3 tabs. 1 more tab must join.')).toBeVisible();
-  const opened = context.waitForEvent('page');
-  await teacher.getByRole('button', { name: 'Open 1 tab here' }).click();
-  await waitForJoin(await opened);
+  await teacher.getByRole('button', { name: 'Add 1 spare node' }).click();
   await expect(getNextButton(teacher)).toHaveText('Resume the lesson');
   await advanceTo(teacher, 3);
   await expect(projector.locator('.answer-count')).toHaveText(['1 → 0', '0 → 0', '0 → 1', '0 → 0']);

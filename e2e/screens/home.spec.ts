@@ -50,9 +50,9 @@ test('hosting takes one click even if the lazy chunks fail, and reuses the name 
   page,
   server,
 }) => {
-  await page.route(/\/assets\/(?:DemoPanel|TableOfContents)-/, (route) => route.abort());
+  await page.route(/\/assets\/DemoPanel-/, (route) => route.abort());
   await page.goto(server.url);
-  await expect(page.getByText('This part of the page did not load.')).toHaveCount(2);
+  await expect(page.getByText('This part of the page did not load.')).toBeVisible();
   await page.getByRole('button', { name: 'Host a class' }).click();
   await (await openParticipant(page, 'Teacher')).getByLabel('New name for Teacher').fill('Ms Kim');
   await page.keyboard.press('Enter');
@@ -71,7 +71,6 @@ test('the home page is accessible, and all its links lead to pages that exist @f
 }) => {
   await page.goto(server.url);
   await page.locator('.nodes-picture svg').waitFor();
-  await page.getByRole('region', { name: 'Lessons' }).waitFor();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   for (const url of await page.evaluate(() => [...document.links].map(({ href }) => href)))
     expect((await page.request.head(url)).status(), url).toBe(200);

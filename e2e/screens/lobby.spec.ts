@@ -15,7 +15,7 @@ test('the lobby shows at most a dozen controls, and offers to open more tabs if 
   expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(12);
 
   await selectProtocol(page, 'PBFT');
-  await expect(page.getByRole('button', { name: 'Open 1 tab here' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Add 1 spare node' })).toBeVisible();
 
   await (await openParticipant(page, 'Jun')).getByRole('button', { name: 'Make co-host' }).click();
   await expect(page.locator('.participant summary', { hasText: 'Jun' })).toContainText('co‑host');

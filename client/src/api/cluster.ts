@@ -23,8 +23,10 @@ export type NodeInfo = {
   readonly chosenName?: string;
   /** The node that now has this node's seat, because the student returned without this node's key and disk. */
   readonly replacedBy?: string;
-  /** Present if the tab is an additional node that a participant has opened on the same device. */
-  readonly extra?: true;
+  /** Present if the node is a spare: the id of the member in whose browser it runs. */
+  readonly holder?: string;
+  /** Present if the node is a spare that has been moved to a tab of its own. */
+  readonly hasOwnTab?: true;
   readonly self: boolean;
   /** Whether this tab is the room's host. It and `coHost` are absent if the cluster is not a room. */
   readonly host?: boolean;

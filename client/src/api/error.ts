@@ -12,6 +12,7 @@ export const quorateErrorCodes = [
   'already-running',
   'no-group',
   'group-full',
+  'no-spares',
   'conflict',
   'not-in-room',
   'watching',

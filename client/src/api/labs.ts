@@ -37,8 +37,8 @@ export type LabProgress = {
   readonly setback?: LabSetback;
   /** The latest intervention, as its author reported it. */
   readonly intervention?: LabIntervention;
-  /** True if there are too few players, so that each page plays the round in its own simulation. */
-  readonly isSimulated: boolean;
+  /** The spare nodes that fill the places of missing players. The last player holds them and makes their moves. */
+  readonly spares: readonly string[];
   /** The id of the attempt's run, or null if it has none. */
   readonly run: string | null;
   /** The current step while the phase is `play`. `isReady` is true once the step's effect has been applied. */
@@ -56,7 +56,7 @@ export type LabProgress = {
 /** The fields of a `LabProgress` between attempts. */
 export const noAttempt = {
   players: [],
-  isSimulated: false,
+  spares: [],
   run: null,
   step: null,
   facts: {},

@@ -320,6 +320,11 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * consists only of two nodes' conflicting reports.
    */
   evidence(): readonly EquivocationEvidence[];
+  /**
+   * Makes a tab, by default this one, run at least `count` spare nodes, and resolves to their ids once they are linked.
+   * They stop when a run starts without them. For teachers and the members of a working group.
+   */
+  provideSpares(count: number, holder?: string): Promise<readonly string[]>;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
   readonly polls: PollsApi;

@@ -9,7 +9,6 @@ import { requireConnection } from '../workbench/stores/connection.js';
 import { useConnection } from '../workbench/stores/index.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
-const loadContents = async () => (await import('./contents/TableOfContents.js')).TableOfContents;
 const loadSaveButton = async () => {
   const { savePollResults } = await import('../classroom/polls/poll-results.js');
   const { saveParticipation } = await import('../classroom/polls/participation.js');
@@ -24,13 +23,7 @@ const loadSaveButton = async () => {
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */
 export function Home() {
   if (requireConnection(useConnection()).invitedTo !== null) return <InvitationPage />;
-  return (
-    <HomePage
-      demo={<Lazy load={loadDemo} />}
-      contents={<Lazy load={loadContents} />}
-      saveButton={<Lazy load={loadSaveButton} isQuiet />}
-    />
-  );
+  return <HomePage demo={<Lazy load={loadDemo} />} saveButton={<Lazy load={loadSaveButton} isQuiet />} />;
 }
 
 /** Renders a component from a lazily loaded chunk, or a message if the chunk fails to load. `isQuiet` omits the message. */

@@ -3,7 +3,7 @@ import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
-import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
+import { useIsLarge, useIsNarrow } from '../ui/hooks/useIsNarrow.js';
 import { Menu } from '../ui/Menu.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { type Action, ActionButton } from '../workbench/actions/action.js';
@@ -30,6 +30,7 @@ import {
   canManageRoom,
   getCurrentGroup,
   getRoomInfo,
+  isStudyGroup,
   isTeacher,
   showsLessonOrLab,
 } from '../workbench/stores/room.js';
@@ -40,6 +41,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   const stores = useStores();
   const { cluster, room, connection, navigation } = stores;
   const isNarrow = useIsNarrow();
+  const isLarge = useIsLarge();
   const isGuided = activity !== undefined || showsLessonOrLab(room);
   const view = useIsPageReplaced() || isGuided ? null : navigation.view.value;
   const showsRun = view === 'cluster' && isRunActive(cluster);
@@ -55,6 +57,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
       {showsRun && (isReplayOnPhone ? <PlaybackIndicator /> : <ProtocolMenu />)}
       {showsRun && !isReplayOnPhone && <ActionButton action={invite} />}
+      {showsRun && isLarge && <Slot name="runButtons" />}
       {view === 'lobby' && <ActionButton action={showCluster} />}
       {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
       {isTeacher(room) && <RejectedUpdatesBadge />}
@@ -66,6 +69,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
         {activity?.menuItems}
+        {showsRun && !isLarge && <Slot name="runButtons" />}
         {view === 'cluster' && <ActionButton action={replaySlowly} />}
         {view === 'cluster' && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}
@@ -92,7 +96,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
 const openProjector: Action = {
   label: () => `${runControlsText.value.projector} ↗`,
   title: () => runControlsText.value.projectorTitle,
-  isAvailable: ({ room }) => canManageRoom(room),
+  isAvailable: ({ room }) => canManageRoom(room) && !isStudyGroup(room),
   perform: ({ room, commands }) => {
     const page = window.open(formatRoute('watch', getInvitation(room)), 'quorate-projector');
     if (page === null) commands.actionError.value = lobbyText.peek().blocked;

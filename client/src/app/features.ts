@@ -5,6 +5,7 @@ import { classroom } from '../classroom/lesson-page/feature.js';
 import { plans } from '../classroom/plans/feature.js';
 import { polls } from '../classroom/polls/feature.js';
 import { participation } from '../classroom/polls/participation-feature.js';
+import { spares } from '../classroom/spares/feature.js';
 import { curriculum } from '../course/curriculum.js';
 import { programs } from '../editor/programs/feature.js';
 import { byzantine } from '../workbench/byzantine/feature.js';
@@ -30,6 +31,7 @@ export const allFeatures: readonly Feature[] = [
   raftExtensions,
   programs,
   groups,
+  spares,
   membership,
   classroom,
   groupLabs,

@@ -16,8 +16,8 @@ reloadOnHistoryNavigation(connection, room);
 /** Enters the room that the URL requests. The page itself displays any error. */
 async function enter(): Promise<void> {
   const route = parseRoute();
-  if (route.page === 'host') await connection.host(route.name);
-  else if (route.page === 'join') await connection.join(route.room, route.name, route.key);
+  if (route.page === 'host') await connection.host(route.name, route.start === 'cluster');
+  else if (route.page === 'join') await connection.join(route.room, route.name, route.key, route.holder);
   else if (route.page === 'watch') await connection.watch(route.room, route.key);
 }
 

@@ -23,11 +23,14 @@ export class LiveCluster implements Cluster {
     this.#room = room;
     this.nodes = computed(() => {
       const { tabs = none, group = null } = room.info.value ?? {};
-      return (
+      const people =
         group?.members.flatMap((member) =>
           tabs.filter(({ id, replacedBy }) => member === (replacedBy ?? id)),
-        ) ?? tabs
-      );
+        ) ?? tabs.filter(({ holder }) => !holder);
+      return [
+        ...people,
+        ...tabs.filter(({ holder }) => holder).sort((a, b) => a.name.localeCompare(b.name, 'en')),
+      ];
     });
     this.status = room.status;
     this.faults = room.faults;

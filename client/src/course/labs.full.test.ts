@@ -3,7 +3,7 @@ import { labTimeoutMs, playRoomLab, startRoomLab } from '../../testing/labs/room
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { labs } from './curriculum.js';
 
-/** Break PBFT needs four players, and has its own tests. */
+/** Break PBFT has its own tests. */
 const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
 const expectedVerdicts: Record<string, readonly unknown[]> = {
   'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived'],
@@ -19,8 +19,8 @@ const expectedVerdicts: Record<string, readonly unknown[]> = {
 describe.each(ids)('%s in a simulated room', (id) => {
   const verdicts = expectedVerdicts[id] ?? expect.fail(`Add ${id} to expectedVerdicts.`);
 
-  it.each([3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
-    const sim = createSimulatedRoom(size + 1, size);
+  it.each([1, 2, 3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
+    const sim = createSimulatedRoom(size + 1, size, { hasSpares: true });
     await sim.waitFor(sim.host.quorate.groups.split(size));
     expect(await playRoomLab(sim, id)).toEqual([verdicts]);
   });
@@ -54,4 +54,12 @@ describe.each(ids)('%s in a simulated room', (id) => {
     await sim.waitFor(sim.host.quorate.groups.split(4, { includesHost: true }));
     expect(await playRoomLab(sim, id)).toEqual([verdicts]);
   });
+});
+
+it.each([2, 3])('Break PBFT is finished by a group of %i with spare nodes', async (size) => {
+  const sim = createSimulatedRoom(size + 1, size, { hasSpares: true });
+  await sim.waitFor(sim.host.quorate.groups.split(size));
+  expect(await playRoomLab(sim, 'break-pbft')).toEqual([
+    ['committed', 'replaced', 'held', 'violated', 'explained'],
+  ]);
 });

@@ -1,5 +1,6 @@
 export { Admission, verifyPolicy } from './admission/admission.js';
 export { StoredHoldersSchema } from './admission/ticket-holders.js';
+export { promisify } from './api/async-commands.js';
 export { checkDisplayName } from './api/checks.js';
 export { createConsoleApi } from './api/console.js';
 export { Quorate } from './api/quorate.js';
@@ -17,10 +18,11 @@ export {
   signFirstDocumentVersion,
   verifyDocumentSignatures,
 } from './document/signed.js';
+export { spareNames } from './document/spares.js';
 export { ByzantineRecordsSchema, emptyByzantineRecords } from './remote-commands/byzantine-records.js';
 export { emptyStoredAnswers, StoredPollAnswersSchema } from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
-export type { PageEnvironment, PersistedRoomState } from './room-options.js';
+export type { PageEnvironment, PersistedRoomState, SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
 export { type StoredTab, StoredTabSchema } from './tabs/roster.js';
 export { assignUniqueNames } from './tabs/unique-names.js';

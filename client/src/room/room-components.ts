@@ -9,6 +9,7 @@ import { SignedRecords } from './control-plane/signed-records.js';
 import { DataPlane } from './data-plane/data-plane.js';
 import { getRoomRole } from './document/permissions.js';
 import { RoomDocuments } from './document/room-documents.js';
+import { findSpare } from './document/spares.js';
 import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
 import { RoomLinks } from './links/room-links.js';
@@ -51,7 +52,7 @@ export function createRoomComponents(options: RoomOptions) {
   const document = new RoomDocuments(replicaOptions, options.groups);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
-  const quotas = new RoomQuotas(scheduler, (member) => getRoomRole(document.version, member) !== 'student');
+  const quotas = createQuotas(scheduler, document);
   const ports = { self, scheduler, mesh, identity };
   /** The dependencies of most of the remaining components. */
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
@@ -59,7 +60,6 @@ export function createRoomComponents(options: RoomOptions) {
     ...base,
     isHidden,
     browser: options.browser,
-    isExtra: options.isExtra === true,
   });
   const holders = new TicketHolders(base, options.holders);
   const saver = new RoomSaver({ ...options, document, holders, presence });
@@ -116,4 +116,12 @@ export function createRoomComponents(options: RoomOptions) {
     answers,
     quotaReports,
   };
+}
+
+function createQuotas(scheduler: RoomOptions['page']['scheduler'], documents: RoomDocuments): RoomQuotas {
+  return new RoomQuotas(
+    scheduler,
+    (member) => getRoomRole(documents.version, member) !== 'student',
+    (node) => findSpare(documents.version?.document, node)?.holder ?? node,
+  );
 }

@@ -1,9 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { QuorateError } from '../api/error.js';
 import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredHolders } from './admission/ticket-holders.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
+import type { ChangeLoader } from './document/document-replica.js';
 import type { StoredGroups } from './document/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
@@ -45,6 +47,17 @@ export type PersistedRoomState = {
 
 export type RoomEndReason = 'ended' | 'removed' | 'expired';
 
+export type SpareLaunch = {
+  readonly slot: number;
+  /** Has the spare's key recorded in the room document. Call it before the spare joins the room. */
+  register(signer: Signer, done: DoneCallback): void;
+  /** Call it if the spare fails to start or stops by itself. The code `superseded` means that another tab runs it now. */
+  onEnd(error: QuorateError): void;
+};
+
+/** Starts a spare node in this page, with the key and the disk that are stored for its slot. Returns a function that stops it. */
+export type SpareLauncher = (launch: SpareLaunch) => () => void;
+
 /** The dependencies and initial state of a `Room`. */
 export type RoomOptions = {
   readonly self: NodeId;
@@ -54,14 +67,15 @@ export type RoomOptions = {
   /** Signs this tab's broadcasts and verifies those of other tabs. Observers have one too. */
   readonly identity: MeshIdentityProvider;
   readonly browser: string;
-  /** Whether another tab opened this one only to add a node. */
-  readonly isExtra?: boolean;
+  /** Null if this page cannot hold spare nodes. */
+  readonly launchSpare: SpareLauncher | null;
   readonly page: PageEnvironment;
   readonly admission: Admission;
   readonly holders: StoredHolders;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
   readonly loadOverlay: OverlayLoader;
+  readonly loadChanges: ChangeLoader;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
   readonly tabs: readonly StoredTab[];

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Member } from '@quorate/shared/wire';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
-import type { Listeners } from '../net/index.js';
+import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { TicketHolders } from './admission/ticket-holders.js';
@@ -15,6 +15,7 @@ import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole, listSigners } from './document/permissions.js';
 import { getCurrentKey, listDistrusted } from './document/replaced-keys.js';
 import type { RoomDocumentVersion } from './document/signed.js';
+import { findSpare } from './document/spares.js';
 import type { GroupReports } from './groups/group-reports.js';
 import type { GroupSync } from './groups/group-sync.js';
 import type { RoomLinks } from './links/room-links.js';
@@ -52,7 +53,12 @@ export class Room {
   readonly answers: PollAnswers;
   readonly groupSync: GroupSync;
   readonly groupReports: GroupReports;
+  readonly launchSpare: RoomOptions['launchSpare'];
+  readonly spareCommands: Pick<RoomComponents['commands'], 'sendSpareCommand' | 'executeSpareCommand'>;
   readonly #components: RoomComponents;
+  readonly #stopped = new Listeners<[]>();
+  /** Subscribes to the end of this tab's part in the room, for whatever reason. */
+  readonly onStop = this.#stopped.add;
   readonly #router: MessageRouter;
   /** Controls whether this tab is connected to the signaling server. */
   readonly #signaling: SignalingPolicy;
@@ -84,6 +90,8 @@ export class Room {
     this.answers = components.answers;
     this.groupSync = components.groupSync;
     this.groupReports = components.groupReports;
+    this.launchSpare = options.launchSpare;
+    this.spareCommands = components.commands;
     this.onChange = components.changed.add;
     this.onFlash = components.flashed.add;
     this.#router = new MessageRouter(components);
@@ -132,6 +140,11 @@ export class Room {
 
   get document(): RoomDocument | null {
     return this.#components.document.version?.document ?? null;
+  }
+
+  /** The room's own document with its signatures, without any group's activity. */
+  get roomVersion(): RoomDocumentVersion | null {
+    return this.#components.document.room.version;
   }
 
   get isHost(): boolean {
@@ -202,7 +215,7 @@ export class Room {
       ...fromRecords,
       removed: this.holders
         .completeRemoved(fromRecords.removed)
-        .filter(({ id }) => getCurrentKey(this.document, id) === id),
+        .filter(({ id }) => getCurrentKey(this.document, id) === id && !findSpare(this.document, id)),
       unreachable: this.reachability.unreachable,
       byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
       offers: this.#components.commands.offers,
@@ -274,6 +287,7 @@ export class Room {
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(done?: () => void): void {
     const { presence, controlPlane } = this.#components;
+    this.#stopped.emit();
     presence.own.write({ left: true });
     presence.own.publish();
     this.nodeHandle?.crash(leftRoomCrashReason);
@@ -290,6 +304,7 @@ export class Room {
   /** Stops without notifying peers, because another tab has taken over this node. */
   halt(): void {
     this.#halted = true;
+    this.#stopped.emit();
     this.#components.saver.stop();
     this.groupReports.stop();
     this.#components.controlPlane.overlay.stop();
@@ -361,6 +376,7 @@ export class Room {
   #end(reason: RoomEndReason): void {
     if (this.#isOver) return;
     this.#isOver = true;
+    this.#stopped.emit();
     this.#options.onOver(reason, this.admission.policy.changedAtMs);
   }
 

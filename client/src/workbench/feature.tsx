@@ -17,6 +17,8 @@ type SlotProps = {
   topBar: NoProps;
   /** The top bar of a page that places it itself, as a lab does. */
   activityBar: ActivityParts;
+  /** Extra buttons in the top bar of a run. A phone shows them in the menu. */
+  runButtons: NoProps;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;
   /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
@@ -51,6 +53,8 @@ type SlotProps = {
   /** Replaces the menu items that deliver or drop a message. */
   messageButtons: { readonly message: TrackedMessage };
   aboveInvariants: NoProps;
+  /** Extra items among the common actions of a node's menu. */
+  nodeActions: { readonly member: Member };
   /** Extra items or submenus in a node's menu. */
   nodeFaults: { readonly member: Member };
 

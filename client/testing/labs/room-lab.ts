@@ -26,9 +26,16 @@ export class RoomPlayers extends VirtualPlayers {
   }
 
   driverOf(player = [...this.#drivers.keys()][0]): LabDriver {
-    const driver = this.#drivers.get(player ?? '');
+    const driver = this.#drivers.get(this.#findHolder(player) ?? player ?? '');
     assert(driver !== undefined, 'the tab is closed');
     return driver;
+  }
+
+  /** Returns the holder if the node is a spare or shares its tab with one. Its player uses the Crash button. */
+  #findHolder(node = ''): string | undefined {
+    return this.#sim.tabs.find((tab) =>
+      [...tab.spares.values()].some(({ id, isOpen }) => isOpen && [id, tab.id].includes(node)),
+    )?.id;
   }
 
   tabOf(player: string): VirtualTab {
@@ -39,6 +46,11 @@ export class RoomPlayers extends VirtualPlayers {
 
   async close(...players: readonly string[]): Promise<void> {
     for (const player of players) {
+      const holder = this.#findHolder(player);
+      if (holder !== undefined) {
+        await this.tabOf(holder).quorate.crash(player);
+        continue;
+      }
       this.tabOf(player).close();
       this.#drivers.delete(player);
     }
@@ -48,7 +60,11 @@ export class RoomPlayers extends VirtualPlayers {
   async reopen(...players: readonly string[]): Promise<void> {
     const lab = findLab(this.#labId);
     assert(lab !== undefined, `there is no lab ${this.#labId}`);
-    for (const player of players.filter((id) => !this.#drivers.has(id))) {
+    for (const player of players) {
+      const holder = this.#findHolder(player);
+      if (holder !== undefined && !this.tabOf(holder).room.isUp(player))
+        await this.tabOf(holder).quorate.restart(player);
+      if (this.#drivers.has(holder ?? player)) continue;
       const tab = this.tabOf(player);
       if (!tab.isOpen) tab.open();
       await this.until(() => tab.room.groupSync.coordinator !== null);

@@ -23,9 +23,9 @@ export type RoundScript<Players = LabPlayers> = (group: Players) => Promise<void
 
 /** Waits for a step, and returns the player that a fact names, one other player, and all other players. */
 export async function findRoles(group: LabPlayers, step: string, fact: string) {
-  const { players, facts } = await group.untilStep(step);
+  const { players, spares, facts } = await group.untilStep(step);
   const named = String(facts[fact]);
-  const others = players.filter((player) => player !== named);
+  const others = [...players, ...spares].filter((player) => player !== named);
   return [named, String(others[0]), others] as const;
 }
 
@@ -64,9 +64,9 @@ const crashRaft: readonly RoundScript[] = [
     await group.press(leader, 'reconnect');
   },
   async (group) => {
-    const { players } = await group.untilStep('closeAll');
-    await group.close(...players);
-    await group.reopen(...players);
+    const { players, spares } = await group.untilStep('closeAll');
+    await group.close(...players, ...spares);
+    await group.reopen(...players, ...spares);
   },
 ];
 

@@ -2,8 +2,8 @@ import { assert } from '@quorate/shared/core';
 import type { LabDriver } from '../../src/activities/lab/driver.js';
 import type { Lab } from '../../src/activities/lab/lab.js';
 import { isAwaitingPlayers } from '../../src/activities/lab/progress.js';
+import { requireControl } from '../../src/cluster/cluster.js';
 import { driveLab } from '../labs/room-lab.js';
-import { playSoloRound } from '../labs/solo-lab.js';
 import { getSolution } from '../labs/solutions.js';
 import { VirtualPlayers } from '../labs/virtual-players.js';
 import { startGroups } from '../simulated-room/groups.js';
@@ -36,20 +36,19 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
     const pages = listPages(room, drivers);
     const [driver] = pages;
     if (driver === undefined || driver.progress.move === 0) continue;
-    const { phase, attemptId, step, isSimulated, setback, excluded } = driver.progress;
+    const { phase, attemptId, step, spares, setback, excluded } = driver.progress;
     room.note(
       JSON.stringify({
         attemptId,
         phase,
         step,
-        isSimulated,
+        spares,
         setback,
         excluded,
         awaited: driver.awaited.value,
       }),
     );
     if (phase === 'result') return;
-    if (isSimulated) return room.check(await solveAlone(id, lab, round), 'the simulated round was lost');
     if (phase === 'play' && players?.attemptId !== attemptId) {
       players = new AttemptPlayers(room, drivers, attemptId);
       getSolution(
@@ -69,17 +68,6 @@ export async function fuzzLabRound(id: string, lab: Lab, round: number, seed: nu
       if (waitedMs > 0 && waitedMs % reactionMs === 0) room.act(() => takeWayForward(page));
     }
   }
-}
-
-async function solveAlone(id: string, lab: Lab, round: number): Promise<boolean> {
-  const { isSolved } = await playSoloRound(lab, { round }, async (players) => {
-    await getSolution(id, round)(players);
-    // In a simulation, the last phase of a secret round ends with a button instead of a timer.
-    if (players.progress.step?.name !== 'accuse') return;
-    await players.sleep(reactionMs);
-    await players.proceed();
-  });
-  return isSolved;
 }
 
 /** Returns the drivers of the pages that are awake, with the latest progress first. */
@@ -126,7 +114,9 @@ class AttemptPlayers extends VirtualPlayers {
   }
 
   driverOf(player?: string): LabDriver {
-    const tab = this.#room.awake.find(({ id }) => id === player);
+    const tab = this.#room.awake.find((each) =>
+      [each, ...each.spares.values()].some(({ id }) => id === player),
+    );
     const driver =
       player === undefined ? listPages(this.#room, this.#drivers)[0] : tab && this.#drivers.get(tab);
     assert(
@@ -137,11 +127,23 @@ class AttemptPlayers extends VirtualPlayers {
   }
 
   async close(...players: readonly string[]): Promise<void> {
+    const shared = this.#listSharingNodes();
+    for (const node of players.filter((id) => shared.includes(id)))
+      await requireControl(this.driverOf(node).cluster).crash(node);
     for (const tab of this.#room.awake)
-      if (players.includes(tab.id)) tab[this.#room.choose(['close', 'kill'] as const)]();
+      if (players.includes(tab.id) && !shared.includes(tab.id))
+        tab[this.#room.choose(['close', 'kill'] as const)]();
   }
 
   async reopen(...players: readonly string[]): Promise<void> {
     for (const tab of this.#room.students) if (players.includes(tab.id)) tab.open();
+    for (const node of this.#listSharingNodes())
+      if (players.includes(node)) await requireControl(this.driverOf(node).cluster).restart(node);
+  }
+
+  /** Returns the spares and their holder, who uses the Crash button instead of closing the tab. */
+  #listSharingNodes(): readonly string[] {
+    const progress = listPages(this.#room, this.#drivers)[0]?.progress;
+    return progress?.spares.length ? [...progress.spares, ...progress.players.slice(-1)] : [];
   }
 }

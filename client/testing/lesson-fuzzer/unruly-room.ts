@@ -43,7 +43,7 @@ export class UnrulyRoom {
 
   constructor(name: string, seed: number, studentCounts: readonly number[]) {
     this.#rng = seedRandom(seed, name);
-    this.sim = createSimulatedRoom(this.choose(studentCounts) + 1, seed, { isFast: true });
+    this.sim = createSimulatedRoom(this.choose(studentCounts) + 1, seed, { isFast: true, hasSpares: true });
     // Many accidents move a lesson to a simulation, where a prank has no effect.
     this.#accidentsLeft = seed % (maxAccidents + 1);
     this.students = this.sim.tabs.slice(1);

@@ -13,6 +13,7 @@ import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
+import { applyDocumentChange } from '../../src/room/document/apply-change.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
@@ -27,6 +28,7 @@ import {
   type StoredTab,
   signFirstDocumentVersion,
 } from '../../src/room/index.js';
+import type { SpareLaunch } from '../../src/room/room-options.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
@@ -52,6 +54,8 @@ const shutdownGraceMs = 5_000;
 
 /** What the tabs of a simulated room share. */
 export type SimulationEnvironment = SimulatedInfrastructure & {
+  /** Whether tabs can hold spare nodes. */
+  readonly hasSpares?: boolean | undefined;
   /** Called when a tab adopts a new version of the room document. */
   readonly onVersion?: ((tab: VirtualTab, version: RoomDocumentVersion) => void) | undefined;
   /** Called before a page reloads itself because its ticket has expired. */
@@ -80,11 +84,8 @@ export class VirtualTab {
   readonly name: string;
   /** Whether the tab only watches the room and runs no node. */
   readonly isWatching: boolean;
-  /**
-   * Whether the tab only adds a node to the room and has no user. A change takes effect when the tab is next
-   * opened.
-   */
-  isExtra = false;
+  /** The spare node in each slot that this tab has used. They close and freeze with its page. */
+  readonly spares = new Map<number, VirtualTab>();
   /** Why the tab's participation has ended, or null if it has not. */
   endReason: 'ended' | 'removed' | null = null;
   /** Why the tab was last refused a ticket, or null if it was admitted. */
@@ -277,6 +278,7 @@ export class VirtualTab {
 
   /** Closes the tab gracefully: `pagehide` fires and the page can send its final messages. */
   close(): void {
+    for (const spare of this.#openSpares) spare.close();
     const page = this.#open;
     page.events.dispatchEvent(new Event('pagehide'));
     // Let messages that are flushed at the end of the turn go out.
@@ -287,6 +289,7 @@ export class VirtualTab {
 
   /** Simulates a sudden loss of the tab's machine. Peers and the server are not notified. */
   kill(): void {
+    for (const spare of this.#openSpares) spare.kill();
     const page = this.#open;
     this.#end(page, true);
     for (const connection of page.connections) connection.vanish();
@@ -294,10 +297,12 @@ export class VirtualTab {
 
   /** Suspends all of the page's callbacks until `thaw` is called, as a browser does with a frozen tab. */
   freeze(): void {
+    for (const spare of this.#openSpares) spare.freeze();
     this.#open.scheduler.freeze();
   }
 
   thaw(): void {
+    for (const spare of this.#openSpares) spare.thaw();
     this.#page?.scheduler.thaw();
     const previous = this.#previousPage;
     if (previous === null || previous.scheduler.isAwake) return;
@@ -334,6 +339,37 @@ export class VirtualTab {
     return room.nodeHandle?.alive === true || connections.some(({ isLive }) => isLive);
   }
 
+  get #openSpares(): VirtualTab[] {
+    return [...this.spares.values()].filter(({ isOpen }) => isOpen);
+  }
+
+  #launchSpare({ slot, register, onEnd }: SpareLaunch, scheduler: SimulatedPageScheduler): () => void {
+    const spare =
+      this.spares.get(slot) ?? new VirtualTab(`${this.id.slice(0, 8)} ${slot}`, this.#environment);
+    this.spares.set(slot, spare);
+    let isStopped = false;
+    scheduler.soon(() => {
+      if (spare.isOpen) spare.kill();
+      if (
+        this.version?.document.removed.includes(spare.id) ||
+        (spare.#generation > 0 && !this.#environment.disks.has(spare.id))
+      )
+        spare.clearStorage();
+      register(spare.signer, (error) => {
+        if (error !== null) return onEnd(error);
+        spare.#version = this.room.roomVersion;
+        spare.isHidden = true;
+        if (!isStopped) spare.open();
+      });
+    });
+    return () => {
+      isStopped = true;
+      spare.#cancelApplication();
+      const page = spare.#page;
+      page?.room.leave(() => page.scheduler.after(1, () => spare.#end(page, false)));
+    };
+  }
+
   #reloadExpiredPage(scheduler: SimulatedPageScheduler): void {
     const page = this.#page;
     if (page?.scheduler !== scheduler) return;
@@ -361,6 +397,7 @@ export class VirtualTab {
   clearStorage(): void {
     this.#environment.disks.erase(this.id);
     this.#profiles += 1;
+    this.spares.clear();
     this.#keys = createFakeKeyPair(`${this.name}, profile ${this.#profiles}`);
     this.#id = deriveNodeId(this.#keys.publicKey);
     this.#version = null;
@@ -384,6 +421,7 @@ export class VirtualTab {
 
   #end({ scheduler, serverConnection }: OpenPage, isSilent: boolean): void {
     scheduler.end();
+    for (const spare of this.spares.values()) spare.#cancelApplication();
     this.#environment.relay.leave(this.id);
     this.#page = null;
     this.#visibility.clear();
@@ -408,11 +446,12 @@ export class VirtualTab {
       code,
       signer: this.isWatching ? null : ports.createSigner(),
       browser: 'Chrome/laptop',
-      isExtra: this.isExtra,
+      launchSpare: this.#environment.hasSpares ? (launch) => this.#launchSpare(launch, scheduler) : null,
       page,
       admission: ports.admission,
       mesh,
       loadOverlay: (done) => done(RoomGossipOverlay),
+      loadChanges: (done) => done(applyDocumentChange),
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
       tabs: this.#tabs,

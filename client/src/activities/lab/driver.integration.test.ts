@@ -1,18 +1,16 @@
 import { assert } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
-import { SoloPlayers } from '../../../testing/labs/solo-lab.js';
 import { findRoles, getSolution } from '../../../testing/labs/solutions.js';
 import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { completeStep } from './progress.js';
-import { simulateGroupRound } from './solo.js';
 
 const solve = (round: number) => getSolution('crash-raft', round);
 
 /** Runs a script on a group that has been assigned Crash Raft. The room's last tab is closed, for a latecomer. */
 async function withGroup(size: number, script: (group: RoomPlayers, sim: SimulatedRoom) => Promise<void>) {
-  const sim = new SimulatedRoom(size + 2, 1);
+  const sim = new SimulatedRoom(size + 2, 1, { hasSpares: true });
   for (const tab of sim.tabs.slice(0, -1)) {
     tab.open();
     sim.advance(1_000);
@@ -215,20 +213,14 @@ describe('a lab in a group', () => {
       expect((await group.untilResult()).isSolved).toBe(true);
     }));
 
-  it('simulates the round if too few members are present, and shares the verdict', () =>
+  it('replaces an absent member with a spare node if too few are present', () =>
     withGroup(3, async (group, sim) => {
       await group.close(sim.tab(3).id);
       await group.until(() => group.driverOf().listPresent().length === 2);
-      await group.driverOf().start();
-      const { driver } = simulateGroupRound(
-        group.driverOf(sim.tab(1).id),
-        sim.clock,
-        (action) => void action(),
-      );
-      await solve(1)(new SoloPlayers(driver, sim.clock));
-      const other = group.driverOf(sim.tab(2).id);
-      await group.until(() => other.progress.phase === 'result');
-      expect(other.progress).toMatchObject({ isSimulated: true, run: null });
-      expect(other.progress.verdicts[0]).toBe('committed');
+      expect(await group.playRound(solve(1))).toMatchObject({
+        verdict: 'committed',
+        players: [sim.tab(2).id, sim.tab(1).id],
+        spares: [sim.tab(1).spares.get(0)?.id],
+      });
     }));
 });

@@ -47,6 +47,8 @@ export type LabStore = {
   /** Does nothing unless the revision is one more than the recorded one. */
   record(progress: LabProgress): Promise<void>;
   answer(answer: GroupAnswer): Promise<void>;
+  /** Resolves to the ids of `count` spare nodes in a member's tab. */
+  provideSpares(count: number, holder: NodeId): Promise<readonly NodeId[]>;
 };
 
 export type LabScheduler = Pick<Scheduler, 'now' | 'after'>;
@@ -64,8 +66,14 @@ const returnMs = 6_000;
 /** Time between two updates of the awaited members, so that a button's label does not change under a finger. */
 const renameMs = 10_000;
 const retryMs = 2_000;
-/** The `question` under which answers during an attempt are recorded. Their choice is `ATTEMPT_ID/CHOICE`. */
-const attemptQuestion = 'attempt';
+
+/**
+ * Returns the `question` under which a player's answers during an attempt are recorded. Their choice is
+ * `ATTEMPT_ID/CHOICE`. A spare cannot answer, so its holder records its moves.
+ */
+function getAttemptQuestion({ spares }: LabProgress, player: NodeId): string {
+  return spares.includes(player) ? `attempt/${spares.indexOf(player)}` : 'attempt';
+}
 
 /**
  * Runs a lab on one page. Everything that outlasts a step is in the store, so any page can become the coordinator
@@ -79,8 +87,6 @@ export class LabDriver {
   readonly error = signal<unknown>(null);
   /** The members that an overdue attempt is waiting for, as far as they are known. Null unless it is overdue. */
   readonly awaited = signal<readonly NodeId[] | null>(null);
-  /** A copy of `isPaused` for callers that check too often to read the store. */
-  wasPausedAtLastTick = false;
   readonly #scheduler: LabScheduler;
   readonly #clock: StageClock = {
     advance: (ms) => new Promise((resolve) => void this.#scheduler.after(ms, resolve)),
@@ -145,14 +151,19 @@ export class LabDriver {
     const { run } = this.cluster.readStatus();
     if (this.#observer?.run !== run) this.#observer = { run, stage: this.#createStage() };
     const prefix = `${progress.attemptId}/`;
-    const given = answers.filter(
-      ({ question, choice }) => question === attemptQuestion && choice.startsWith(prefix),
-    );
+    const given = answers.flatMap(({ node, question, choice }) => {
+      const player = [node, ...progress.spares].find(
+        (each) => getAttemptQuestion(progress, each) === question,
+      );
+      return player !== undefined && choice.startsWith(prefix)
+        ? [[player, choice.slice(prefix.length)] as const]
+        : [];
+    });
     return {
       stage: this.#observer.stage,
-      players: progress.players,
+      players: [...progress.players, ...progress.spares],
       facts: progress.facts,
-      answers: Object.fromEntries(given.map(({ node, choice }) => [node, choice.slice(prefix.length)])),
+      answers: Object.fromEntries(given),
       elapsedMs: this.#stopwatch.step === identifyStep(progress) ? this.#stopwatch.elapsedMs : 0,
     };
   }
@@ -201,7 +212,11 @@ export class LabDriver {
   }
 
   answer(node: NodeId, choice: string, seen = this.progress): Promise<void> {
-    return this.store.answer({ node, question: attemptQuestion, choice: `${seen.attemptId}/${choice}` });
+    return this.store.answer({
+      node,
+      question: getAttemptQuestion(seen, node),
+      choice: `${seen.attemptId}/${choice}`,
+    });
   }
 
   async play(player: NodeId, move: LabMove, seen = this.progress): Promise<void> {
@@ -219,14 +234,12 @@ export class LabDriver {
     return this.#record(this.#getRestarted(seen));
   }
 
-  /** Starts the round again without these members. It is simulated if there are none, or if too few remain. */
+  /** Starts the round again without these members. Spare nodes replace them if too few remain. */
   restartWithout(nodes: readonly NodeId[], seen = this.progress): Promise<void> {
     const present = this.listPresent();
     // An absent member is left out anyway, and may play again after returning.
     const excluded = present.filter((node) => nodes.includes(node) || seen.excluded?.includes(node));
-    return this.#record(
-      startAttempt(this.lab, { ...this.#noteAbsent(seen), excluded }, present, nodes.length === 0),
-    );
+    return this.#record(startAttempt(this.lab, { ...this.#noteAbsent(seen), excluded }, present));
   }
 
   /** Records that a member has finished with a step or a result. The group proceeds once every player has. */
@@ -267,7 +280,6 @@ export class LabDriver {
     const state = this.store.read();
     const { progress, isCoordinator, isPausedByTeacher } = state;
     this.#tickCount += 1;
-    this.wasPausedAtLastTick = isPaused(state);
     this.#updateStopwatch(state);
     if (!isCoordinator) this.error.value = null;
     const override = isCoordinator ? this.#findOverride(state) : null;
@@ -310,7 +322,7 @@ export class LabDriver {
     const { progress, coordinator, isCoordinator } = state;
     if (this.cluster.hasSharedClock || isPaused(state)) return;
     const [{ context }, step] = [this, findStep(this.lab, progress)];
-    const wait = progress.isSimulated ? null : classifyWait(progress, step, context);
+    const wait = classifyWait(progress, step, context);
     const isForMove = wait === 'move';
     const name = [identifyStep(progress), wait && isForMove].join();
     this.#wait = { name, ms: name === this.#wait.name ? this.#wait.ms + tickMs : 0, isForMove };
@@ -319,17 +331,17 @@ export class LabDriver {
     else if (overdueMs % renameMs === 0)
       this.awaited.value =
         wait !== 'coordinator'
-          ? listAwaitedPlayers(wait, step, context)
+          ? [...new Set(listAwaitedPlayers(wait, step, context).map((node) => this.#getPerson(node)))]
           : coordinator === null || isCoordinator
             ? []
             : [coordinator];
   }
 
   #findTask(progress: LabProgress): Task | false {
-    const { phase, isSimulated, pause } = progress;
+    const { phase, pause } = progress;
     const { run, paused } = this.cluster.readStatus();
     if (this.#isEveryPlayerReady(progress)) return async () => this.#getSuccessor(progress);
-    if (phase === 'predict' || phase === 'finished' || isSimulated)
+    if (phase === 'predict' || phase === 'finished')
       return run !== null && ((stage) => stage.stop().then(() => null));
     if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
     if (phase === 'result') return false;
@@ -386,8 +398,16 @@ export class LabDriver {
 
   async #setUp(stage: Stage, progress: LabProgress): Promise<LabProgress> {
     await stage.stop();
-    const facts = (await getRound(this.lab, progress).setUp?.(stage, progress.players, progress.facts)) ?? {};
-    return completeStep(this.lab, { ...progress, run: stage.status.run }, { facts });
+    const { players } = progress;
+    const round = getRound(this.lab, progress);
+    const missing = round.setUp === undefined ? 0 : this.lab.minPlayers - players.length;
+    const spares = missing > 0 ? await this.store.provideSpares(missing, players.at(-1) ?? '') : [];
+    if (missing > 0)
+      await stage.until(() =>
+        spares.every((node) => listAvailableTabs(this.cluster).some(({ id }) => id === node)),
+      );
+    const facts = (await round.setUp?.(stage, [...players, ...spares], progress.facts)) ?? {};
+    return completeStep(this.lab, { ...progress, spares, run: stage.status.run }, { facts });
   }
 
   async #perform(work: Task, { revision }: LabProgress): Promise<void> {
@@ -441,6 +461,11 @@ export class LabDriver {
     this.#stopwatch = { step, elapsedMs: step === previous.step ? elapsedMs : 0, tickedAtMs: nowMs };
   }
 
+  /** Returns a spare's holder, or else the node itself. */
+  #getPerson(node: NodeId): NodeId {
+    return this.cluster.nodes.peek().find(({ id }) => id === node)?.holder ?? node;
+  }
+
   #listAbsent({ players }: LabProgress): readonly NodeId[] {
     return without(players, ...this.listPresent());
   }
@@ -458,7 +483,7 @@ export class LabDriver {
   /** Returns whether so many voters have been replaced that the others can never form a majority again. */
   #hasLostMajority(): boolean {
     const { voters } = this.cluster.readStatus();
-    const lost = voters.filter((node) => this.#findReplacement(node) !== undefined);
+    const lost = voters.filter((node) => this.#findReplacement(this.#getPerson(node)) !== undefined);
     return lost.length > 0 && 2 * lost.length >= voters.length;
   }
 

@@ -39,7 +39,7 @@ export type RoundText<RoundFacts = never> = {
 /** The state of an attempt at a round. Every member's page can compute it. */
 export type RoundContext<RoundFacts = Facts> = {
   readonly stage: Stage;
-  /** The members that take part. The order rotates with each attempt, so assign roles by position. */
+  /** The members that take part, and then any spares. The order rotates with each attempt, so assign roles by position. */
   readonly players: readonly NodeId[];
   /** The facts recorded so far. Those of later steps are missing. */
   readonly facts: RoundFacts;
@@ -110,6 +110,8 @@ export type Round<RoundFacts = Facts> = {
   readonly answer: string;
   /** Starts a new run and returns the first facts. No run is active before. Omit it if the round needs none. */
   setUp?(stage: Stage, players: readonly NodeId[], kept: Facts): Promise<Partial<RoundFacts>>;
+  /** Number of roles that a spare node cannot play. The default is 1. */
+  readonly minPeople?: number;
   /** The steps in order. */
   readonly steps: { readonly [step: string]: LabStep<RoundFacts> };
   /** Whether each verdict completes the round or calls for another attempt. */
@@ -131,7 +133,7 @@ export type Lab = {
     /** What the lab has shown, for its last page. */
     readonly conclusion: string;
   }>;
-  /** With fewer members present, each of them plays the round in a simulation. */
+  /** With fewer members present, spare nodes fill the remaining places. */
   readonly minPlayers: number;
   /** Number of players in a simulation. */
   readonly simulatedPlayers: number;

@@ -105,25 +105,22 @@ export function abandonAttempt(
 }
 
 /** Starts an attempt at the current round with the members that are present and not excluded. */
-export function startAttempt(
-  lab: Lab,
-  progress: LabProgress,
-  members: readonly NodeId[],
-  simulates = false,
-): LabProgress {
+export function startAttempt(lab: Lab, progress: LabProgress, members: readonly NodeId[]): LabProgress {
   const included = without(members, ...(progress.excluded ?? []));
-  const isSimulated =
-    (simulates || included.length < lab.minPlayers) && getRound(lab, progress).setUp !== undefined;
-  // No member can disturb another's simulation.
-  const present = isSimulated ? members : included;
-  const first = (progress.round - 1 + progress.attempt) % present.length;
+  const { minPeople = 1 } = getRound(lab, progress);
+  if (members.length < minPeople) return openRound(lab, progress, progress.round);
+  const present = included.length < minPeople ? members : included;
+  // The first player often has to close their tab, so the member who holds the spares always comes last.
+  const holder = present.slice(0, present.length < lab.minPlayers ? 1 : 0);
+  const rotating = without(present, ...holder);
+  const first = (progress.round - 1 + progress.attempt) % Math.max(1, rotating.length);
   return {
     ...clearAttempt(lab, progress),
-    phase: isSimulated ? 'play' : 'setUp',
+    ...(included.length < minPeople && { excluded: [] }),
+    phase: 'setUp',
     attempt: progress.attempt + 1,
     attemptId: progress.revision + 1,
-    players: [...present.slice(first), ...present.slice(0, first)],
-    isSimulated,
+    players: [...rotating.slice(first), ...rotating.slice(0, first), ...holder],
   };
 }
 

@@ -10,10 +10,11 @@ export const labsText = defineText('labs', {
   showCode: 'Show QR code',
   start: 'Start round',
   startAnyway: 'Start without waiting',
-  tooFew: (count: number) =>
-    `With fewer than ${count} members present, each of you plays in a simulated cluster.`,
-  simulated: 'Simulated',
-  alone: 'You play every member in a simulation. To play with friends, start a study group on the home page.',
+  tooFew: (count: number) => `This round needs ${count} nodes, so spare nodes fill the empty places.`,
+  needsPartner: 'This round needs a second person. Invite someone or skip the round from the ⋯ menu.',
+  spareMoves: 'Play a spare',
+  sharedTab: (names: string) => `Closing this tab also crashes ${names}. Press Crash to stop only your node.`,
+  alone: 'You play every member in a simulation. To play with friends, start a cluster on the home page.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
   setbacks: {
     absent: (names: string) => `The round could not start, because the group had no connection to ${names}.`,
@@ -26,7 +27,6 @@ export const labsText = defineText('labs', {
   },
   awaitedMove: (names: string) => `${names} can make the next move. Take your time.`,
   restartWithout: (names: string) => `Restart round without ${names}`,
-  simulate: 'Play this round in a simulation',
   excluded: 'The group restarted this round without your node. You play again from the next round.',
   settingUp: 'Starting a new cluster…',
   retrying: (error: string) => `${error} Retrying…`,

@@ -81,6 +81,7 @@ function keepPositions(ranked: readonly NodeId[], former: readonly NodeId[]): re
 export function rankTabs(tabs: readonly NodeInfo[], previous: readonly NodeId[]): readonly NodeId[] {
   const isLinked = ({ link }: NodeInfo): boolean => ['direct', 'turn', 'relayed'].includes(link);
   const rankOf = (tab: NodeInfo): number => {
+    if (tab.holder) return previous.length + 3;
     if (isTeacher(tab)) return previous.length + 2;
     return previous.includes(tab.id) ? previous.indexOf(tab.id) : previous.length + Number(!isLinked(tab));
   };

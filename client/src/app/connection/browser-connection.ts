@@ -35,7 +35,7 @@ import type {
   StoredIdentity,
 } from '../../workbench/stores/connection.js';
 import { errorsText } from '../../workbench/stores/text.js';
-import { createBrowserRoom, type LocalMember, memberFromClaim } from './browser-room.js';
+import { createBrowserRoom, getIdentityScope, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
@@ -87,19 +87,24 @@ export class BrowserConnection implements RoomConnection {
   }
 
   async storedIdentities(): Promise<readonly StoredIdentity[]> {
-    return listStoredIdentities();
+    // See `getIdentityScope`.
+    return (await listStoredIdentities()).filter(({ room }) => !room.includes('/'));
   }
 
-  host(typed: string): Promise<void> {
+  host(typed: string, startsCluster = false): Promise<void> {
     return this.#enter(async () => {
       const name = checkDisplayName(typed);
-      const { createHost, signNewRoom } = await loadHosting();
+      const { assignFirstCluster, createHost, signNewRoom } = await loadHosting();
       const { identity, code } = await this.#untilServerResponds(() =>
         createHost(this.#signaling, createIdentity),
       );
       const member = memberFromClaim(await this.#claim(code, name, identity), code);
       const document = createRoomDocument(code, member.nodeId, Date.now(), commonText.value.defaultPresets);
-      const stored = { ...emptyStoredRoom, ...(await signNewRoom(identity, name, document)), byLink: true };
+      const stored = {
+        ...emptyStoredRoom,
+        ...(await signNewRoom(identity, name, startsCluster ? assignFirstCluster(document) : document)),
+        byLink: true,
+      };
       // Save immediately. If the host closed the tab before the next save, the room would be left without a
       // host.
       await this.#storage.save({ ...stored, node: member.nodeId });
@@ -107,12 +112,12 @@ export class BrowserConnection implements RoomConnection {
     });
   }
 
-  join(code: string, name: string, key: string | null): Promise<void> {
+  join(code: string, name: string, key: string | null, holder: string | null = null): Promise<void> {
     return this.#enter(async () => {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
       this.#signaling.preconnect();
-      const claim = await this.#claim(room, checkDisplayName(name));
+      const claim = await this.#claim(getIdentityScope(room, holder), checkDisplayName(name));
       const member = memberFromClaim(claim, room);
       const stored = await this.#load(member, hostKey);
       await this.#enterRoom(member, stored, await this.#joinServer(member, hostKey, stored), hostKey);
@@ -172,7 +177,7 @@ export class BrowserConnection implements RoomConnection {
     let name = getNextNumberedName(route.name);
     while (stored.some((each) => each.room === route.room && each.name === name))
       name = getNextNumberedName(name);
-    window.location.assign(formatRoute('join', { ...route, name }));
+    window.location.assign(formatRoute('join', { ...route, name, holder: null }));
   }
 
   async #leaveRoom(): Promise<void> {
@@ -353,10 +358,19 @@ export class BrowserConnection implements RoomConnection {
     const hostKey = linkKey ?? storedKey;
     const route = parseRoute();
     const maxFullMeshSize = 'mesh' in route ? route.mesh : undefined;
-    const room = createBrowserRoom(member, stored, this.#signaling, {
+    const room: Room = createBrowserRoom(member, stored, this.#signaling, {
       admission,
       hostKey,
       maxFullMeshSize,
+      launchSpare: (launch) => {
+        const stopped = new AbortController();
+        import('./spare-node.js')
+          .then(async ({ runSpareNode }) =>
+            runSpareNode(room, await this.#server.found, launch, stopped.signal),
+          )
+          .catch((cause: unknown) => launch.onEnd(toQuorateError(cause)));
+        return () => stopped.abort();
+      },
       save: (state, done) => {
         if (watching) return done(null);
         const saving = this.#storage.save({
@@ -381,10 +395,16 @@ export class BrowserConnection implements RoomConnection {
     // Members may have joined or left while the disk was being opened.
     const { members } = this.#signaling;
     room.setMembers(members);
-    const isAlone = members.length === 1;
+    const isAlone = members.length === 1 && !stored.version?.document.groupWork?.includesHost;
     if (stored.savedAtMs !== null && stored.version !== null && isAlone)
       this.reopened.value = stored.savedAtMs;
-    const params = { room: code, name, key: hostKey, mesh: maxFullMeshSize };
+    const params = {
+      room: code,
+      name,
+      key: hostKey,
+      mesh: maxFullMeshSize,
+      holder: 'holder' in route ? route.holder : null,
+    };
     const search = formatRoute(watching ? 'watch' : 'join', params);
     history.replaceState(null, '', `${search}${window.location.hash}`);
   }

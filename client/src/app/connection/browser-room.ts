@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
 import {
   createBrowserMeshDependencies,
   createWebRtcMeshWithRelayFallback,
@@ -15,7 +16,6 @@ import { browserPageEnvironment } from '../../room/browser/page.js';
 import { createMeshIdentityProvider, createSigner } from '../../room/browser/signatures.js';
 import { Room } from '../../room/index.js';
 import type { RoomOptions } from '../../room/room-options.js';
-import { isExtraTab } from '../../ui/platform/extra-tabs.js';
 import { describeBrowser } from './browser-name.js';
 import type { StoredRoom } from './room-storage.js';
 import { startWorker } from './start-worker.js';
@@ -38,8 +38,17 @@ export function memberFromClaim(claim: IdentityClaim, code: string): LocalMember
   return { nodeId, identity: claim.identity, code, name, claim };
 }
 
-function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
-  const { nodeId, room, keys, generation } = identity;
+/** Returns the key under which a room's identities are stored. A holder's spares are kept apart from people. */
+export function getIdentityScope(code: string, holder: string | null): string {
+  return holder === null ? code : `${code}/${holder}`;
+}
+
+function createNodeHandle(
+  { identity, origin }: IdentityClaim,
+  room: string,
+  listener: NodeListener,
+): NodeHandle {
+  const { nodeId, keys, generation } = identity;
   return new NodeHandle({
     self: nodeId,
     room,
@@ -59,26 +68,36 @@ const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
   );
 };
 
+const loadChanges: RoomOptions['loadChanges'] = (done) => {
+  import('./hosting.js').then(
+    ({ applyDocumentChange }) => done(applyDocumentChange),
+    (cause: unknown) => done(new QuorateError('load-failed', String(cause))),
+  );
+};
+
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, claim }: LocalMember,
   { version, tabs, byzantine, answers, groups, holders }: StoredRoom,
   signaling: SignalingClient,
-  options: Pick<RoomOptions, 'admission' | 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
+  options: Pick<
+    RoomOptions,
+    'admission' | 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver' | 'launchSpare'
+  > &
+    Partial<Pick<RoomOptions, 'browser' | 'page'>>,
 ): Room {
   const signer = createSigner(identity);
   const ports = createBrowserMeshDependencies(() => signaling.iceServers);
   const meshIdentity = createMeshIdentityProvider(code, signer, options.admission);
   return new Room({
-    ...options,
     self,
     identity: meshIdentity,
     code,
     browser: describeBrowser(navigator.userAgent),
-    isExtra: isExtraTab(),
     page: browserPageEnvironment,
     mesh: createWebRtcMeshWithRelayFallback(signaling, meshIdentity, ports),
     loadOverlay,
+    loadChanges,
     createTunnelMesh: (tunnel, done) => loadRelayMesh({ ...ports, ...tunnel, identity: meshIdentity }, done),
     version,
     tabs,
@@ -87,7 +106,8 @@ export function createBrowserRoom(
     groups,
     holders,
     signer: claim === null ? null : signer,
-    createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
+    createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),
+    ...options,
   });
 }

@@ -1,6 +1,8 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
 import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { maxGroupMembers } from '../../api/seating.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
 import type { UnclaimedIdentity } from '../../node/index.js';
 import { signTicket } from '../../room/admission/issue-ticket.js';
@@ -9,10 +11,12 @@ import type { RoomDocument } from '../../room/document/document.js';
 import { type RoomDocumentVersion, signFirstDocumentVersion } from '../../room/document/signed.js';
 import type { Room } from '../../room/index.js';
 import { createFailureLogger } from '../../room/tools/done.js';
+import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
 
-/* The parts of a connection that only the host and co-hosts need. They are not in a student's first download. */
+/* The parts of a connection that only a tab that signs tickets or documents needs. They are not in a student's first download. */
 
 export { issueTicket } from '../../room/admission/issue-ticket.js';
+export { applyDocumentChange } from '../../room/document/apply-change.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
 export async function createHost(
@@ -28,6 +32,22 @@ export async function createHost(
       if (!(error instanceof SignalingError && error.code === 'code-taken')) throw error;
     }
   }
+}
+
+/** Returns a new room's document with one group, in which the host and everyone who joins run Raft. */
+export function assignFirstCluster(document: RoomDocument): RoomDocument {
+  const activity = { kind: 'protocol', protocol: 'raft', options: getTextbookOptions('raft') } as const;
+  return {
+    ...document,
+    speed: chosenSpeed.peek(),
+    groupWork: {
+      size: maxGroupMembers,
+      seating: 'dealt',
+      includesHost: true,
+      groups: [{ number: 1, members: [document.host] }],
+      assignment: { serial: 1, activity, paused: false, move: null },
+    },
+  };
 }
 
 /** Signs a new room's first document, and the host's own ticket. */
@@ -61,7 +81,7 @@ async function requireSigned<Signed>(sign: (done: (signed: Signed | null) => voi
   return signed;
 }
 
-/** Lets a projector page or an extra node of this browser into the locked room. `node` is the id that it has sent. */
+/** Lets a projector page of this browser into the locked room. `node` is the id that it has sent. */
 export function admitOwnPage(room: Room, node: unknown): void {
   const { admission, removed } = room.admission.policy;
   if (!v.is(NodeIdSchema, node) || !admission.locked || [...admission.listed, ...removed].includes(node))

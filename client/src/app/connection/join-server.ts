@@ -3,7 +3,6 @@ import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import { Admission, verifyPolicy } from '../../room/index.js';
-import { isExtraTab } from '../../ui/platform/extra-tabs.js';
 import type { JoinObstacle } from '../../workbench/stores/connection.js';
 import type { LocalMember } from './browser-room.js';
 
@@ -62,7 +61,7 @@ export async function joinServer(options: JoinOptions): Promise<Admission> {
       options.onWaiting(obstacle);
       if (obstacle === 'unreachable') signaling.extendTimeouts();
       else hasFoundRoom = true;
-      if (obstacle === 'room-locked' && (member.claim === null || isExtraTab())) {
+      if (obstacle === 'room-locked' && member.claim === null) {
         const channel = openOwnPagesChannel(member.code);
         channel?.postMessage(member.nodeId);
         channel?.close();

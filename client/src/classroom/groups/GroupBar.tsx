@@ -1,10 +1,18 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { ActionButton } from '../../workbench/actions/action.js';
-import { useStores } from '../../workbench/stores/index.js';
-import { canManageRoom, getGroups, getHostName, isStudyGroup } from '../../workbench/stores/room.js';
+import { useRoom, useStores } from '../../workbench/stores/index.js';
+import {
+  canChooseActivity,
+  canManageRoom,
+  getGroups,
+  getHostName,
+  getRoomInfo,
+  isStudyGroup,
+} from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { confirmEnd, restartCluster, showOverview, toggleAllPaused } from './actions.js';
+import { confirmEnd, openLabs, restartCluster, showOverview, toggleAllPaused } from './actions.js';
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';
 import { useGroupStatus } from './overview/useGroupStatus.js';
@@ -16,11 +24,12 @@ type Props = { readonly group: CurrentGroup; readonly assignment: GroupAssignmen
 /** The lines above a group's screen: for a visitor, which group it is and the way back. */
 export function GroupBar({ group, assignment }: Props) {
   const { activity } = assignment;
-  const { room, navigation } = useStores();
+  const { room, roster, navigation } = useStores();
+  if (roster.self?.holder) return null;
   const text = groupsText.value;
   const hasControls = !navigation.isProjector;
   const isFree = activity.kind === 'protocol';
-  const offersNext = group.own && canManageRoom(room) && hasFinished(activity, group);
+  const offersNext = group.own && canChooseActivity(room) && hasFinished(activity, group);
   return (
     <>
       {!group.own && (isFree || hasControls) && (
@@ -35,7 +44,13 @@ export function GroupBar({ group, assignment }: Props) {
       {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
       {offersNext && (
         <div class="group-bar next-activity">
-          <ActionButton action={{ ...confirmEnd, label: () => text.chooseNext, kind: () => 'main' }} />
+          <ActionButton
+            action={{
+              ...(isStudyGroup(room) ? openLabs : confirmEnd),
+              label: () => text.chooseNext,
+              kind: () => 'main',
+            }}
+          />
         </div>
       )}
     </>
@@ -72,8 +87,21 @@ function Diagnosis({ group: { number }, assignment }: Props) {
   );
 }
 
+/** Time within which a group's first run starts by itself. */
+const firstRunMs = 15_000;
+
 /** The screen of a group that is experimenting freely and has no run. */
 export function StoppedCluster() {
+  const isFirstRun = getRoomInfo(useRoom())?.lastProtocol === null;
+  const isOverdue = useSustainedCondition(isFirstRun, firstRunMs);
+  if (isFirstRun && !isOverdue)
+    return (
+      <main class="home">
+        <p class="intro" role="status">
+          {groupsText.value.starting}
+        </p>
+      </main>
+    );
   return (
     <main class="home">
       <h1>{groupsText.value.notRunning}</h1>

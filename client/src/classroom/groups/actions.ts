@@ -2,9 +2,17 @@ import { maxGroupMembers } from '../../api/seating.js';
 import type { Group, GroupActivity, GroupWork } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { type Action, controlRoom } from '../../workbench/actions/action.js';
+import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { canManageRoom, getAssignment, getOwnGroup, isTeacher } from '../../workbench/stores/room.js';
+import {
+  canChooseActivity,
+  getAssignment,
+  getOwnGroup,
+  isStudyGroup,
+  isTeacher,
+  showsLessonOrLab,
+} from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
 import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
@@ -12,7 +20,7 @@ import { listStudents } from './lobby/tables.js';
 import { groupLobbyText } from './lobby/text.js';
 import { groupsText } from './text.js';
 
-/** The smallest size at which every lab runs on real tabs. */
+/** The smallest size at which every lab needs no spare node. */
 export const defaultGroupSize = 4;
 
 export const formGroups: Action = {
@@ -48,9 +56,10 @@ export function startActivity(work: GroupWork, activity: GroupActivity): Action 
     kind: () => 'main',
     disabledReason: ({ room }) =>
       listStudents(work, room).length === 0 ? groupLobbyText.value.needsStudents : null,
-    perform: controlRoom(async ({ groups, speed }) => {
+    perform: controlRoom(async ({ groups, speed }, { navigation }) => {
       await speed.set(chosenSpeed.peek());
       await groups.start(withExampleLanguage(activity));
+      navigation.overlay.value = null;
     }),
   };
 }
@@ -96,17 +105,25 @@ export function moveGroups(round: number, label: string): Action {
   };
 }
 
+export const openLabs: Action = {
+  label: () => groupsText.value.labs,
+  isAvailable: ({ room }) => isStudyGroup(room) && canChooseActivity(room),
+  perform: ({ navigation }) => navigation.toggleOverlay('labs'),
+};
+
 export const confirmEnd: Action = {
   label: () => `${groupsText.value.end}…`,
-  isAvailable: ({ room }) => canManageRoom(room),
+  isAvailable: ({ room }) => canChooseActivity(room) && (!isStudyGroup(room) || showsLessonOrLab(room)),
   perform: ({ navigation }) => navigation.toggleOverlay('end-activity'),
 };
 
 export const endActivity: Action = {
   label: () => groupsText.value.end,
-  isAvailable: ({ room }) => canManageRoom(room),
-  perform: controlRoom(async ({ groups }, { navigation }) => {
-    await groups.stop();
+  isAvailable: ({ room }) => canChooseActivity(room),
+  perform: controlRoom(async ({ groups }, { room, navigation }) => {
+    if (isStudyGroup(room))
+      await groups.start({ kind: 'protocol', protocol: 'raft', options: getChosenOptions('raft') });
+    else await groups.stop();
     navigation.overlay.value = null;
   }),
 };

@@ -23,7 +23,7 @@ export function withExampleLanguage(activity: GroupActivity): GroupActivity {
 type ActivityDescription = {
   readonly title: string;
   readonly summary: string;
-  /** Number of members that the activity needs on real tabs. */
+  /** Number of members that the activity needs without spare nodes. */
   readonly minMembers: number;
   /** The labels of a lab's rounds or a lesson's steps. Free experiments have none. */
   readonly rounds: readonly string[];

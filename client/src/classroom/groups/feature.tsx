@@ -12,10 +12,12 @@ import {
   getOwnGroup,
   getRoomInfo,
   isSpectator,
+  isStudyGroup,
 } from '../../workbench/stores/room.js';
-import { confirmEnd, toggleAllPaused } from './actions.js';
+import { confirmEnd, openLabs, toggleAllPaused } from './actions.js';
 import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
+import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
@@ -31,6 +33,7 @@ export const groups: Feature = {
   slots: {
     aboveStart: ({ room }) => canManageRoom(room) && <GroupLabsCard />,
     page: renderPage,
+    runButtons: () => <ActionButton action={openLabs} />,
     notices: ({ room, navigation }) => {
       const group = getCurrentGroup(room);
       return (
@@ -48,12 +51,16 @@ export const groups: Feature = {
     background: (stores) => isSupervising(stores) && <Supervision />,
     menuItems: ({ room }) =>
       getCurrentGroup(room)?.own === true && (
-        <ActionButton action={canManageRoom(room) ? confirmEnd : leaveRoom} />
+        <>
+          <ActionButton action={confirmEnd} />
+          {(isStudyGroup(room) || !canManageRoom(room)) && <ActionButton action={leaveRoom} />}
+        </>
       ),
     dialog: ({ room }, { name }) => {
       const work = getRoomInfo(room)?.groupWork;
       if (!work?.assignment) return false;
       const { activity } = work.assignment;
+      if (name === 'labs') return <ActivityPanel work={work} />;
       if (name === 'seating') return <SeatingPanel work={work} />;
       if (name === 'move-groups') return <MoveGroupsDialog activity={activity} />;
       return name === 'end-activity' && <EndActivityDialog activity={activity} />;

@@ -1,27 +1,23 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { formatRoute } from '../../ui/platform/routes.js';
+import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';
-import { StudyGroupForm } from './StudyGroupForm.js';
-import { loadHostName } from './saved-names.js';
+import { loadHostName, loadParticipantName } from './saved-names.js';
 import { homeText } from './text.js';
 import './home.css';
 
 type Props = {
   /** A running cluster that the visitor can try. */
   readonly demo: ComponentChildren;
-  /** The table of contents of the course. */
-  readonly contents: ComponentChildren;
   /** The button that saves the poll results of earlier classes. */
   readonly saveButton: ComponentChildren;
 };
 
-/** The home page, where a user hosts a class or a study group, joins one, or starts learning alone. */
-export function HomePage({ demo, contents, saveButton }: Props) {
+/** The home page, where a user starts a cluster, joins a room, hosts a class or opens the course. */
+export function HomePage({ demo, saveButton }: Props) {
   const text = homeText.value;
   // `npm run site` marks its pages, which have no signaling server.
   const isStaticSite = document.documentElement.hasAttribute('data-static-site');
@@ -39,7 +35,6 @@ export function HomePage({ demo, contents, saveButton }: Props) {
         <a href={text.urls.docs}>{text.docs}</a>
         {saveButton}
       </p>
-      <div class="landing-contents">{contents}</div>
     </main>
   );
 }
@@ -48,25 +43,22 @@ function RoomEntry() {
   const stores = useStores();
   const text = homeText.value;
   const hostName = loadHostName();
-  const [isStudyGroup, setStudyGroup] = useState(false);
-  if (isStudyGroup) return <StudyGroupForm cancel={() => setStudyGroup(false)} />;
+  const start = (): void => enterRoom(stores, { host: loadParticipantName() || 'Ada', start: 'cluster' });
   return (
     <>
-      <div class="buttons">
-        <Button
-          kind="main"
-          title={text.hostAs(hostName)}
-          onClick={() => enterRoom(stores, { host: hostName })}
-        >
+      <div class="landing-actions">
+        <Button kind="main" onClick={start}>
+          {text.startCluster}
+        </Button>
+        <Button title={text.hostAs(hostName)} onClick={() => enterRoom(stores, { host: hostName })}>
           {text.hostButton}
         </Button>
-        <Button onClick={() => setStudyGroup(true)}>{text.studyGroup}</Button>
         <a class="button" href={formatRoute('contents', {})}>
           {text.learnAlone}
         </a>
       </div>
-      <RejoinButtons />
       <JoinForm />
+      <RejoinButtons />
     </>
   );
 }
@@ -75,11 +67,14 @@ function StaticSiteEntry() {
   const text = homeText.value;
   return (
     <>
-      <div class="buttons">
+      <div class="landing-actions">
+        <a class="button main" href={formatRoute('playground', { tabs: defaultTabCount })}>
+          {text.startSimulated}
+        </a>
         <a class="button" href={text.urls.hosting}>
           {text.hostButton}
         </a>
-        <a class="button main" href={formatRoute('contents', {})}>
+        <a class="button" href={formatRoute('contents', {})}>
           {text.learnAlone}
         </a>
       </div>

@@ -64,7 +64,7 @@ export function JoinForm() {
   );
 }
 
-export function NameField(props: {
+function NameField(props: {
   readonly field: RefObject<HTMLInputElement | null>;
   readonly name: string;
   readonly setName: (name: string) => void;

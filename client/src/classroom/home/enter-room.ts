@@ -1,13 +1,11 @@
-import { maxGroupMembers } from '../../api/seating.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { requireRoom } from '../../workbench/stores/room.js';
 import { saveParticipantName } from './saved-names.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
 type RoomEntryRequest =
-  | { readonly host: string; readonly isStudyGroup?: true }
+  | { readonly host: string; readonly start?: 'cluster' }
   | { readonly room: string; readonly key: string | null; readonly name: string }
   | { readonly room: string; readonly key: string | null; readonly watch: true };
 
@@ -16,32 +14,19 @@ type RoomEntryRequest =
  * returns to the home page and a reload continues with the same code and name.
  */
 export function enterRoom(
-  { connection, commands, room }: Stores<'connection' | 'commands' | 'room'>,
+  { connection, commands }: Stores<'connection' | 'commands'>,
   entry: RoomEntryRequest,
 ): void {
   if ('name' in entry) saveParticipantName(entry.name);
   const url =
     'host' in entry
-      ? formatRoute('host', { name: entry.host })
+      ? formatRoute('host', { name: entry.host, start: entry.start ?? null })
       : formatRoute('watch' in entry ? 'watch' : 'join', entry);
   history.pushState(null, '', url);
   commands.act(() => {
-    if ('host' in entry)
-      return entry.isStudyGroup
-        ? hostStudyGroup({ connection, room }, entry.host)
-        : requireConnection(connection).host(entry.host);
+    if ('host' in entry) return requireConnection(connection).host(entry.host, entry.start === 'cluster');
     return 'watch' in entry
       ? requireConnection(connection).watch(entry.room, entry.key)
       : requireConnection(connection).join(entry.room, entry.name, entry.key);
   });
-}
-
-/** Opens a room in which everyone, including the host, is a member of one group. */
-async function hostStudyGroup(
-  { connection, room }: Stores<'connection' | 'room'>,
-  name: string,
-): Promise<void> {
-  saveParticipantName(name);
-  await requireConnection(connection).host(name);
-  await requireRoom(room).api.groups.split(maxGroupMembers, { includesHost: true });
 }

@@ -3,14 +3,12 @@ import { defineText } from '../../ui/text/language.js';
 export const homeText = defineText('home', {
   title: 'Learn consensus by breaking it.',
   intro:
-    'In a group lab, every table runs its own Raft or PBFT cluster, and every browser tab is a real node. Close a tab to crash it, or play a Byzantine node.',
+    'Run Raft, Paxos or PBFT on a cluster of browser tabs, alone or with friends. Close a tab to crash a node, or make one Byzantine.',
   hostButton: 'Host a class',
   hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
   defaultHostName: 'Teacher',
-  studyGroup: 'Start a study group',
-  studyGroupIntro: 'For three to six people, without a teacher. You take part like everyone else.',
-  invite: 'Invite the others',
-  cancel: 'Cancel',
+  startCluster: 'Start a cluster',
+  startSimulated: 'Start a simulated cluster',
   learnAlone: 'Learn on your own',
   name: 'Your name',
   joinTitle: 'Join a room',
@@ -27,7 +25,7 @@ export const homeText = defineText('home', {
   docs: 'Documentation',
   urls: { docs: 'docs/', hosting: 'docs/#host-a-class' },
   staticSite:
-    'Everything on this site runs in your browser. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
+    'This site has no server, so its clusters are simulated. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
   about: 'What is Quorate?',
   notLoaded: 'This part of the page did not load. Reload to try again.',
 });

@@ -40,6 +40,7 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
         if (!(error instanceof QuorateError && error.code === 'conflict')) throw error;
       }
     },
+    provideSpares: (count, holder) => api.provideSpares(count, holder),
     answer: ({ question, choice }) => api.groups.answer(question, choice),
   };
 }

@@ -26,7 +26,7 @@ import {
   isPollOpen,
 } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
-import { openTabs } from '../lobby/open-tabs.js';
+import { addSpares } from '../lobby/add-spares.js';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
@@ -93,7 +93,7 @@ export function LessonNotices({ lesson }: Props) {
   if (missingTabs > 0 && !isLastStep(lesson))
     return (
       <Notice text={text.missingTabs(entry.lesson.nodeCount, missingTabs)}>
-        {isTeacher && <ActionButton action={openTabs(missingTabs)} />}
+        {isTeacher && <ActionButton action={addSpares(missingTabs)} />}
         {isTeacher && (
           <ActionButton action={createRerunAction(lesson, () => text.simulate, { isSimulated: true })} />
         )}

@@ -10,6 +10,7 @@ import {
   getAssignment,
   getRoomInfo,
   getTabs,
+  isStudyGroup,
   requireRoom,
 } from '../../workbench/stores/room.js';
 import { getCurriculum } from '../curriculum.js';
@@ -40,7 +41,7 @@ const isStarting = signal(false);
 export const showPlan: Action = {
   label: () => plansText.value.show,
   kind: () => 'quiet',
-  isAvailable: ({ room, connection }) => canManageRoom(room) && connection !== null,
+  isAvailable: ({ room, connection }) => canManageRoom(room) && !isStudyGroup(room) && connection !== null,
   perform: ({ navigation }) => navigation.toggleOverlay('plan'),
 };
 

@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
 import { useRoom } from '../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, requireRoom } from '../../workbench/stores/room.js';
+import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../workbench/stores/room.js';
 import { followParticipation, hasUnsavedParticipation, saveParticipation } from './participation.js';
 import { pollsText } from './text.js';
 import './polls.css';
@@ -26,7 +26,8 @@ export const participation: Feature = {
       ),
     background: ({ room }) => canManageRoom(room) && <ParticipationRecorder />,
     menuItems: ({ room }) =>
-      canManageRoom(room) && (
+      canManageRoom(room) &&
+      !isStudyGroup(room) && (
         <>
           <ActionButton action={toggleRecording} />
           <ActionButton action={saveParticipation} />

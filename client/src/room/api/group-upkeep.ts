@@ -1,25 +1,24 @@
 import { Throttle } from '@quorate/shared/core';
-import { QuorateError } from '../../api/error.js';
+import { listIssuers } from '@quorate/shared/wire';
 import { dealToGroups, findGroupOf, getGroupCapacity } from '../../api/seating.js';
 import type { DocumentChange } from '../document/changes.js';
+import { maxCoHosts } from '../document/signed.js';
 import { listPossibleSeats } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
-import { catchQuorateError } from '../tools/done.js';
 import { listStudents } from './groups.js';
-import { buildAssignedRun } from './new-run.js';
 
 const checkEveryMs = 250;
 
 /**
- * Makes the changes for which nobody presses a button. The host's tab deals arriving students to groups, and a
- * group's coordinator starts the first run of an assigned protocol.
+ * Makes the changes for which nobody presses a button. The host's tab deals arriving students to groups. If the
+ * host is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
  */
 export function maintainGroups(room: Room): void {
   let isChanging = false;
   const check = (): void => {
     const change = isChanging
       ? null
-      : (seatArrivals(room) ?? revokeReplacedCoHost(room) ?? startFirstRun(room));
+      : (seatArrivals(room) ?? revokeReplacedCoHost(room) ?? appointTablemate(room));
     if (change === null) return;
     isChanging = true;
     room.change(change, (error) => {
@@ -65,11 +64,12 @@ function revokeReplacedCoHost({ document, isHost, admission, holders }: Room): D
   return null;
 }
 
-function startFirstRun(room: Room): DocumentChange | null {
-  const { document } = room;
-  const isDue = document?.runs.length === 0 && document.groupWork?.assignment?.activity.kind === 'protocol';
-  if (!isDue || room.groupSync.coordinator !== room.self) return null;
-  const run = catchQuorateError(() => buildAssignedRun(room, document));
-  // The group is too small for the protocol until another member arrives. Its Restart button shows the error.
-  return run instanceof QuorateError ? null : { kind: 'start', run };
+function appointTablemate({ document, self, isHost, admission: { policy } }: Room): DocumentChange | null {
+  const work = document?.groupWork;
+  if (!isHost || !work?.includesHost || policy.charter.coHosts.length >= maxCoHosts) return null;
+  // A co-host that the host has dismissed is not appointed again.
+  const node = findGroupOf(work.groups, self)?.members.find(
+    (member) => !listIssuers(policy).includes(member),
+  );
+  return node === undefined ? null : { kind: 'appoint', node };
 }

@@ -14,13 +14,13 @@ import type {
   TabInfo,
 } from '../../api/types.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
+import { requireGroupWork } from '../document/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
-import { requireGroupWork } from '../document/group-changes.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
 import { seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
-import { changeRoomDocument, restartCrashedNodesForNewRun } from './async-commands.js';
-import { buildAssignedRun } from './new-run.js';
+import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
+import { startGroupRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
 /** How long the start waits for students who are still connecting, in real ms. */
@@ -120,8 +120,7 @@ export class RoomGroupsApi implements GroupsApi {
 
   async restart(choice?: Parameters<GroupsApi['restart']>[0]): Promise<void> {
     const { room, document } = this.#preconditions.requireControl();
-    const run = buildAssignedRun(room, document, choice);
-    await changeRoomDocument(room, { kind: 'start', run, replaces: true });
+    await promisify((done) => startGroupRun(room, document, choice, done));
     await restartCrashedNodesForNewRun(room, []);
   }
 
@@ -173,6 +172,8 @@ export function listStudents(
 ): string[] {
   const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
     (host ? includesHost : !coHost || replacedBy !== undefined) || findGroupOf(groups, id) !== undefined;
-  const tabs = room.info().tabs.filter((tab) => !tab.watching && tab.presence === 'here' && takesPart(tab));
+  const tabs = room
+    .info()
+    .tabs.filter((tab) => !tab.watching && !tab.holder && tab.presence === 'here' && takesPart(tab));
   return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }

@@ -3,6 +3,7 @@ import type { MemberInfo, MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { findSpare } from '../document/spares.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
 import { assertNameIsFree, checkDisplayName } from './checks.js';
@@ -45,6 +46,11 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
         // The student may have changed keys since the teacher selected them.
         .map((node) => getCurrentKey(requireSigner().document, node))
         .map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
+      const { document, admission } = requireSigner();
+      // Without a teacher, every member is a co-host.
+      if (document?.groupWork?.includesHost)
+        for (const node of admission.policy.charter.coHosts.filter((id) => nodes.includes(id)))
+          await change({ kind: 'dismiss', node, holders: listHolders() });
       await change({ kind: 'remove', nodes, holders: listHolders() });
     },
     waiting: () =>
@@ -66,11 +72,14 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
 
 function listMembers(room: Room): MemberInfo[] {
   const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
-  return room.holders.list().map(({ nodeId: id, name, watch, admittedMs }) => ({
-    id,
-    name: names.get(id) ?? name,
-    watching: watch,
-    admittedMs: admittedMs === 0 ? null : admittedMs,
-    connected: room.reachability.isPresent(id),
-  }));
+  return room.holders
+    .list()
+    .filter(({ nodeId }) => !findSpare(room.document, nodeId))
+    .map(({ nodeId: id, name, watch, admittedMs }) => ({
+      id,
+      name: names.get(id) ?? name,
+      watching: watch,
+      admittedMs: admittedMs === 0 ? null : admittedMs,
+      connected: room.reachability.isPresent(id),
+    }));
 }

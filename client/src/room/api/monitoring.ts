@@ -6,10 +6,12 @@ import { listDistrusted } from '../document/replaced-keys.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Room } from '../room.js';
+import { SpareKeeper } from '../spares/spare-keeper.js';
 import { announceViolations } from './announce-violations.js';
 import { GroupReportBuilder } from './group-report.js';
 import { maintainGroups } from './group-upkeep.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
+import { maintainGroupRun } from './run-upkeep.js';
 import { readClusterStatus } from './status.js';
 
 type Monitoring = {
@@ -24,7 +26,9 @@ type Monitoring = {
 export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring {
   const reports = new GroupReportBuilder(room, observed);
   room.groupReports.buildReport = () => reports.build();
+  new SpareKeeper(room).start();
   maintainGroups(room);
+  maintainGroupRun(room, observed);
 
   const safety = new SafetyMonitor();
   const { buffer, evidence } = room.trace;

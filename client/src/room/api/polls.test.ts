@@ -75,19 +75,15 @@ test('a tab that joins during a poll can answer immediately and is counted', asy
   expect(currentPoll(host)).toMatchObject({ participants: 3, counts: { last: [0, 1] } });
 });
 
-test('a tab opened only to add a node does not count as a poll participant until it answers', async () => {
-  const sim = createSimulatedRoom(3, 9);
+test('a poll neither waits for a spare node nor accepts its answer', async () => {
+  const sim = createSimulatedRoom(2, 9, { hasSpares: true });
   const { host } = sim;
-  const extra = sim.tab(2);
-  extra.close();
-  extra.isExtra = true;
-  extra.open();
+  await sim.waitFor(host.quorate.provideSpares(1));
+  const spare = host.spares.get(0) ?? expect.fail('there is no spare');
   await sim.waitFor(host.quorate.polls.open(lunch));
-  sim.advanceUntil(() => extra.room.info().poll?.phase === 'open');
-  sim.advanceUntil(() => host.quorate.room().tabs.every(({ presence }) => presence === 'here'));
+  sim.advanceUntil(() => spare.room.info().poll?.phase === 'open');
+  await expect(sim.waitFor(spare.quorate.polls.answer(1))).rejects.toMatchObject({ code: 'not-allowed' });
   expect(currentPoll(host)).toMatchObject({ participants: 1, answered: 0 });
-  await sim.waitFor(extra.quorate.polls.answer(1));
-  expect(currentPoll(host)).toMatchObject({ participants: 2, answered: 1 });
 });
 
 test('a student who answers and then leaves is still counted', async () => {

@@ -28,7 +28,7 @@ import type {
 import { parseSpeed, requireProtocol, validateStepInput } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
-import { assertNothingRunning } from '../document/apply-change.js';
+import { assertNothingRunning } from '../document/activity-checks.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
@@ -40,9 +40,11 @@ import {
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import { listDistrusted } from '../document/replaced-keys.js';
+import { findSpare, spareNames } from '../document/spares.js';
 import { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
+import { isResponding, listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import {
   changeRoomDocument,
   promisify,
@@ -179,6 +181,14 @@ export class Quorate implements QuorateApi {
     return run.id;
   }
 
+  async provideSpares(count: number, holder = this.nodeId()): Promise<readonly string[]> {
+    const { room } = this.#preconditions.requireControl();
+    if (!Number.isInteger(count) || count < 1 || count > spareNames.length)
+      throw new QuorateError('bad-options', `Pass a number from 1 to ${spareNames.length}.`);
+    await promisify((done) => requestSpares(room, holder, count, done));
+    return listLinkedSpares(room, holder, count);
+  }
+
   async stop(runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
     await changeRoomDocument(room, { kind: 'stop', run: run.id });
@@ -283,7 +293,10 @@ export class Quorate implements QuorateApi {
 
   async restart(node?: string): Promise<void> {
     const room = this.#preconditions.requireRoom();
-    await sendNodeCommand(room, node ?? room.self, 'restart');
+    const spare = findSpare(room.document, node ?? '');
+    // A spare whose own tab has closed returns to its holder's.
+    if (spare && !isResponding(room, spare.node)) await this.provideSpares(spare.slot + 1, spare.holder);
+    else await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 
   async reveal(node: string, runId?: string): Promise<void> {

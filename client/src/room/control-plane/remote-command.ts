@@ -8,6 +8,8 @@ import { DocumentChangeSchema } from '../document/changes.js';
 import { ServerIdListSchema } from '../document/document.js';
 import { PollAnswerSchema } from '../document/poll.js';
 import { RunIdSchema } from '../document/run-id.js';
+import { SignedDocumentSchema } from '../document/signed.js';
+import { SpareSlotSchema } from '../document/spares.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
@@ -63,6 +65,17 @@ const ByzantineCommandSchema = v.variant('kind', [
 ]);
 export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
 
+/** Asks a member to run spare nodes, or a teacher to record the sender's. The spare signs `encodeSpareConsent`. */
+const SpareCommandSchema = v.variant('type', [
+  v.object({ type: v.literal('runSpares'), lastSlot: SpareSlotSchema }),
+  v.object({
+    type: v.literal('addSpare'),
+    slot: SpareSlotSchema,
+    ...v.pick(SignedDocumentSchema, ['key', 'signature']).entries,
+  }),
+]);
+export type SpareCommand = v.InferOutput<typeof SpareCommandSchema>;
+
 /**
  * A request from one tab to another. It asks the receiver to act on its node, to sign a change to the room
  * document, or to record a poll answer, an offer of code or an exceeded quota.
@@ -80,6 +93,7 @@ export const RemoteCommandSchema = v.variant('type', [
     ]),
   }),
   v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
+  SpareCommandSchema,
   v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
   v.object({ type: v.literal('offer'), submission: submissionSchema }),
   v.object({

@@ -33,14 +33,22 @@ export class RoomQuotas {
   readonly #rates = new Map<keyof typeof limits, RateQuota>();
   readonly #scheduler: Pick<Scheduler, 'now'>;
   readonly #isExempt: (member: NodeId) => boolean;
+  /** Returns the member who is charged for a node. For a spare, that is its holder. */
+  readonly #getMember: (node: NodeId) => NodeId;
 
-  constructor(scheduler: Pick<Scheduler, 'now'>, isExempt: (member: NodeId) => boolean = () => false) {
+  constructor(
+    scheduler: Pick<Scheduler, 'now'>,
+    isExempt: (member: NodeId) => boolean = () => false,
+    getMember = (node: NodeId) => node,
+  ) {
     this.#scheduler = scheduler;
     this.#isExempt = isExempt;
+    this.#getMember = getMember;
   }
 
   /** Charges a member and returns true, or returns false if its quota is used up. */
-  admit(name: keyof typeof limits, member: NodeId, cost = 1): boolean {
+  admit(name: keyof typeof limits, node: NodeId, cost = 1): boolean {
+    const member = this.#getMember(node);
     if (this.#isExempt(member)) return true;
     const rate =
       this.#rates.get(name) ??

@@ -4,11 +4,13 @@ import type { NodeSettings } from '../../node/index.js';
 import { listBreakpointsForNode } from '../document/breakpoints.js';
 import {
   findActiveRunForNode,
+  isUnusedSpare,
   nodeRunsServer,
   type RoomDocument,
   type RunEntry,
 } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
+import { listGroupNodes } from '../document/spares.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
@@ -24,6 +26,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
     // A broadcast has no list of participants from which a lesson could omit a node.
     removed: [
       ...listDistrusted(document),
+      ...document.spares.flatMap(({ node }) => (run.servers.includes(node) ? [] : node)),
       ...((protocol.kind === 'broadcast' && document.lesson?.excluded) || []),
     ],
   });
@@ -43,13 +46,18 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
 
 /** Returns the nodes whose messages are accepted in a run, or null for all. */
 function listParticipants(
-  { lesson, group }: RoomDocument,
-  { servers }: RunEntry,
+  document: RoomDocument,
+  run: RunEntry,
   { kind }: AnyProtocolManifest,
 ): readonly NodeId[] | null {
+  const { lesson, group } = document;
   // A spectator's command would make a lesson's text untrue. In a broadcast, every tab forwards messages.
-  if (lesson !== null && kind !== 'broadcast') return [...servers, lesson.by];
-  return group?.members.filter((node) => !group.lab?.excluded?.includes(node)) ?? null;
+  if (lesson !== null && kind !== 'broadcast') return [...run.servers, lesson.by];
+  return (
+    listGroupNodes(document)?.filter(
+      (node) => !group?.lab?.excluded?.includes(node) && !isUnusedSpare(document, run, node),
+    ) ?? null
+  );
 }
 
 /**

@@ -12,6 +12,7 @@ import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
   findActiveRunForNode,
+  isUnusedSpare,
   nodeRunsServer,
   type RoomDocument,
   upsertRun,
@@ -92,7 +93,9 @@ export class DataPlane {
         return tab?.ticket.watch === true || tab?.nodeState === 'crashed';
       },
       isRemoved: (peer) => document.isRemoved(peer),
-      isInSameRun: (peer) => reachability.isInScope(peer),
+      isInSameRun: (peer) =>
+        reachability.isInScope(peer) &&
+        !isUnusedSpare(document.version?.document ?? null, document.ownRun, peer),
     });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
     if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);

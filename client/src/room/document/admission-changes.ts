@@ -5,11 +5,16 @@ import type { DocumentChange } from './changes.js';
 import { listActiveRuns, type RoomDocument, setSpeed } from './document.js';
 import { seat } from './group-changes.js';
 import { startGenerations } from './group-generation.js';
+import { createPermissionDeniedError } from './permissions.js';
 import type { RoomDocumentVersion } from './signed.js';
+import { findSpare, listSpares, type Spare } from './spares.js';
 
 const { maxMembers, maxFormerCoHosts } = signalingLimits;
 
-type AdmissionChange = Extract<DocumentChange, { kind: 'lock' | 'unlock' | 'remove' | 'admit' | 'dismiss' }>;
+type AdmissionChange = Extract<
+  DocumentChange,
+  { kind: 'lock' | 'unlock' | 'remove' | 'admit' | 'dismiss' | 'addSpare' }
+>;
 
 /** Returns the fields of the room document that a change of the admission rules replaces. */
 export function applyAdmissionChange(
@@ -35,12 +40,35 @@ export function applyAdmissionChange(
       if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');
       return { admission: { ...admission, listed }, removed: without(removed, [change.node]) };
     }
+    case 'addSpare':
+      return addSpare(version, change.spare, change.holders);
     case 'dismiss': {
       if (!charter.coHosts.includes(change.node)) return {};
       const formerCoHosts = union(admission.formerCoHosts, [change.node]).slice(-maxFormerCoHosts);
       return { admission: { ...startEpoch(admission, change.holders, removed), formerCoHosts } };
     }
   }
+}
+
+function addSpare(
+  version: RoomDocumentVersion,
+  spare: Spare,
+  holders: readonly NodeId[],
+): Partial<RoomDocument> {
+  const { document } = version;
+  const { node, holder, slot } = spare;
+  // The holder may have been removed while this change was queued.
+  if (document.removed.includes(holder)) throw createPermissionDeniedError();
+  const replaced = listSpares(document, [holder]).flatMap((each) =>
+    each.slot === slot && each.node !== node ? each.node : [],
+  );
+  const next = { ...document, ...removeMembers(version, replaced, holders) };
+  const { admission } = next;
+  return {
+    removed: next.removed,
+    spares: findSpare(next, node) ? next.spares : [...next.spares, spare],
+    admission: admission.locked ? { ...admission, listed: union(admission.listed, [node]) } : admission,
+  };
 }
 
 /** Returns rules under which all existing tickets expire, except those of the listed members and of `holders`. */
@@ -64,7 +92,7 @@ export function removeMembers(
       'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
     );
   const { admission } = document;
-  const removed = union(document.removed, nodes);
+  const removed = union(document.removed, [...listSpares(document, nodes).map(({ node }) => node), ...nodes]);
   const groupWork =
     document.groupWork &&
     nodes.reduce(
@@ -72,13 +100,14 @@ export function removeMembers(
       startGenerations(document.groupWork, nodes),
     );
   if (removed.length <= maxMembers)
-    return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, nodes) } };
+    return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, removed) } };
   // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.
   const servers = listActiveRuns(document).flatMap((run) => run.servers);
   const forgotten = without(removed, servers).slice(0, removed.length - maxMembers);
   return {
     groupWork,
     removed: without(removed, forgotten),
+    spares: document.spares.filter(({ node }) => !forgotten.includes(node)),
     admission: startEpoch(admission, holders, removed),
   };
 }

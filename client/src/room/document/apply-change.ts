@@ -3,14 +3,15 @@ import { maxFaults } from '@quorate/shared/faults';
 import { computeEncodedLength, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { findGroupOf } from '../../api/seating.js';
 import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
+import { assertNoGroupWork, assertNothingRunning } from './activity-checks.js';
 import { applyAdmissionChange } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import {
   countChangesBySigner,
   findActiveRun,
-  listActiveRuns,
   maxDocumentSigners,
   maxRenamedTabs,
   type RoomDocument,
@@ -21,7 +22,7 @@ import {
   updateRun,
   upsertRun,
 } from './document.js';
-import { applyGroupChange, assertNoGroupWork } from './group-changes.js';
+import { applyGroupChange } from './group-changes.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
@@ -52,9 +53,16 @@ export function applyDocumentChange(
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = computeChangedFields(version, change, signer, requester);
   assertNoRevivedRun(document, fields.runs ?? []);
-  const { runs, poll } = { ...document, ...fields };
+  const { runs, poll, groupWork, spares } = { ...document, ...fields };
+  const coHosts = changeCoHosts(charter.coHosts, document, change);
+  if (
+    spares.some(
+      ({ node }) => [document.host, ...coHosts].includes(node) || findGroupOf(groupWork?.groups ?? [], node),
+    )
+  )
+    throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
   return {
-    coHosts: changeCoHosts(charter.coHosts, document, change),
+    coHosts,
     document: {
       ...document,
       ...fields,
@@ -155,6 +163,7 @@ type SettingsChange = ChangeOf<
   | 'rename'
   | 'remove'
   | 'admit'
+  | 'addSpare'
   | 'lock'
   | 'unlock'
   | 'end'
@@ -185,6 +194,7 @@ function changeSettings(version: RoomDocumentVersion, change: SettingsChange): P
     case 'unlock':
     case 'remove':
     case 'admit':
+    case 'addSpare':
     case 'dismiss':
       return applyAdmissionChange(version, change);
     case 'end':
@@ -192,17 +202,6 @@ function changeSettings(version: RoomDocumentVersion, change: SettingsChange): P
     case 'appoint':
       return {};
   }
-}
-
-/** Throws an `already-running` `QuorateError` if a run is active, or if the room's groups are working. */
-export function assertNothingRunning(document: RoomDocument): void {
-  assertNoGroupWork(document);
-  const [run] = listActiveRuns(document);
-  if (run === undefined) return;
-  throw new QuorateError(
-    'already-running',
-    `${run.protocol} is already running. Stop it first: quorate.stop().`,
-  );
 }
 
 function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {

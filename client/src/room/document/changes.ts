@@ -29,6 +29,7 @@ import { GroupLessonSchema, LessonProgressSchema, LessonViewSchema } from './les
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
 import { HiddenWordSchema, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
+import { SpareSchema } from './spares.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
 const byzantineFields = {
@@ -160,6 +161,8 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('remove'), nodes: MemberIdsSchema, holders }),
   /** Allows a tab to join although it was removed or the room is locked. */
   v.object({ kind: v.literal('admit'), node: NodeIdSchema }),
+  /** Records a spare node, and removes any other that has its slot. */
+  v.object({ kind: v.literal('addSpare'), spare: SpareSchema, holders }),
   v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
   v.object({ kind: v.literal('dismiss'), node: NodeIdSchema, holders }),
   v.object({ kind: v.literal('end') }),

@@ -1,3 +1,5 @@
+import { applyDocumentChange } from './apply-change.js';
+
 // @module-tag seeded
 
 import * as fc from 'fast-check';
@@ -54,6 +56,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
   const replica = new RoomDocumentReplica({
+    loadChanges: (done) => done(applyDocumentChange),
     code: testRoomCode,
     self,
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.

@@ -5,7 +5,7 @@ import { FairTaskQueue, Listeners } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
-import { type AppliedChange, applyDocumentChange } from './apply-change.js';
+import type { AppliedChange, applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';
 import { countChangesBySigner, type RoomDocument } from './document.js';
 import { checkDocumentChangePermission, createPermissionDeniedError, isController } from './permissions.js';
@@ -51,7 +51,13 @@ const propagationMs = 5_000;
  */
 const maxTrackedPeers = 256;
 
+type ApplyChange = typeof applyDocumentChange;
+
+/** Provides `applyDocumentChange`, which is not in the first download because a tab needs it only to sign. */
+export type ChangeLoader = (done: (apply: ApplyChange | QuorateError) => void) => void;
+
 export type DocumentReplicaOptions = {
+  readonly loadChanges: ChangeLoader;
   readonly self: NodeId;
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
@@ -211,19 +217,23 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       !isController(this.#version && this.combine(this.#version), by);
     if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
-    const make = (ended: () => void): void =>
-      this.#make(change, by, maxAttempts, (error) => {
+    const make = (ended: () => void): void => {
+      const finish: DoneCallback = (error) => {
         try {
           done(error);
         } finally {
           ended();
         }
-      });
+      };
+      this.#options.loadChanges((apply) =>
+        apply instanceof QuorateError ? finish(apply) : this.#make(apply, change, by, maxAttempts, finish),
+      );
+    };
     if (!this.#changing.add(make, by))
       done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
+  #make(apply: ApplyChange, change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
     if (base === null || signer === null) return done(createPermissionDeniedError());
@@ -236,14 +246,14 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return done(new QuorateError('busy', 'This tab can no longer sign changes. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs(), by));
+    const next = catchQuorateError(() => apply(whole, change, self, dateMs(), by));
     if (next instanceof QuorateError) return done(next);
     this.sign(signer, base, next, (version) => {
       if (!version?.signed)
         return done(
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
         );
-      if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
+      if (this.#version !== base) return this.#make(apply, change, by, triesLeft - 1, done);
       if (
         version.signed.body.length >
         Math.min(this.maxBytes, by === self ? Infinity : maxDocumentBytesForStudents)

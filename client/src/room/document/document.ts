@@ -9,6 +9,7 @@ import {
   NodeIdSchema,
   RoomCodeSchema,
   RoomPolicySchema,
+  signalingLimits,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxVoters, pauseReasons } from '../../api/limits.js';
@@ -19,6 +20,7 @@ import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { ReplacedKeysSchema } from './replaced-keys.js';
 import { RunIdSchema } from './run-id.js';
+import { findSpare, listGroupNodes, SpareSchema } from './spares.js';
 
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
@@ -144,6 +146,7 @@ export const RoomDocumentSchema = v.object({
   ),
   admission: AdmissionRulesSchema,
   removed: RoomPolicySchema.entries.removed,
+  spares: v.optional(v.pipe(v.array(SpareSchema), v.maxLength(2 * signalingLimits.maxMembers)), []),
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
@@ -196,6 +199,7 @@ export function createRoomDocument(
     names: [],
     admission: { locked: false, epoch: 0, listed: [], formerCoHosts: [] },
     removed: [],
+    spares: [],
     ended: false,
     speed: 1,
     runs: [],
@@ -255,7 +259,13 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
 
 /** Returns the active run if `node` takes part in it, and null otherwise. */
 export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  return (isParticipant(document, node) && document?.runs.findLast((run) => run.running)) || null;
+  const run = isParticipant(document, node) && document?.runs.findLast(({ running }) => running);
+  return run && !isUnusedSpare(document, run, node) ? run : null;
+}
+
+/** Returns whether a node is a spare that has no server in a run. It then takes no part, not even as a client. */
+export function isUnusedSpare(document: RoomDocument | null, run: RunEntry | null, node: NodeId): boolean {
+  return findSpare(document, node) !== undefined && !run?.servers.includes(node);
 }
 
 export function nodeRunsServer(
@@ -265,9 +275,9 @@ export function nodeRunsServer(
   return observers || servers.includes(node);
 }
 
-/** Returns whether a tab takes part in the document's activity. In a group's activity, only its members do. */
+/** Returns whether a tab takes part in the document's activity. In a group's activity, only its members and their spares do. */
 export function isParticipant(document: RoomDocument | null, node: NodeId): boolean {
-  return document?.group?.members.includes(node) ?? true;
+  return listGroupNodes(document)?.includes(node) ?? true;
 }
 
 /**

@@ -8,6 +8,7 @@ import type {
   GroupWork,
   LabProgress,
 } from '../../api/types.js';
+import { requireGroup, requireGroupWork } from './activity-checks.js';
 import type { DocumentChange } from './changes.js';
 import { type GroupState, type RoomDocument, stopRuns } from './document.js';
 import { maxFormerSeats, maxGroupAnswers } from './group-work.js';
@@ -53,25 +54,6 @@ export function applyGroupChange(document: RoomDocument, change: GroupChange): P
     case 'answer':
       return { group: recordAnswer(document, change) };
   }
-}
-
-export function requireGroupWork({ groupWork }: RoomDocument): GroupWork {
-  if (groupWork !== null) return groupWork;
-  throw new QuorateError('no-group', 'The room has no groups. Form them first: quorate.groups.split(4).');
-}
-
-export function requireGroup({ group }: RoomDocument): GroupState {
-  if (group !== undefined) return group;
-  throw new QuorateError('no-group', 'This tab is not working in a group.');
-}
-
-/** Throws if the room's groups are working, unless this is the document of one of them. */
-export function assertNoGroupWork({ groupWork, group }: RoomDocument): void {
-  if (group === undefined && groupWork?.assignment)
-    throw new QuorateError(
-      'already-running',
-      'The groups are working. End that first: quorate.groups.stop().',
-    );
 }
 
 type Seat = { readonly node: NodeId; readonly group: number | null };

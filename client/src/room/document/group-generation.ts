@@ -6,6 +6,7 @@ import type { GroupAssignment, GroupWork } from '../../api/types.js';
 import type { RoomDocument } from './document.js';
 import type { GroupDocument, GroupDocumentVersion } from './group-document.js';
 import { getCurrentKey, reassignAnswers } from './replaced-keys.js';
+import { findSpare } from './spares.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
 
@@ -81,7 +82,8 @@ export function inheritProgress(
     ),
   };
   const authors = [...earlier.authors, signer];
-  const involved = [...authors, ...(lab?.players ?? []), ...(runs.at(-1)?.servers ?? [])];
+  const servers = (runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
+  const involved = [...authors, ...(lab?.players ?? []), ...servers];
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
   if (keepsResults && involved.every(isTrusted))
     return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.step ?? 0 };

@@ -28,7 +28,7 @@ export const LabProgressSchema = v.object({
   intervention: v.exactOptional(
     v.object({ kind: v.picklist(['restart', 'skip', 'reopen']), by: NodeIdSchema, revision: CounterSchema }),
   ),
-  isSimulated: v.boolean(),
+  spares: v.optional(NodesSchema, []),
   run: v.nullable(NameSchema),
   step: v.nullable(v.object({ name: NameSchema, isReady: v.boolean() })),
   facts: FactsSchema,

@@ -48,6 +48,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'rename',
   'remove',
   'admit',
+  'addSpare',
   'lock',
   'unlock',
   'reveal',

@@ -7,6 +7,7 @@ import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
+import { listGroupNodes } from './spares.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type RoomRole = 'host' | 'co-host' | 'student';
@@ -61,6 +62,7 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   rename: 'co-host',
   remove: 'co-host',
   admit: 'co-host',
+  addSpare: 'co-host',
   lock: 'co-host',
   unlock: 'co-host',
   appoint: 'host',
@@ -95,7 +97,9 @@ export function listControllers(version: RoomDocumentVersion): readonly NodeId[]
 
 /** Returns whether a tab has full authority over the activity: as host, as co-host or as a member of its group. */
 export function isController(version: RoomDocumentVersion | null, node: NodeId): boolean {
-  return getRoomRole(version, node) !== 'student' || version?.document.group?.members.includes(node) === true;
+  return (
+    getRoomRole(version, node) !== 'student' || listGroupNodes(version?.document)?.includes(node) === true
+  );
 }
 
 /** Returns whether every student may control the cluster. That never extends to a lesson or to another group. */
@@ -124,6 +128,7 @@ export function checkDocumentChangePermission(
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId; readonly claim?: SeatClaim },
 ): PermissionDenial {
   if (version !== null && change.claim && mayAnswerAsTablemate(version, node, change.claim)) return null;
+  if (change.kind === 'assign' && mayChooseActivity(version, node, change)) return null;
   if (version?.document.group !== undefined) {
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
     if (getRoomRole(version, node) === 'student') return 'not-host';
@@ -154,6 +159,14 @@ function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat
   if (admission.locked || removed.length >= maxRemovedForTablemates) return false;
   const isTeachersSeat = !groupWork.includesHost && getRoomRole(version, seat) !== 'student';
   return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
+}
+
+/** In a study group, every member chooses the activity, even one that the host was not there to appoint. */
+function mayChooseActivity(version: RoomDocumentVersion | null, node: NodeId, change: object): boolean {
+  const work = version?.document.groupWork;
+  const isMember =
+    work?.includesHost === true && work.groups.length === 1 && findGroupOf(work.groups, node) !== undefined;
+  return isMember && !startsProgram(('start' in change && change.start) || {});
 }
 
 type FaultChange = Extract<DocumentChange, { kind: 'faults' }>;

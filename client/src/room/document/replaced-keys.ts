@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { GroupAnswer } from '../../api/groups.js';
+import { findSpare, type Spare } from './spares.js';
 
 /** Maximum number of replaced keys that a room remembers. An older one counts as removed by the teacher. */
 export const maxReplacedKeys = 128;
@@ -15,6 +16,7 @@ export const ReplacedKeysSchema = v.pipe(
 type Keys = {
   readonly replaced: v.InferOutput<typeof ReplacedKeysSchema>;
   readonly removed: readonly NodeId[];
+  readonly spares: readonly Spare[];
 };
 
 /** Returns the key that has replaced `node`, or `node` itself if none has. */
@@ -22,9 +24,10 @@ export function getCurrentKey(document: Keys | null | undefined, node: NodeId): 
   return document?.replaced.find((key) => key.node === node)?.by ?? node;
 }
 
-/** Returns the removed keys whose past contributions are distrusted. Those of a replaced key are not. */
+/** Returns the removed keys whose past contributions are distrusted. Those of a replaced key and its spares are not. */
 export function listDistrusted(document: Keys | null | undefined): NodeId[] {
-  return document?.removed.filter((node) => getCurrentKey(document, node) === node) ?? [];
+  const isReplaced = (node: NodeId): boolean => getCurrentKey(document, node) !== node;
+  return document?.removed.filter((node) => !isReplaced(findSpare(document, node)?.holder ?? node)) ?? [];
 }
 
 /** Attributes each answer to its seat's current key, so that a seat has one answer to each question. */

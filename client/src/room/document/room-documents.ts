@@ -1,5 +1,4 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
-import { findGroupOf } from '../../api/seating.js';
 import type { Group } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -12,6 +11,7 @@ import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
 import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 import type { RoomDocumentVersion } from './signed.js';
+import { listSpares } from './spares.js';
 
 /** Time that gossip needs to span the room again after group work, in real ms. */
 const reunionMs = 15_000;
@@ -110,14 +110,17 @@ export class RoomDocuments {
     const { assignment = null, groups = [] } = room.document.groupWork ?? {};
     this.workingGroups = assignment && groups;
     this.#groupNumbers = new Map(
-      this.workingGroups?.flatMap(({ number, members }) => members.map((node) => [node, number] as const)),
+      this.workingGroups?.flatMap(({ number, members }) =>
+        [...members, ...listSpares(room.document, members).map(({ node }) => node)].map(
+          (node) => [node, number] as const,
+        ),
+      ),
     );
     if (this.group !== null && this.group.key.assignment !== assignment?.serial) {
       this.#previousGroupRuns = this.group.version?.document.runs ?? [];
       this.#opened = null;
     }
-    const shown =
-      findGroupOf(groups, this.#options.self) ?? groups.find(({ number }) => number === this.#opened);
+    const shown = groups.find(({ number }) => number === (this.groupOf(this.#options.self) ?? this.#opened));
     const key =
       assignment && shown
         ? {

@@ -3,13 +3,14 @@ import { isHostOrCoHost } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';
+import { requireGroupWork } from './activity-checks.js';
 import { removeMembers } from './admission-changes.js';
 import type { DocumentChange } from './changes.js';
 import type { RoomDocument } from './document.js';
-import { requireGroupWork } from './group-changes.js';
 import { maxSeatClaims } from './group-work.js';
 import { maxReplacedKeys } from './replaced-keys.js';
 import type { RoomDocumentVersion } from './signed.js';
+import { findSpare } from './spares.js';
 
 type ClaimAnswer = Extract<DocumentChange, { kind: 'answerClaim' }>;
 
@@ -89,7 +90,10 @@ function listOtherClaims({ claims = [] }: GroupWork, node: NodeId): SeatClaim[] 
 
 function isClaimValid(document: RoomDocument, { node, seat }: SeatClaim): boolean {
   return (
-    !hasSeat(document, node) && !document.removed.includes(node) && (seat === null || hasSeat(document, seat))
+    !hasSeat(document, node) &&
+    !document.removed.includes(node) &&
+    !findSpare(document, node) &&
+    (seat === null || hasSeat(document, seat))
   );
 }
 

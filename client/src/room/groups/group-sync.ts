@@ -9,6 +9,7 @@ import { isSameGroup } from '../document/group-document.js';
 import type { GroupDocumentReplica } from '../document/group-replica.js';
 import { getRoomRole, isController, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare, listGroupNodes } from '../document/spares.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { createFailureLogger } from '../tools/done.js';
@@ -88,9 +89,12 @@ export class GroupSync {
    * then, because its versions could later replace the progress that the other members have made.
    */
   get isCutOff(): boolean {
-    const { mesh, reachability } = this.#context;
-    if (this.#replica === null) return false;
-    const links = [...mesh.links()];
+    const { self, mesh, document, reachability } = this.#context;
+    if (this.#replica === null || this.#isSoleSigner) return false;
+    // A link within this browser says nothing about the network.
+    const links = [...mesh.links()].filter(
+      ([node]) => findSpare(document.version?.document, node)?.holder !== self,
+    );
     if (links.some(([, { state }]) => isWorkingLinkState(state))) return false;
     return (
       reachability.server !== 'online' ||
@@ -107,7 +111,7 @@ export class GroupSync {
       this.#unableToReport.clear();
       reachability.visitors.clear();
       this.#sinceMs = scheduler.now();
-      this.#isCaughtUp = false;
+      this.#isCaughtUp = this.#isSoleSigner;
       for (const delayMs of Object.values(catchUpMs))
         scheduler.after(delayMs + 1, () => this.#checkCaughtUp());
     }
@@ -126,7 +130,7 @@ export class GroupSync {
   }
 
   linkUp(peer: NodeId): void {
-    if (this.#members.includes(peer)) this.#send(peer, 'open');
+    if (this.#nodes.includes(peer)) this.#send(peer, 'open');
   }
 
   linkLost(peer: NodeId): void {
@@ -167,7 +171,7 @@ export class GroupSync {
   /** Returns whether a tab may follow the group, and registers it as a visitor if it is not a member. */
   #admit(peer: NodeId): boolean {
     const { document, roster, reachability, scheduler } = this.#context;
-    if (this.#members.includes(peer)) return true;
+    if (this.#nodes.includes(peer)) return true;
     const isObserver = roster.get(peer)?.ticket.watch === true && document.groupOf(peer) === null;
     if (!isObserver && getRoomRole(document.version, peer) === 'student') return false;
     reachability.visitors.set(peer, scheduler.now());
@@ -219,9 +223,19 @@ export class GroupSync {
     return this.#context.document.version?.document.group?.members ?? [];
   }
 
+  get #nodes(): readonly NodeId[] {
+    return listGroupNodes(this.#context.document.version?.document) ?? [];
+  }
+
+  /** True if this tab is the host and its group's only member, so that nobody else can have a newer version. */
+  get #isSoleSigner(): boolean {
+    const { self, document } = this.#context;
+    return this.#members.join() === self && getRoomRole(document.version, self) === 'host';
+  }
+
   get #peers(): readonly NodeId[] {
     const { peers, visitors } = this.#context.reachability;
-    return [...new Set([...this.#members, ...visitors.keys()])].filter((node) => peers.has(node));
+    return [...new Set([...this.#nodes, ...visitors.keys()])].filter((node) => peers.has(node));
   }
 
   /** The members that follow the group and respond to this tab or to a linked member, in seating order. */

@@ -11,8 +11,8 @@ import { initialProgress } from '../../activities/lab/progress.js';
 import type { GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
+import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument } from '../document/document.js';
-import { requireGroup } from '../document/group-changes.js';
 import { signGroupDocument } from '../document/group-document.js';
 import { LabProgressSchema } from '../document/lab.js';
 

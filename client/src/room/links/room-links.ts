@@ -3,6 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
 import { listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { listGroupNodes } from '../document/spares.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -109,7 +110,7 @@ export class RoomLinks {
     const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
     const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
-    const members = this.#context.document.version?.document.group?.members ?? [];
+    const members = listGroupNodes(this.#context.document.version?.document) ?? [];
     const required = [...this.#listTeachers(), ...members].filter(
       (node) => node !== self && reachability.isPresent(node),
     );

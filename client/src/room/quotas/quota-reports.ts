@@ -3,6 +3,7 @@ import type { QuotaReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare } from '../document/spares.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import type { Reachability } from '../tabs/reachability.js';
 
@@ -38,10 +39,15 @@ export class QuotaReports {
     this.#context = context;
   }
 
-  /** Records an overrun that `reporter` has observed. The link or tunnel has authenticated the reporter. */
-  add(reporter: NodeId, overrun: QuotaOverrun): void {
-    const { self, scheduler, changed } = this.#context;
-    const { member, quota } = overrun;
+  /** Records an overrun that `from` has observed. The link or tunnel has authenticated the reporter. */
+  add(from: NodeId, overrun: QuotaOverrun): void {
+    const { self, scheduler, changed, document } = this.#context;
+    const getMember = (node: NodeId): NodeId => findSpare(document.version?.document, node)?.holder ?? node;
+    const [reporter, member, { quota }] = [
+      from === self ? self : getMember(from),
+      getMember(overrun.member),
+      overrun,
+    ];
     // Only a first-hand observation and a member's report about itself are beyond doubt.
     const isCertain = overrun.isCertain && (reporter === self || reporter === member);
     const key = `${reporter} ${member} ${quota} ${isCertain}`;

@@ -75,7 +75,7 @@ export class PendingCommands {
 
 function describeCommand(command: RemoteCommand): string {
   if (command.type === 'node') return `${nameOf(command.action)} at`;
-  return `${command.type === 'change' ? command.change.kind : 'answer'} sent to`;
+  return `${command.type === 'change' ? command.change.kind : command.type} sent to`;
 }
 
 function nameOf(action: NodeAction): string {

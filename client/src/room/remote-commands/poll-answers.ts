@@ -12,6 +12,7 @@ import {
   type PollAnswer,
 } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare } from '../document/spares.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { OwnRecord } from '../tabs/own-record.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -203,6 +204,8 @@ export class PollAnswers {
       return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
     if (this.#context.roster.get(from)?.ticket.watch !== false)
       return done(new QuorateError('watching', 'An observer cannot answer.'));
+    if (findSpare(this.#context.document.version?.document, from))
+      return done(new QuorateError('not-allowed', 'A spare node cannot answer.'));
     const isRecorded = this.#put(from, answer.choice);
     done(isRecorded ? null : new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
   }
@@ -242,11 +245,11 @@ export class PollAnswers {
     const { document, roster, reachability } = this.#context;
     const tabs = roster.list().filter(({ id }) => !document.isRemoved(id));
     const eligible = tabs.filter(
-      (tab) => this.#group?.members.includes(tab.id) ?? (!tab.ticket.watch && tab.id !== poll.by),
+      (tab) =>
+        this.#group?.members.includes(tab.id) ??
+        (!tab.ticket.watch && tab.id !== poll.by && !findSpare(document.version?.document, tab.id)),
     );
-    const participants = eligible.filter(
-      (tab) => hasAnswered(tab) || (reachability.isPresent(tab.id) && tab.extra !== true),
-    );
+    const participants = eligible.filter((tab) => hasAnswered(tab) || reachability.isPresent(tab.id));
     const respondents = participants.filter(hasAnswered).map(({ id }) => id);
     const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
     const reportedCount =

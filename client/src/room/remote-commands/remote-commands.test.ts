@@ -15,6 +15,7 @@ import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import { RoomQuotas } from '../control-plane/room-quotas.js';
+import { applyDocumentChange } from '../document/apply-change.js';
 import type { DocumentChange } from '../document/changes.js';
 import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
@@ -63,6 +64,7 @@ function openTab(
     crash: () => done.push('crash'),
   };
   const document = new RoomDocuments({
+    loadChanges: (done) => done(applyDocumentChange),
     code: testRoomCode,
     self,
     signer,

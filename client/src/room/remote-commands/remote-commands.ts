@@ -13,6 +13,7 @@ import {
   isByzantineCommand,
   type NodeAction,
   type RemoteCommand,
+  type SpareCommand,
 } from '../control-plane/remote-command.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
@@ -31,6 +32,7 @@ import {
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare } from '../document/spares.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -79,6 +81,9 @@ export class RemoteCommands {
   readonly onPollAnswer = this.#answerReceived.add;
   readonly #overrunReported = new Listeners<[reporter: NodeId, overrun: QuotaOverrun]>();
   readonly onOverrunReport = this.#overrunReported.add;
+  /** The code that executes these commands is not in the first download, and replaces this function. */
+  executeSpareCommand = (_from: NodeId, _command: SpareCommand, done: DoneCallback): void =>
+    done(new QuorateError('busy', 'This tab is still loading.'));
   readonly #context: RemoteCommandsDependencies;
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
@@ -91,7 +96,8 @@ export class RemoteCommands {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
-      if (context.document.group !== null && command.type === 'node') context.groupSync.sendDocument(to);
+      if (context.document.group !== null && ['node', 'runSpares'].includes(command.type))
+        context.groupSync.sendDocument(to);
       else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
       return context.tunnels.send(to, { type: 'command', id, command });
     });
@@ -144,6 +150,11 @@ export class RemoteCommands {
     this.#send(node, { type: 'node', action }, done);
   }
 
+  sendSpareCommand(to: NodeId, command: SpareCommand, done: DoneCallback): void {
+    if (to === this.#context.self) this.executeSpareCommand(to, command, done);
+    else this.#send(to, command, done);
+  }
+
   /** Sends a poll answer to the tab that opened the poll. */
   answer(to: NodeId, answer: PollAnswer, done: DoneCallback): void {
     if (this.#context.reachability.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
@@ -172,7 +183,11 @@ export class RemoteCommands {
 
   #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
     const { self, document, roster, changed } = this.#context;
-    if (getRoomRole(document.version, self) !== 'host' || roster.get(node)?.ticket.watch !== false)
+    if (
+      getRoomRole(document.version, self) !== 'host' ||
+      roster.get(node)?.ticket.watch !== false ||
+      findSpare(document.version?.document, node)
+    )
       return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
     this.#offers.set(node, { ...submission, node });
     evictOldest(this.#offers, maxTabs);
@@ -238,6 +253,7 @@ export class RemoteCommands {
       this.#overrunReported.emit(from, command.overrun);
       return done(null);
     }
+    if (command.type !== 'node') return this.executeSpareCommand(from, command, done);
     const { action } = command;
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);

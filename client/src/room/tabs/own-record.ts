@@ -27,7 +27,6 @@ export type OwnRecordDependencies = {
   readonly self: NodeId;
   readonly identity: Pick<MeshIdentityProvider, 'publicKey' | 'admission'>;
   readonly browser: string;
-  readonly isExtra?: boolean;
   readonly scheduler: Scheduler;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
@@ -93,7 +92,6 @@ export class OwnRecord {
       left: change.left ?? before?.left ?? false,
       nodeState: change.nodeState ?? before?.nodeState ?? 'idle',
       browser,
-      ...(this.#context.isExtra === true ? { extra: true } : {}),
       answered: change.answered ?? before?.answered ?? 0,
       ...(answerCount === undefined ? {} : { answerCount }),
       ...(this.#tunnelKey === undefined ? {} : { tunnelKey: this.#tunnelKey }),

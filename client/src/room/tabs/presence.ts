@@ -14,6 +14,7 @@ import { deriveNodeId } from '../../node/index.js';
 import { findActiveRunForNode } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { findSpare, listGroupNodes, spareNames } from '../document/spares.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
@@ -109,11 +110,27 @@ export class TabPresenceTracker {
     const linkOf = this.#context.mesh.links();
     return this.roster
       .list()
-      .filter(
-        ({ id }) =>
-          (listsAll || reachability.isInScope(id) || isTeacher(id)) && !isRemovedFromRoom(version, id),
+      .filter(({ id }) =>
+        id !== self && findSpare(version?.document, id)
+          ? this.#isSpareInUse(id)
+          : (listsAll || reachability.isInScope(id) || isTeacher(id)) && !isRemovedFromRoom(version, id),
       )
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
+  }
+
+  /** Returns whether a spare belongs to this tab's activity, or could join it. */
+  #isSpareInUse(node: NodeId): boolean {
+    const { document, reachability } = this.#context;
+    const { version } = document;
+    if (version === null) return false;
+    const { group, groupWork, runs } = version.document;
+    if (groupWork && !group) return false;
+    if (runs.at(-1)?.servers.includes(node)) return true;
+    const holder = findSpare(version.document, node)?.holder ?? '';
+    return (
+      listGroupNodes(version.document)?.includes(node) ??
+      (getRoomRole(version, holder) !== 'student' && reachability.isPresent(node))
+    );
   }
 
   /**
@@ -284,7 +301,17 @@ export class TabPresenceTracker {
       .list()
       .filter(({ ticket }) => !ticket.watch)
       .sort((a, b) => rank(a) - rank(b));
-    return assignUniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
+    const spares = version?.document.spares ?? [];
+    const people = nodes.filter(({ id }) => !findSpare(version?.document, id));
+    // A run has only one holder's spares, so all spares with the same slot share a name.
+    const names = assignUniqueNames([
+      ...people.map((record) => ({ id: record.id, name: this.#nameOf(record) })),
+      ...spareNames.map((name, slot) => ({ id: String(slot), name })),
+    ]);
+    return new Map([
+      ...names,
+      ...spares.map(({ node, slot }) => [node, names.get(String(slot)) ?? ''] as const),
+    ]);
   }
 
   /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
@@ -310,18 +337,20 @@ export class TabPresenceTracker {
     const { id, ticket, hidden, browser, links, indirectLinks } = record;
     const role = getRoomRole(document.version, id);
     const isSelf = id === self;
+    const holder = findSpare(document.version?.document, id)?.holder;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
     const state = reachability.isSilent(id) ? 'silent' : link?.state;
     return {
       id,
       name,
-      ...(name === chosenName ? {} : { chosenName }),
+      ...(name === chosenName || holder ? {} : { chosenName }),
       self: isSelf,
       host: role === 'host',
       coHost: role === 'co-host',
       watching: ticket.watch,
-      ...(record.extra && { extra: true }),
+      ...(holder && { holder }),
+      ...(holder && browser !== '' && { hasOwnTab: true }),
       link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
       presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
       ...(!record.left && reachability.hasVanished(id) && { vanished: true }),

@@ -43,9 +43,8 @@ export const TabRecordSchema = v.object({
   hidden: v.boolean(),
   left: v.boolean(),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
+  /** Empty for a spare node that runs in its holder's tab. */
   browser: v.pipe(v.string(), v.maxLength(80)),
-  /** Set if another tab opened this one only to add a node. Polls do not wait for its answer. */
-  extra: v.exactOptional(v.literal(true)),
   /**
    * The serial number of the last poll that the tab answered. It shows that the tab has answered without
    * revealing its choice.

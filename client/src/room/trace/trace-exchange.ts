@@ -12,6 +12,7 @@ import { findActiveRun, listActiveRuns, type RunEntry } from '../document/docume
 import { getRoomRole, listSigners } from '../document/permissions.js';
 import { listDistrusted } from '../document/replaced-keys.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare } from '../document/spares.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -376,7 +377,7 @@ export class TraceExchange {
       document: document.version?.document ?? null,
       self,
       shown: this.#effectiveScope,
-      isBackedUpHere,
+      isBackedUpHere: findSpare(document.version?.document, self) ? () => false : isBackedUpHere,
       tabs: this.#listTabs(),
       isPresent: (node) => reachability.isPresent(node),
     });
@@ -392,11 +393,15 @@ export class TraceExchange {
     if (document.workingGroups !== null)
       return (
         [...reachability.peers].find(
-          (peer) => peer !== node && document.groupOf(peer) === document.group?.key.number,
+          (peer) =>
+            peer !== node &&
+            !findSpare(document.version?.document, peer) &&
+            document.groupOf(peer) === document.group?.key.number,
         ) ?? null
       );
     const signers = document.version === null ? [] : listSigners(document.version);
-    const isOther = (tab: NodeId): boolean => tab !== node && reachability.isPresent(tab);
+    const isOther = (tab: NodeId): boolean =>
+      tab !== node && reachability.isPresent(tab) && !findSpare(document.version?.document, tab);
     return signers.find(isOther) ?? this.#listTabs().find(isOther) ?? null;
   }
 

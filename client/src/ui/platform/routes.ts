@@ -55,9 +55,11 @@ function define<Entries extends v.ObjectEntries>(folder: Folder, entries: Entrie
 
 /** The first matching route of a folder applies. The last one matches every URL. */
 const routes = {
-  host: define('', { name: text, ...roomOptions }, 'host=1'),
+  /** With `start=cluster`, the room has no teacher and runs Raft at once. */
+  host: define('', { name: text, start: optionalText, ...roomOptions }, 'host=1'),
   watch: define('', { room: text, ...roomOptions }, 'watch=1'),
-  join: define('', { room: text, name: text, ...roomOptions }),
+  /** With `holder`, the tab runs that member's spare node. */
+  join: define('', { room: text, name: text, holder: optionalText, ...roomOptions }),
   /** With `room`, this is an invitation. */
   home: define('', { room: optionalText, ...roomOptions }),
 

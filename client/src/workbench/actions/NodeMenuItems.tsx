@@ -41,6 +41,7 @@ export function NodeMenuItems({ member }: Props) {
       <ActionButton action={crashOrRestart(member)} />
       <ActionButton action={cutOrRestoreLinks(member)} />
       {!member.isSelf && <ActionButton action={actAs(member)} />}
+      <Slot name="nodeActions" props={{ member }} />
       <hr />
       {isUp && canSubmit && <SubmitMenu member={member} />}
       {canControl(cluster) && <NetworkMenu member={member} />}

@@ -18,7 +18,9 @@ export function switchProtocol(protocol: string): Action {
       const { cluster, room, roster } = stores;
       const status = cluster.status.value;
       const group = getCurrentGroup(room);
-      const size = (group?.members ?? getEligibleVoterTabs(roster.tabs)).length;
+      const size = group
+        ? Math.max(group.members.length, status.voters.length)
+        : getEligibleVoterTabs(roster.tabs).length;
       const options =
         protocol === status.protocol ? (status.options as Json) : getChosenOptions(protocol, size);
       if (group !== null) return requireRoom(room).api.groups.restart({ protocol, options });
@@ -32,7 +34,7 @@ export function switchProtocol(protocol: string): Action {
 
 /** Returns whether a new run would erase something that was submitted in a room with other people. */
 export function hasSharedWork({ cluster, room, roster, viewStore }: Stores): boolean {
-  if (room === null || roster.tabs.length < 2) return false;
+  if (room === null || roster.tabs.filter(({ holder }) => !holder).length < 2) return false;
   const { committed, uncommitted, broadcasts, events } = viewStore.now.value.narration;
   return (
     committed.size + uncommitted.size + broadcasts.size > 0 ||

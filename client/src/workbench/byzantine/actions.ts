@@ -4,13 +4,14 @@ import { canControl } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { type Action, controlRun } from '../actions/action.js';
 import type { Stores } from '../stores/index.js';
-import { canManageRoom, getRoomInfo } from '../stores/room.js';
+import { canActAsAnyNode, canManageRoom, getRoomInfo } from '../stores/room.js';
 import { byzantineStateText } from '../text.js';
 import { byzantineText } from './text.js';
 
-/** Returns whether the user may make a node Byzantine. In a room, a student may change only their own. */
-export function canMakeByzantine({ cluster, room }: Stores, { isSelf }: Member): boolean {
+/** Returns whether the user may make a node Byzantine. In a room, a student may change only their own and spares. */
+export function canMakeByzantine({ cluster, room }: Stores, { isSelf, tab }: Member): boolean {
   if (room === null) return canControl(cluster);
+  if (tab?.holder && canActAsAnyNode(room)) return true;
   return canManageRoom(room) || (isSelf && getRoomInfo(room)?.studentPermissions !== 'nothing');
 }
 

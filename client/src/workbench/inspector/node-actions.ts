@@ -57,6 +57,7 @@ export function nodeDownDisabledReason({ look }: Member): string | null {
 
 /** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
 function cannotRestartReason({ look, tab }: Member): string | null {
+  if (tab?.hasOwnTab) return null;
   if (look === 'left') return faultsText.value.hasLeft;
   return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
 }

@@ -67,7 +67,10 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
     // A count or a lease explains what the node does next, so it precedes a fault.
     status: own.status?.isBold
       ? own.status
-      : (describeFault(member, source) ?? describeMembership(member) ?? own.status),
+      : (describeFault(member, source) ??
+        describeMembership(member) ??
+        own.status ??
+        describeSpare(member, source)),
   };
 }
 
@@ -110,6 +113,13 @@ function describeFault(member: Member, source: PictureSource): Detail | undefine
     ),
   ];
   return labels.length === 0 ? undefined : { text: [...new Set(labels)].join(', '), tone: 'fault' };
+}
+
+function describeSpare({ tab }: Member, { members }: PictureSource): Detail | undefined {
+  if (!tab?.holder) return undefined;
+  const { spare, heldBy, ownTab } = pictureText.value;
+  const holder = members.find(({ id }) => id === tab.holder);
+  return { text: tab.hasOwnTab ? ownTab : holder ? heldBy(holder.name) : spare, tone: 'muted' };
 }
 
 function describeMembership({ membershipRole }: Member): Detail | undefined {

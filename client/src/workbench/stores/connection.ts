@@ -69,12 +69,13 @@ export interface RoomConnection {
    */
   chooseAddress?(address: string): void;
   storedIdentities(): Promise<readonly StoredIdentity[]>;
-  host(name: string): Promise<void>;
+  /** Opens a room. If `startsCluster` is set, it has no teacher, and the host is a member of its only group. */
+  host(name: string, startsCluster?: boolean): Promise<void>;
   /**
    * Joins a room. `key` is the prefix of the host's id from an invitation link, or null if only the room code
-   * is known.
+   * is known. With `holder`, this tab takes over that member's spare node.
    */
-  join(code: string, name: string, key: string | null): Promise<void>;
+  join(code: string, name: string, key: string | null, holder?: string | null): Promise<void>;
   watch(code: string, key: string | null): Promise<void>;
   /** Continues with the old room after the user has reopened it and found it empty. */
   continueRoom(): void;

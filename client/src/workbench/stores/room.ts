@@ -113,3 +113,8 @@ export function isStudyGroup(room: RoomSignals | null): boolean {
   const work = getRoomInfo(room)?.groupWork;
   return work?.includesHost === true && work.groups.length <= 1;
 }
+
+/** Whether this tab chooses what the groups do. Without a teacher, every member does. */
+export function canChooseActivity(room: OptionalRoom): boolean {
+  return canManageRoom(room) || (isStudyGroup(room) && getCurrentGroup(room)?.own === true);
+}

@@ -17,6 +17,8 @@ export const errors: typeof errorsText.value = {
   'not-running': '실행 중이 아닙니다. 먼저 프로토콜을 시작하세요.',
   'already-running': '이미 실행 중입니다. 먼저 종료하세요.',
   'no-group': '아직 그룹이 없습니다.',
+  'no-spares':
+    '예비 노드가 시작되지 않았습니다. 서버가 켜져 있고, 처음에는 호스트의 탭도 열려 있어야 합니다.',
   'group-full': '그 그룹은 자리가 다 찼습니다. 다른 그룹을 고르세요.',
   conflict: '다른 그룹원이 먼저 했습니다.',
   'not-in-room': '이 탭은 방에 들어가 있지 않습니다.',

@@ -19,6 +19,7 @@ export const errorsText = defineText('errors', {
   'not-running': 'Nothing is running. Start a protocol first.',
   'already-running': 'A protocol is already running. Stop it first.',
   'no-group': 'There is no group yet.',
+  'no-spares': 'The spare nodes did not start. They need the server and, the first time, the host’s tab.',
   'group-full': 'That group is full. Choose another.',
   conflict: 'Another member of the group did that first.',
   'not-in-room': 'This tab is not in a room.',

@@ -10,13 +10,9 @@ import './lab.css';
 /** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */
 export function LabBar({ view, group }: LabViewProps & { readonly group: number | undefined }) {
   const text = labsText.value;
-  const { driver, progress, round, shared } = view;
+  const { driver, progress, round } = view;
   const isFinished = progress.phase === 'finished';
-  const place = [
-    group === undefined ? [] : text.group(group),
-    driver.lab.text.value.title,
-    shared.progress.isSimulated ? text.simulated : [],
-  ];
+  const place = [group === undefined ? [] : text.group(group), driver.lab.text.value.title];
   const title = (
     <div class="lab-heading">
       <h1 class="clip">
@@ -54,10 +50,8 @@ function PauseButton({ view: { driver, shared, progress, act } }: LabViewProps) 
 
 function MenuItems({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, active, progress, intervene, act } = view;
-  const omitted = findOverdue(view)?.omitted;
-  // A simulation restarts on this page alone, unless the group now has enough members for real tabs.
-  const restartsOwn = active !== driver && view.present.length < driver.lab.minPlayers;
+  const { driver, progress, intervene } = view;
+  const omitted = findOverdue(view)?.omitted ?? [];
   return (
     <>
       {progress.phase !== 'predict' && (
@@ -65,17 +59,15 @@ function MenuItems({ view }: LabViewProps) {
           as={Submenu}
           title={text.restart}
           warning={text.warnings.restart}
-          isShared={!view.isAlone && !restartsOwn}
-          onConfirm={() =>
-            restartsOwn ? act(() => active.restart()) : intervene('restart', (seen) => driver.restart(seen))
-          }
+          isShared={!view.isAlone}
+          onConfirm={() => intervene('restart', (seen) => driver.restart(seen))}
         />
       )}
-      {omitted !== undefined && (
+      {omitted.length > 0 && (
         <Confirmation
           key={omitted.join()}
           as={Submenu}
-          title={omitted.length === 0 ? text.simulate : text.restartWithout(view.formatNames(omitted))}
+          title={text.restartWithout(view.formatNames(omitted))}
           warning={text.warnings.restart}
           isShared
           onConfirm={() => intervene('restart', (seen) => driver.restartWithout(omitted, seen))}

@@ -3,7 +3,7 @@ import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Notice } from '../../../ui/Notice.js';
 import { formatErrorMessage } from '../../../workbench/stores/commands.js';
-import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
+import { useStores } from '../../../workbench/stores/index.js';
 import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
 import { LabBar } from './LabBar.js';
@@ -11,7 +11,6 @@ import { LabSummary } from './LabSummary.js';
 import { createLabView, findOverdue, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
-import { Proceed } from './Proceed.js';
 import { Result } from './Result.js';
 import './lab.css';
 
@@ -22,7 +21,7 @@ export function LabPage(source: LabSource) {
   const stores = useStores();
   const view = createLabView(stores, source);
   const { phase, round, step, revision } = view.progress;
-  const error = view.active.error.value;
+  const error = view.driver.error.value;
   useLayoutEffect(() => {
     scrollTo({ top: 0 });
   }, [round, phase]);
@@ -36,25 +35,16 @@ export function LabPage(source: LabSource) {
           </Notice>
         </div>
       )}
-      <StoresProvider key={source.simulation} stores={source.simulation?.stores ?? stores}>
-        <MalformedRoundBoundary revision={revision}>
-          <Phase view={view} />
-        </MalformedRoundBoundary>
-      </StoresProvider>
+      <MalformedRoundBoundary revision={revision}>
+        <Phase view={view} />
+      </MalformedRoundBoundary>
     </div>
   );
 }
 
 function Phase({ view }: LabViewProps) {
   const text = labsText.value;
-  const { progress, driver, round } = view;
-  if (progress.isSimulated)
-    return (
-      <main class="lab-text">
-        <p class="lab-goal">{text.tooFew(driver.lab.minPlayers)}</p>
-        <Proceed view={view} />
-      </main>
-    );
+  const { progress, round } = view;
   switch (progress.phase) {
     case 'predict':
       return <Prediction view={view} />;

@@ -2,7 +2,7 @@ import { getOwn } from '@quorate/shared/core';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';
 import { useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom } from '../../../workbench/stores/room.js';
+import { canChooseActivity } from '../../../workbench/stores/room.js';
 import { parseTerms } from '../../glossary/terms.js';
 import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';
@@ -50,7 +50,7 @@ export function LabSummary({ view }: LabViewProps) {
           <Button onClick={() => saveSummary(view)}>{text.saveSummary}</Button>
         </div>
       )}
-      {!view.isAlone && view.member !== null && !canManageRoom(room) && (
+      {!view.isAlone && view.member !== null && !canChooseActivity(room) && (
         <p class="hint">{text.whatFollows}</p>
       )}
     </main>

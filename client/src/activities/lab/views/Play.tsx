@@ -23,8 +23,8 @@ const faultMoves = ['crash', 'restart', 'cut', 'reconnect'];
 export function Play({ view }: LabViewProps) {
   const text = labsText.value;
   const roster = useRoster();
-  const { active, progress, round, self } = view;
-  const step = findStep(active.lab, progress);
+  const { driver, progress, round, self } = view;
+  const step = findStep(driver.lab, progress);
   const stepText = getOwn(round.text().steps, progress.step?.name ?? '')?.(view.textFacts);
   if (step === undefined || stepText === undefined)
     return (
@@ -32,7 +32,7 @@ export function Play({ view }: LabViewProps) {
         {text.unknown}
       </p>
     );
-  const moves = self === null || view.isPaused ? [] : listPlayerMoves(active, self);
+  const moves = self === null || view.isPaused ? [] : listPlayerMoves(driver, self);
   const turn = self === null ? undefined : findTurn(stepText, moves, roster.nameOf(self));
   const instruction = turn ?? stepText.body;
   const isLive = step.View === undefined;
@@ -53,7 +53,7 @@ export function Play({ view }: LabViewProps) {
       }
       actions={
         <>
-          {view.isSolo && isLive && !view.isPaused ? (
+          {view.isAlone && isLive && !view.isPaused ? (
             <PlayerSwitch view={view} />
           ) : (
             status !== undefined && (
@@ -84,18 +84,19 @@ function findStatus(view: LabView, moves: readonly PlayerMove[]): string | undef
   const overdue = isAwaited && moves.length > 0 ? undefined : findOverdue(view)?.status;
   // The node is stored under this page's origin, which can differ from the address in the invitation.
   const address = location.host + location.pathname.replace(/\/$/, '');
-  return overdue ?? (moves.some(({ name }) => name === 'crash') ? text.howToReturn(address) : undefined);
+  if (overdue !== undefined || !moves.some(({ name }) => name === 'crash')) return overdue;
+  return view.spares.length > 0 ? text.sharedTab(view.formatNames(view.spares)) : text.howToReturn(address);
 }
 
 /** Lets a learner who plays alone choose the member to act as. */
-function PlayerSwitch({ view: { active, self } }: LabViewProps) {
+function PlayerSwitch({ view: { driver, self } }: LabViewProps) {
   const roster = useRoster();
   const { playAs } = labsText.value;
   return (
     <fieldset class="lab-players" aria-label={playAs}>
       <span aria-hidden="true">{playAs}</span>
       {roster.tabs.map(({ id }) => (
-        <Button key={id} pressed={id === self} onClick={() => active.cluster.control?.setOwnNode?.(id)}>
+        <Button key={id} pressed={id === self} onClick={() => driver.cluster.control?.setOwnNode?.(id)}>
           {roster.nameOf(id)}
         </Button>
       ))}
@@ -109,7 +110,7 @@ function Moves({
   hint,
 }: LabViewProps & { readonly moves: readonly PlayerMove[]; readonly hint: string }) {
   const text = labsText.value;
-  const { active, progress, self, act } = view;
+  const { driver, progress, self, act } = view;
   const renderMoves = (isFault: boolean) =>
     moves
       .filter(({ name }) => faultMoves.includes(name) === isFault)
@@ -118,7 +119,7 @@ function Moves({
           key={move.name}
           kind={isFault ? 'plain' : 'main'}
           disabledReason={move.isDone ? text.done : null}
-          onClick={() => self !== null && act(() => active.play(self, move, progress))}
+          onClick={() => self !== null && act(() => driver.play(self, move, progress))}
         >
           {move.isDone && <CheckIcon />} {move.label}
         </Button>
@@ -127,6 +128,7 @@ function Moves({
     <div class="lab-slots">
       <div>{renderMoves(false)}</div>
       <div>{renderMoves(true)}</div>
+      {view.spares.length > 0 && <SpareMoves view={view} />}
       <Menu key={progress.step?.name} title={text.hint}>
         <p>
           <Sentence text={hint} />
@@ -136,21 +138,40 @@ function Moves({
   );
 }
 
+/** The moves of the spare nodes in this tab. */
+function SpareMoves({ view: { driver, progress, spares, isPaused, formatNames, act } }: LabViewProps) {
+  const text = labsText.value;
+  const moves = spares.flatMap((spare) =>
+    listPlayerMoves(driver, spare).flatMap((move) => (move.isDone || isPaused ? [] : { spare, move })),
+  );
+  if (moves.length === 0) return <div />;
+  return (
+    <Menu title={text.spareMoves}>
+      {moves.map(({ spare, move }) => (
+        <Button
+          key={spare + move.name}
+          onClick={() => act(() => driver.play(spare, move, progress))}
+        >{`${formatNames([spare])}: ${move.label}`}</Button>
+      ))}
+    </Menu>
+  );
+}
+
 function Question({
   view,
   stepText,
   answer,
 }: LabViewProps & { readonly stepText: LabStepText; readonly answer: string | undefined }) {
-  const { active, progress, self, act } = view;
+  const { driver, progress, self, act } = view;
   if (stepText.question === undefined) return null;
-  const chosen = active.context.answers[self ?? ''];
+  const chosen = driver.context.answers[self ?? ''];
   const reply = answer && getOwn(stepText.choices, chosen ?? '')?.reply;
   return (
     <div class="lab-question">
       <StepQuestion
         text={stepText}
         chosen={chosen}
-        onChoose={self === null ? null : (choice) => act(() => active.answer(self, choice, progress))}
+        onChoose={self === null ? null : (choice) => act(() => driver.answer(self, choice, progress))}
       />
       <p class="lab-status" role="status">
         {reply && (

@@ -27,6 +27,7 @@ export function Prediction({ view }: LabViewProps) {
     member !== null &&
     awaited.length === 0 &&
     new Set(present.map((node) => predictions[node])).size > 1;
+  const lacksPeople = present.length > 0 && present.length < (round.minPeople ?? 1);
   const overdue = findOverdue(view);
   return (
     <main class="lab-text">
@@ -47,10 +48,14 @@ export function Prediction({ view }: LabViewProps) {
           ? text.predictAlone
           : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
         {isSplit && text.predictionsDiffer}{' '}
-        {present.length < driver.lab.minPlayers && text.tooFew(driver.lab.minPlayers)}
+        {lacksPeople
+          ? text.needsPartner
+          : round.setUp !== undefined &&
+            present.length < driver.lab.minPlayers &&
+            text.tooFew(driver.lab.minPlayers)}
       </p>
       <AbsentMembers view={view} nodes={absent} />
-      {view.hasControls && !mustPredict && (
+      {view.hasControls && !mustPredict && !lacksPeople && (
         <div class="lab-buttons">
           <Button kind={isEveryoneReady ? 'main' : 'quiet'} onClick={() => act(() => driver.start(progress))}>
             {isEveryoneReady ? text.start : text.startAnyway}
@@ -66,7 +71,7 @@ export function Prediction({ view }: LabViewProps) {
 /** Names the members whose tabs are closed, and offers the QR code with which they can come back. */
 function AbsentMembers({ view, nodes }: LabViewProps & { readonly nodes: readonly string[] }) {
   const text = labsText.value;
-  if (nodes.length === 0 || view.isSolo) return null;
+  if (nodes.length === 0 || view.isAlone) return null;
   return (
     <div class="lab-aside">
       <p>{text.absent(view.formatNames(nodes))}</p>

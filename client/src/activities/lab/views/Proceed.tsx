@@ -5,7 +5,6 @@ import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { waitText } from '../../stage/text.js';
-import type { LabDriver } from '../driver.js';
 import { findOutcome, findStep, type Intent, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
@@ -18,23 +17,22 @@ const skipAfterMs = 2_000;
 /** Shows the buttons that leave a result, or a step that waits for the players. */
 export function Proceed({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, active, progress, round, self } = view;
+  const { driver, progress, round, self } = view;
   if (!view.hasControls || !isAwaitingPlayers(driver.lab, progress)) return null;
   if (progress.phase === 'result') {
     if (findOutcome(driver.lab, progress)?.isSolved !== true)
-      return <ReadyButtons view={view} target={active} label={text.tryAgain} />;
+      return <ReadyButtons view={view} label={text.tryAgain} />;
     const label = progress.round < driver.lab.rounds.length ? text.next : text.finish;
-    return <ReadyButtons view={view} target={driver} label={label} canReplay={round.setUp !== undefined} />;
+    return <ReadyButtons view={view} label={label} canReplay={round.setUp !== undefined} />;
   }
-  const step = active.playableStep;
+  const step = driver.playableStep;
   const isAnswered =
-    self === null || step?.answer === undefined || active.context.answers[self] === step.answer;
+    self === null || step?.answer === undefined || driver.context.answers[self] === step.answer;
   if (step === undefined) return null;
   const stepText = getOwn(round.text().steps, progress.step?.name ?? '')?.(view.textFacts);
   return (
     <ReadyButtons
       view={view}
-      target={active}
       label={stepText?.continueLabel ?? text.continue}
       disabledReason={isAnswered ? null : text.answerFirst}
     />
@@ -42,30 +40,28 @@ export function Proceed({ view }: LabViewProps) {
 }
 
 type ReadyProps = LabViewProps & {
-  /** The driver that the buttons advance: the group's, or that of this page's simulation. */
-  readonly target: LabDriver;
   readonly label: string;
   readonly canReplay?: boolean;
   readonly disabledReason?: string | null;
 };
 
-function ReadyButtons({ view, target, label, canReplay = false, disabledReason }: ReadyProps) {
+function ReadyButtons({ view, label, canReplay = false, disabledReason }: ReadyProps) {
   const text = labsText.value;
-  const { progress } = target;
-  const { ready, replaying } = target.readiness;
+  const { driver } = view;
+  const { progress } = driver;
+  const { ready, replaying } = driver.readiness;
   // A teacher, and a learner who plays every member, wait for nobody.
-  const member = target.cluster.hasSharedClock ? null : view.member;
+  const member = driver.cluster.hasSharedClock ? null : view.member;
   const choose = (intent: Intent): void => {
-    if (member !== null) view.act(() => target.markReady(member, intent, progress));
-    else if (intent === 'replay') view.intervene('restart', (seen) => target.restart(seen));
-    else view.act(() => target.proceed(progress));
+    if (member !== null) view.act(() => driver.markReady(member, intent, progress));
+    else if (intent === 'replay') view.intervene('restart', (seen) => driver.restart(seen));
+    else view.act(() => driver.proceed(progress));
   };
   const isWaiting = member !== null && ready.includes(member);
   const isResult = progress.phase === 'result';
   // On a laptop, the cluster screen has its own replay button.
-  const hasReplay =
-    !useIsLarge() && isResult && view.round.Result === undefined && !view.progress.isSimulated;
-  const status = member === null ? '' : describeReadiness(view, target, member);
+  const hasReplay = !useIsLarge() && isResult && view.round.Result === undefined;
+  const status = member === null ? '' : describeReadiness(view, member);
   const renderPlayAgain = () => {
     if (replaying.length === 0)
       return (
@@ -91,11 +87,11 @@ function ReadyButtons({ view, target, label, canReplay = false, disabledReason }
           title={label}
           warning={text.warnings.decline}
           isShared
-          onConfirm={() => view.intervene('skip', (seen) => target.open(seen.round + 1, seen))}
+          onConfirm={() => view.intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
         />
       );
     return isWaiting ? (
-      <SkipWaitButton onSkip={() => view.act(() => target.proceed(progress))} />
+      <SkipWaitButton onSkip={() => view.act(() => driver.proceed(progress))} />
     ) : (
       <Button kind="main" disabledReason={disabledReason} onClick={() => choose('continue')}>
         {label}
@@ -115,18 +111,18 @@ function ReadyButtons({ view, target, label, canReplay = false, disabledReason }
 }
 
 /** Says who has asked to play again, whom a member is waiting for, or who has to come back. */
-function describeReadiness({ formatNames }: LabView, target: LabDriver, member: string): string {
+function describeReadiness({ driver, formatNames }: LabView, member: string): string {
   const text = labsText.value;
-  const { progress } = target;
-  const { ready, replaying, awaited } = target.readiness;
+  const { progress } = driver;
+  const { ready, replaying, awaited } = driver.readiness;
   if (replaying.length > 0 && !replaying.includes(member))
     return text.replayRequested(formatNames(replaying));
   if (ready.includes(member))
-    return findStep(target.lab, progress)?.isAnonymous === true || awaited.length === 0
+    return findStep(driver.lab, progress)?.isAnonymous === true || awaited.length === 0
       ? text.waitingForAll
       : waitText.value.waitingFor(formatNames(awaited));
   const closed = awaited.filter((node) =>
-    target.cluster.nodes.value.some(({ id, presence }) => id === node && presence === 'crashed'),
+    driver.cluster.nodes.value.some(({ id, presence }) => id === node && presence === 'crashed'),
   );
   return closed.length === 0 ? '' : text.mayReturn(formatNames(closed));
 }

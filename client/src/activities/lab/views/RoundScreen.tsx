@@ -22,7 +22,7 @@ type Props = LabViewProps & {
 
 /** Shows a step or a result on the cluster screen. */
 export function RoundScreen({ view, View, ...parts }: Props) {
-  const { active, progress, self, isSolo, act } = view;
+  const { driver, progress, self, isAlone, act } = view;
   const sentence = (
     <div class="lab-sentence" aria-live="polite">
       {parts.sentence}
@@ -38,11 +38,11 @@ export function RoundScreen({ view, View, ...parts }: Props) {
       ) : (
         <div class="lab-picture" inert={view.isPaused}>
           <View
-            {...active.context}
+            {...driver.context}
             self={self}
-            isSolo={isSolo}
-            onAnswer={(choice) => self !== null && act(() => active.answer(self, choice, progress))}
-            onComplete={(result) => act(() => active.complete(result, progress))}
+            isSolo={isAlone}
+            onAnswer={(choice) => self !== null && act(() => driver.answer(self, choice, progress))}
+            onComplete={(result) => act(() => driver.complete(result, progress))}
           />
         </div>
       )}

@@ -1,6 +1,7 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import type { GroupActivity, GroupWork } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { actionText } from '../../../workbench/actions/action.text.js';
 import { Slot } from '../../../workbench/feature.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { requireRoom } from '../../../workbench/stores/room.js';
@@ -37,15 +38,15 @@ export function ActivityPanel({ work }: Props) {
       {chosen.kind === 'protocol' && <Slot name="startOptions" />}
       {!work.includesHost && <SeatingOptions work={work} />}
       <ActionButton action={startActivity(work, chosen)} />
-      {hasSmallGroup && (
-        <p class="hint">
-          {text.smallGroups[chosen.kind === 'protocol' ? 'intolerant' : 'simulated'](minMembers)}
-        </p>
+      {hasSmallGroup && <p class="hint">{text.smallGroups(minMembers)}</p>}
+      {work.assignment === null ? (
+        <div class="buttons">
+          {!work.includesHost && <ActionButton action={dissolveGroups} />}
+          <SettingsButton />
+        </div>
+      ) : (
+        <p class="hint">{actionText.value.erases}</p>
       )}
-      <div class="buttons">
-        {!work.includesHost && <ActionButton action={dissolveGroups} />}
-        <SettingsButton />
-      </div>
     </section>
   );
 }

@@ -1,7 +1,7 @@
 import type { GroupWork } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getHostName, getOwnGroup, isStudyGroup } from '../../../workbench/stores/room.js';
+import { canManageRoom, getHostName, getOwnGroup } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { joiningText } from '../../home/text.js';
 import { InvitePanel } from '../../lobby/invite/InvitePanel.js';
@@ -57,7 +57,7 @@ function StudentLobby({ work }: Props) {
         </>
       ) : (
         <>
-          <h1>{isStudyGroup(room) ? text.studyGroup : text.ownGroup(own.number)}</h1>
+          <h1>{text.ownGroup(own.number)}</h1>
           {!canChoose && <p class="own-group-members">{formatMemberNames(room, own.members)}</p>}
           <p class="muted">{lobbyText.value.willStart(getHostName(room))}</p>
         </>

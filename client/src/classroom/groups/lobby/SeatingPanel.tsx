@@ -1,16 +1,12 @@
 import { isTabResponding } from '../../../api/availability.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
-import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
 import { Menu } from '../../../ui/Menu.js';
-import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
-import { getTabs, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
+import { getTabs, requireRoom } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
-import { openTabs } from '../../lobby/open-tabs.js';
 import { ParticipantDetails } from '../../lobby/participants/ParticipantDetails.js';
 import { UnreachableNotice } from '../../lobby/participants/ParticipantsPanel.js';
-import { defaultGroupSize } from '../actions.js';
 import { listStudents, listTables, listUnseated } from './tables.js';
 import { groupLobbyText } from './text.js';
 import '../../../ui/styles/select.css';
@@ -21,21 +17,19 @@ type Props = { readonly work: GroupWork };
 /** Lists the groups for the host. Selecting a student opens a menu that moves, renames or removes them. */
 export function SeatingPanel({ work }: Props) {
   const room = useRoom();
-  const isNarrow = useIsNarrow();
   const text = groupLobbyText.value;
   const students = listStudents(work, room);
   const unseated = listUnseated(work, room);
-  const missing = defaultGroupSize - students.length;
   return (
     <section class="panel seating" aria-label={text.groups}>
-      <h2>{isStudyGroup(room) ? text.studyGroup : text.counts(students.length, work.groups.length)}</h2>
+      <h2>{text.counts(students.length, work.groups.length)}</h2>
       <UnreachableNotice />
       <ul class="seating-groups">
         {work.groups.map(({ number, members }) => (
           <SeatingRow
             key={number}
             work={work}
-            title={isStudyGroup(room) ? text.members(members.length) : groupText.value.name(number)}
+            title={groupText.value.name(number)}
             tabs={getTabs(room).filter(({ id }) => members.includes(id))}
           />
         ))}
@@ -44,7 +38,6 @@ export function SeatingPanel({ work }: Props) {
       <footer class="buttons">
         <MembersButton />
         {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : text.moveHint}</p>}
-        {missing > 0 && !isNarrow && <ActionButton action={openTabs(missing)} />}
       </footer>
     </section>
   );

@@ -9,7 +9,9 @@ const minTables = 6;
 
 /** Returns the open tabs that take part in group work. */
 export function listStudents({ includesHost }: GroupWork, room: RoomSignals | null): readonly TabInfo[] {
-  return getEligibleVoterTabs(getTabs(room)).filter(({ host, coHost }) => includesHost || !(host || coHost));
+  return getEligibleVoterTabs(getTabs(room)).filter(
+    ({ host, coHost, holder }) => !holder && (includesHost || !(host || coHost)),
+  );
 }
 
 /** Returns the groups that a student can join. Before the start, they include empty ones. */

@@ -18,13 +18,8 @@ export const groupLobbyText = defineText('groupLobby', {
   choice: 'Students choose',
   start: (title: string) => `Start: ${title}`,
   needsStudents: 'Wait until a student has joined.',
-  smallGroups: {
-    simulated: (min: number) => `A group of fewer than ${min} uses a simulated cluster.`,
-    intolerant: (min: number) => `This protocol works best in groups of at least ${min}.`,
-  },
+  smallGroups: (min: number) => `With fewer than ${min} people, spare nodes fill the empty places.`,
   duration: 'A lab takes about 15 minutes.',
-  studyGroup: 'Your study group',
-  members: (count: number) => formatCount(count, 'member'),
   groups: 'Groups',
   counts: (students: number, groups: number) =>
     `${formatCount(students, 'student')}, ${formatCount(groups, 'group')}`,

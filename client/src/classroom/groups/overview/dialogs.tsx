@@ -1,5 +1,7 @@
 import type { GroupActivity } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { useRoom } from '../../../workbench/stores/index.js';
+import { canManageRoom, isStudyGroup } from '../../../workbench/stores/room.js';
 import { endActivity, moveGroups } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { saveResults } from '../results/results-csv.js';
@@ -22,13 +24,14 @@ export function MoveGroupsDialog({ activity }: Props) {
 }
 
 export function EndActivityDialog({ activity }: Props) {
+  const room = useRoom();
   const text = groupsText.value;
   return (
     <div class="groups-dialog">
       <h2>{text.end}</h2>
-      <p>{text.endWarning}</p>
+      <p>{isStudyGroup(room) ? text.endOwnWarning : text.endWarning}</p>
       <div class="buttons">
-        <ActionButton action={saveResults(activity)} />
+        {canManageRoom(room) && <ActionButton action={saveResults(activity)} />}
         <ActionButton action={{ ...endActivity, kind: () => 'main' }} />
       </div>
     </div>

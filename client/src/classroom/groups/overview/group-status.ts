@@ -87,7 +87,9 @@ export function describeGroup(
     );
   }
   if (report === null || !isReporting) return working(text.connecting);
-  const context = { ...viewer, activity, report, ageMs };
+  // The teacher's tab has no records of a group's spare nodes.
+  const nameOf = (id: string): string => (members.includes(id) ? viewer.nameOf(id) : text.spare);
+  const context = { ...viewer, nameOf, activity, report, ageMs };
   const status = describeReport(context, paused);
   return { ...status, detail: [describeAbsences(context), status.detail].filter(Boolean).join(' · ') };
 }
@@ -162,7 +164,7 @@ function findStall(context: Context): GroupStatus | null {
 function findShortage(context: Context): GroupStatus | null {
   const { activity, report, ageMs, isInRoom } = context;
   const { lab, run, members } = report;
-  if (activity.kind !== 'lab' || lab?.isSimulated || mayCloseTabs(activity, report)) return null;
+  if (activity.kind !== 'lab' || mayCloseTabs(activity, report)) return null;
   // While a cluster has a quorum to lose, `findStall` reports the loss.
   if (report.durationsMs.noQuorum !== null) return null;
   const needsNewCluster = run === null || isRoundLost(context);
@@ -188,14 +190,14 @@ function describeTask(context: Context): string {
   const lab = findAssignedLab(activity);
   if (lab === undefined) return activity.kind === 'lesson' ? tasks.result : '';
   const progress = report.lab ?? initialProgress;
-  const { phase, step, facts, players } = progress;
+  const { phase, step, facts, players, spares } = progress;
   if (phase !== 'play') return phase === 'finished' ? '' : tasks[phase];
   const { goal, steps } = getRound(lab, progress).text();
   const render = getOwn(steps, step?.name ?? '');
   // An instruction may name the member whose turn it is.
   if (isProjector || render === undefined) return goal;
   try {
-    const named = markUpFacts(facts, (id) => (players.includes(id) ? nameOf(id) : undefined));
+    const named = markUpFacts(facts, (id) => ([...players, ...spares].includes(id) ? nameOf(id) : undefined));
     // If finding the right member is the puzzle, only the hint names them.
     const { body, hint } = render(named as never);
     return parseTerms(hint === undefined ? body : `${body} ${hint}`)
@@ -273,7 +275,7 @@ function describeProgress(context: Context): GroupStatus {
   if (lab !== undefined && report.lab?.phase === 'result')
     return working(headline, findOutcome(lab, report.lab)?.summary);
   if (report.lab?.pause) return working(headline, text.paused);
-  return working(headline, report.lab?.isSimulated ? text.simulated : '');
+  return working(headline);
 }
 
 function describeRun(

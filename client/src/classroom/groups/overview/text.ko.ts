@@ -14,7 +14,7 @@ export const groupStatus: typeof groupStatusText.value = {
   running: '실행 중',
   paused: '일시정지됨',
   finished: '완료',
-  simulated: '시뮬레이션 클러스터로 진행 중',
+  spare: '예비 노드',
   answered: (count, all) => `${all}명 중 ${count}명 응답`,
   decided: {
     log: { none: '최근 명령 없음', some: (values) => `최근 커밋: ${values}` },

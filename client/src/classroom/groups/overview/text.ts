@@ -18,7 +18,7 @@ export const groupStatusText = defineText('groupStatus', {
   running: 'Running',
   paused: 'Paused',
   finished: 'Finished',
-  simulated: 'On a simulated cluster',
+  spare: 'Spare node',
   answered: (count: number, all: number) => `${count} of ${all} answered`,
   decided: {
     log: { none: 'No recent commands', some: (values: string) => `Last committed: ${values}` },

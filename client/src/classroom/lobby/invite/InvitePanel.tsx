@@ -8,8 +8,9 @@ import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../../workbench/actions/action.js';
 import { requireConnection } from '../../../workbench/stores/connection.js';
-import { useCommands, useConnection, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo } from '../../../workbench/stores/room.js';
+import { useCommands, useConnection, useRoom, useStores } from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
+import { RenameForm } from '../participants/ParticipantDetails.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';
@@ -28,17 +29,9 @@ export const toggleSignaling: Action = {
 /** Shows the room's QR code, address and room code, large enough to read from ten metres. */
 export function InvitePanel() {
   const room = useRoom();
-  const commands = useCommands();
   const text = lobbyText.value;
   const invite = useInvite();
-  const [feedback, setFeedback] = useTransientText();
-  const [hasCopyFailed, setCopyFailed] = useState(false);
-  const copy = (): void =>
-    commands.act(async () => {
-      const isCopied = await copyText(invite.link);
-      setCopyFailed(!isCopied);
-      setFeedback(isCopied ? commonText.peek().copied : null);
-    });
+
   const [host, scheme] = invite.address.split('//').reverse();
   return (
     <section class="invite" aria-label={text.scan}>
@@ -53,6 +46,27 @@ export function InvitePanel() {
       <p class="muted">{text.andType}</p>
       <p class="code">{formatRoomCode(invite.code)}</p>
       <QrCode text={invite.link} label={invite.link} />
+      <CopyLink link={invite.link} />
+      {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint">{text.certificateWarning}</p>}
+      {invite.isLocal && <p class="hint">{text.noLan}</p>}
+      <ServerStatusLine />
+    </section>
+  );
+}
+
+function CopyLink({ link }: { readonly link: string }) {
+  const commands = useCommands();
+  const text = lobbyText.value;
+  const [feedback, setFeedback] = useTransientText();
+  const [hasCopyFailed, setCopyFailed] = useState(false);
+  const copy = (): void =>
+    commands.act(async () => {
+      const isCopied = await copyText(link);
+      setCopyFailed(!isCopied);
+      setFeedback(isCopied ? commonText.peek().copied : null);
+    });
+  return (
+    <>
       <div class="buttons">
         <Button onClick={copy}>{text.copy}</Button>
         <AddressChoice />
@@ -60,11 +74,8 @@ export function InvitePanel() {
           {feedback}
         </p>
       </div>
-      {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
-      {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint">{text.certificateWarning}</p>}
-      {invite.isLocal && <p class="hint">{text.noLan}</p>}
-      <ServerStatusLine />
-    </section>
+      {hasCopyFailed && <CopyField label={text.copy} text={link} hasFailed />}
+    </>
   );
 }
 
@@ -99,6 +110,7 @@ function AddressChoice() {
 
 /** The dialog that shows the room code and the QR code to late joiners. */
 export function RoomCodeDialog() {
+  const { room, navigation } = useStores();
   const text = lobbyText.value;
   const invite = useInvite();
   return (
@@ -109,8 +121,26 @@ export function RoomCodeDialog() {
         <p class="address">{invite.address}</p>
         <p class="muted">{text.andType}</p>
         <p class="code">{formatRoomCode(invite.code)}</p>
+        {!navigation.isProjector && isStudyGroup(room) && <FriendOptions link={invite.link} />}
         <HostKey />
       </div>
+    </div>
+  );
+}
+
+/** A room without a teacher has no lobby, so its invitation also has the link and the user's name. */
+function FriendOptions({ link }: { readonly link: string }) {
+  const room = useRoom();
+  const self = getTabs(room).find((tab) => tab.self);
+  return (
+    <div class="friend-options">
+      <CopyLink link={link} />
+      {self && canManageRoom(room) && (
+        <div>
+          <p class="muted">{lobbyText.value.ownName}</p>
+          <RenameForm key={self.name} tab={self} />
+        </div>
+      )}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
+import { canManageRoom, getRoomInfo, getTabs, isHost, isStudyGroup } from '../../../workbench/stores/room.js';
 import { roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';
@@ -36,7 +36,11 @@ function listRows(room: Stores['room']): Row[] {
       // Tabs do not store the records of watch-only pages, and a late co-host lacks those of working groups.
       const isUnseen =
         tab === undefined && !seated.includes(member.id) && (member.connected || !member.watching);
-      const role = tab?.host ? commonText.value.host : tab?.coHost ? roomControlText.value.coHost : null;
+      const role = tab?.host
+        ? commonText.value.host
+        : tab?.coHost && !(isStudyGroup(room) && isHost(room))
+          ? roomControlText.value.coHost
+          : null;
       return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
     });
 }

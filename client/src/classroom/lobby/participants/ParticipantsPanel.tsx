@@ -8,15 +8,16 @@ import { getProtocolName } from '../../../protocols/registry.js';
 import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { pictureText } from '../../../workbench/picture/text.js';
 import { getLobbyProtocol } from '../../../workbench/setup/protocol-choice.js';
 import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { tabName } from '../../../workbench/stores/roster.js';
 import { linkText } from '../../../workbench/text.js';
+import { addSpares } from '../add-spares.js';
 import { getLobbyText } from '../lobby-text.js';
 import { MembersButton } from '../members/MembersDialog.js';
-import { openTabs } from '../open-tabs.js';
 import { lobbyText, roomControlText } from '../text.js';
 import { describeUnreachable } from './describe-unreachable.js';
 import { NodeTile } from './NodeTile.js';
@@ -82,14 +83,15 @@ function ParticipantTile({ tab, voters }: TileProps) {
   );
 }
 
-/** Returns the word that marks the host, a co-host or the user's own tab, or null for any other tab. */
-function describeTitle({ host, coHost, self }: TabInfo): string | null {
+/** Returns the word that marks the host, a co-host, a spare or the user's own tab, or null for any other tab. */
+function describeTitle({ host, coHost, self, holder }: TabInfo): string | null {
+  if (holder) return pictureText.value.spare;
   if (host) return commonText.value.host;
   if (coHost) return roomControlText.value.coHost;
   return self ? commonText.value.you : null;
 }
 
-/** Offers to open more tabs if there are too few for the protocol. Otherwise it says how to manage a tab. */
+/** Offers spare nodes if there are too few tabs for the protocol. Otherwise it says how to manage a tab. */
 function NextStepHint() {
   const stores = useStores();
   const text = lobbyText.value;
@@ -100,7 +102,7 @@ function NextStepHint() {
   return (
     <>
       <p>{text.tooFewTabs(getProtocolName(protocol), needed)}</p>
-      <ActionButton action={openTabs(missing)} />
+      <ActionButton action={addSpares(missing)} />
     </>
   );
 }

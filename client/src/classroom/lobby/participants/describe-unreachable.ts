@@ -8,7 +8,7 @@ import { lobbyText } from '../text.js';
  */
 export function describeUnreachable({ unreachable, tabs }: RoomInfo): string {
   const reachesOthers = tabs.some(
-    ({ link, extra, watching }) => isWorkingLinkState(link) && !extra && !watching,
+    ({ link, holder, watching }) => isWorkingLinkState(link) && !holder && !watching,
   );
   return lobbyText.value[reachesOthers ? 'someUnreached' : 'unreached'](unreachable);
 }

@@ -13,9 +13,9 @@ import { chosenSpeed } from '../../../workbench/setup/speed-choice.js';
 import { chooseVoters, getVoterChoice } from '../../../workbench/setup/voter-choice.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../workbench/stores/room.js';
+import { addSpares } from '../add-spares.js';
 import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
 import { getLobbyText } from '../lobby-text.js';
-import { openTabs } from '../open-tabs.js';
 import { lobbyText, roomControlText } from '../text.js';
 import { UnsavedData } from '../UnsavedData.js';
 import { LeaveButton } from '../WaitingPanel.js';
@@ -26,8 +26,8 @@ import './settings.css';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;
-/** The number of extra tabs to open when a teacher rehearses a class without students' phones. */
-const rehearsalTabCount = 5;
+/** The number of spare nodes to add when a teacher rehearses a class without students' phones. */
+const rehearsalSpareCount = 5;
 
 /** The dialog with the settings of the next run and of the room. It shows only what the user may change. */
 export function SettingsDialog() {
@@ -132,7 +132,7 @@ function RoomSection() {
       <p>{own[role ?? 'nothing']}</p>
       <div class="buttons">
         <ActionButton action={enlargeCode} />
-        <ActionButton action={openTabs(rehearsalTabCount)} />
+        <ActionButton action={addSpares(rehearsalSpareCount)} />
         <ActionButton action={openNetworkDialog} />
       </div>
       <div class="buttons">

@@ -9,7 +9,8 @@ export function findRejoinedVoters(
   voters: readonly string[],
 ): ReadonlyMap<string, NodeInfo> {
   const free = tabs.filter(
-    ({ id, presence, watching }) => presence === 'here' && !watching && !voters.includes(id),
+    ({ id, presence, watching, holder }) =>
+      presence === 'here' && !holder && !watching && !voters.includes(id),
   );
   const rejoined = new Map<string, NodeInfo>();
   for (const gone of tabs) {

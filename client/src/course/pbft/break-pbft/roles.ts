@@ -31,17 +31,23 @@ export function findPlayedRoles(facts: Facts, count: PlayerCount): Nodes<4> | un
 /**
  * Chooses the replicas and the Byzantine players. The primary is a member who did not attack last time. A single
  * player is the primary half of the time, because the primary can do the most. A Byzantine backup is sampled
- * from all three, so that earlier attempts rule out nobody.
+ * from all members, so that earlier attempts rule out nobody. A spare node is always correct.
  */
-export function dealRoles(members: readonly NodeId[], count: PlayerCount, kept: Facts) {
+export function dealRoles(
+  members: readonly NodeId[],
+  count: PlayerCount,
+  kept: Facts,
+  spares: readonly NodeId[] = [],
+) {
   const previous =
     findPlayedRoles(kept, count)?.slice(0, count) ?? findPlayedRoles(kept, 1)?.slice(0, 1) ?? [];
   const replicas = takeNodes(4, [
     ...without(members, ...previous),
     ...members.filter((node) => previous.includes(node)),
+    ...spares,
   ]);
-  const [primary, ...backups] = replicas;
-  const backup = backups[sampleIndex(backups.length)] ?? '';
+  const [primary = '', ...backups] = without(replicas, ...spares);
+  const backup = backups[sampleIndex(backups.length)] ?? primary;
   return { replicas, players: count === 2 ? [primary, backup] : [sampleIndex(2) === 0 ? primary : backup] };
 }
 

@@ -2,6 +2,7 @@ import { manualPhases, type NodeId } from '@quorate/shared/core';
 import { isSecrecyHold } from '@quorate/shared/runtime';
 import { labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
 import type { LabStep, Round } from '../../../activities/lab/lab.js';
+import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { requireControl } from '../../../cluster/cluster.js';
 import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
@@ -18,10 +19,14 @@ const revealTimeoutMs = 15_000;
 /** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
 export function createSecretRound(
   playerCount: PlayerCount,
-): Pick<Round<SecretFacts>, 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
+): Pick<Round<SecretFacts>, 'minPeople' | 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
   return {
-    async setUp(stage, members, kept) {
-      const { replicas, players } = dealRoles(members, playerCount, kept);
+    minPeople: playerCount,
+    async setUp(stage, nodes, kept) {
+      const spares = nodes.filter((node) =>
+        stage.cluster.nodes.value.some(({ id, holder }) => id === node && holder),
+      );
+      const { replicas, players } = dealRoles(without(nodes, ...spares), playerCount, kept, spares);
       const { digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
       return { replicas, primary: replicas[0], playerCount, digests };
     },

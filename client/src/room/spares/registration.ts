@@ -1,0 +1,96 @@
+import type { NodeId } from '@quorate/shared/core';
+import { deriveNodeId, findAdmissionRefusal, isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
+import { QuorateError } from '../../api/error.js';
+import { findGroupOf } from '../../api/seating.js';
+import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';
+import type { SpareCommand } from '../control-plane/remote-command.js';
+import { createPermissionDeniedError } from '../document/permissions.js';
+import type { Signer } from '../document/signed.js';
+import { filledClusterSize, findSpare, spareNames } from '../document/spares.js';
+import type { Room } from '../room.js';
+import type { DoneCallback } from '../tools/done.js';
+
+/** Spares never take more than a quarter of a room's places. */
+const maxSparesInRoom = signalingLimits.maxMembers / 4;
+/** Maximum number of keys per holder, including those that were replaced after losing their disks. */
+const maxKeysPerHolder = 12;
+
+/** Returns the bytes that a spare signs. Without its signature, a student could declare a classmate to be a spare. */
+export function encodeSpareConsent(host: NodeId, holder: NodeId): Uint8Array {
+  return new TextEncoder().encode(`quorate spare 1\n${host} ${holder}`);
+}
+
+/** Returns how many spare nodes a tab may run now. */
+export function countSpareSlots({ document, admission }: Room, holder: NodeId): number {
+  const work = document?.groupWork;
+  if (!work) return isHostOrCoHost(admission.policy, holder) ? spareNames.length : 0;
+  return work.assignment !== null && findGroupOf(work.groups, holder) ? filledClusterSize - 1 : 0;
+}
+
+/** Asks a teacher's tab to record a key as this tab's spare, unless the key can already join as one. */
+export function registerSpare(room: Room, slot: number, spare: Signer, done: DoneCallback): void {
+  const { policy } = room.admission;
+  if (findSpare(room.document, spare.node) && findAdmissionRefusal(policy, spare.node) === null)
+    return done(null);
+  const teacher = room.isSigner
+    ? room.self
+    : [policy.host, ...policy.charter.coHosts].find((node) => room.reachability.isPresent(node));
+  if (teacher === undefined)
+    return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present.'));
+  spare.sign(encodeSpareConsent(policy.host, room.self), (signature) => {
+    if (signature === null) return done(new QuorateError('internal', 'The spare node could not sign.'));
+    room.spareCommands.sendSpareCommand(
+      teacher,
+      { type: 'addSpare', slot, key: spare.publicKey, signature: signature.slice() },
+      done,
+    );
+  });
+}
+
+type Registration = Extract<SpareCommand, { type: 'addSpare' }>;
+
+/** Records members' spare nodes in the room document, if this tab is the host or a co-host. */
+export class SpareRegistrar {
+  readonly #room: Room;
+  /** Registrations are handled one at a time, so that concurrent ones cannot exceed a limit. */
+  readonly #queue = new FairTaskQueue(spareNames.length);
+
+  constructor(room: Room) {
+    this.#room = room;
+  }
+
+  receive(holder: NodeId, registration: Registration, done: DoneCallback): void {
+    const record = (next: () => void): void =>
+      this.#record(holder, registration, (error) => {
+        done(error);
+        next();
+      });
+    if (!this.#queue.add(record, holder))
+      done(new QuorateError('busy', 'Too many spare nodes are starting.'));
+  }
+
+  #record(holder: NodeId, { slot, key, signature }: Registration, done: DoneCallback): void {
+    const room = this.#room;
+    const { policy } = room.admission;
+    const spare = { node: deriveNodeId(key), holder, slot };
+    if (!room.isSigner || slot >= countSpareSlots(room, holder) || policy.removed.includes(spare.node))
+      return done(createPermissionDeniedError());
+    const known = findSpare(room.document, spare.node);
+    if (known === undefined && !this.#hasPlaceFor(holder))
+      return done(new QuorateError('room-full', 'The room has too many spare nodes.'));
+    if (known && (known.holder !== holder || known.slot !== slot)) return done(createPermissionDeniedError());
+    if (known && findAdmissionRefusal(policy, spare.node) === null) return done(null);
+    room.page.verify(key, encodeSpareConsent(policy.host, holder), signature, (isValid) => {
+      if (isValid) room.change({ kind: 'addSpare', spare, holders: room.holders.listIds() }, done);
+      else done(new QuorateError('not-allowed', 'The key has not agreed to be a spare node.'));
+    });
+  }
+
+  #hasPlaceFor(holder: NodeId): boolean {
+    const { spares = [], removed } = this.#room.document ?? {};
+    return (
+      spares.filter((spare) => spare.holder === holder).length < maxKeysPerHolder &&
+      spares.filter(({ node }) => !removed?.includes(node)).length < maxSparesInRoom
+    );
+  }
+}

@@ -1,0 +1,46 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import { listSpares } from '../document/spares.js';
+import type { Room } from '../room.js';
+import type { DoneCallback } from '../tools/done.js';
+
+/** Real ms between two checks, between two requests, and until the wait fails. */
+const waitMs = { check: 50, repeat: 1_000, limit: 15_000 } as const;
+
+/** Returns whether a node's page responds, even if the node has been crashed. */
+export function isResponding(room: Room, node: NodeId): boolean {
+  return ['up', 'crashed'].includes(room.getAvailability(node));
+}
+
+/** Returns those of a holder's first `count` spares that respond. */
+export function listLinkedSpares(room: Room, holder: NodeId, count: number): NodeId[] {
+  return listSpares(room.document, [holder]).flatMap(({ node, slot }) =>
+    slot < count && isResponding(room, node) && (node === room.self || room.reachability.reachable.has(node))
+      ? node
+      : [],
+  );
+}
+
+/** Asks a member to run `count` spare nodes, and calls `done` once all of them respond. */
+export function requestSpares(room: Room, holder: NodeId, count: number, done: DoneCallback): void {
+  const { scheduler } = room.page;
+  const untilMs = scheduler.now() + waitMs.limit;
+  let repeatAtMs = 0;
+  let reply: QuorateError | null | undefined;
+  const check = (): void => {
+    if (!isResponding(room, holder))
+      return done(new QuorateError('unreachable', 'The tab that holds the spare nodes does not respond.'));
+    if (scheduler.now() >= repeatAtMs) {
+      repeatAtMs = scheduler.now() + waitMs.repeat;
+      room.spareCommands.sendSpareCommand(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {
+        reply = error;
+      });
+    }
+    if (reply === null && listLinkedSpares(room, holder, count).length === count) done(null);
+    else if (reply && reply.code !== 'busy') done(reply);
+    else if (scheduler.now() >= untilMs)
+      done(new QuorateError('no-spares', 'The spare nodes did not start.'));
+    else scheduler.after(waitMs.check, check);
+  };
+  check();
+}

@@ -1,0 +1,116 @@
+import { type NodeId, Throttle } from '@quorate/shared/core';
+import { isHostOrCoHost } from '@quorate/shared/wire';
+import { QuorateError } from '../../api/error.js';
+import { createPermissionDeniedError } from '../document/permissions.js';
+import { listGroupNodes, listSpares, spareNames } from '../document/spares.js';
+import type { Room } from '../room.js';
+import { countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
+import { isResponding } from './request-spares.js';
+
+const checkEveryMs = 250;
+const retryMs = 2_000;
+
+/** Runs the spare nodes that this tab holds: those of the latest run, and those that were requested for the next. */
+export class SpareKeeper {
+  readonly #room: Room;
+  /** The function that stops each slot's spare. */
+  readonly #running = new Map<number, () => void>();
+  /** The slots whose spares were moved to other tabs. If such a tab closes, its node stays down until the next request. */
+  readonly #moved = new Set<number>();
+  #request = { lastSlot: -1, occasion: '' };
+  #retryAtMs = 0;
+  #isStopped = false;
+
+  constructor(room: Room) {
+    this.#room = room;
+  }
+
+  start(): void {
+    const room = this.#room;
+    const registrar = new SpareRegistrar(room);
+    room.spareCommands.executeSpareCommand = (from, command, done) =>
+      command.type === 'addSpare'
+        ? registrar.receive(from, command, done)
+        : done(this.#accept(from, command.lastSlot));
+    const updating = new Throttle(
+      () => this.#update(),
+      () => checkEveryMs,
+      room.page.scheduler,
+    );
+    const follow = (): void => {
+      if (this.#running.size > 0 || listSpares(room.document, [room.self]).length > 0) updating.request();
+    };
+    room.onChange(follow);
+    room.onStop(() => {
+      this.#isStopped = true;
+      this.#update();
+    });
+    follow();
+  }
+
+  #accept(from: NodeId, lastSlot: number): QuorateError | null {
+    const room = this.#room;
+    if (room.launchSpare === null)
+      return new QuorateError('unsupported', 'This page cannot hold spare nodes.');
+    const mayAsk =
+      isHostOrCoHost(room.admission.policy, from) || listGroupNodes(room.document)?.includes(from);
+    if (!mayAsk || lastSlot >= countSpareSlots(room, room.self)) return createPermissionDeniedError();
+    this.#request = { lastSlot, occasion: this.#occasion };
+    for (const slot of this.#moved) if (slot <= lastSlot && !this.#responds(slot)) this.#moved.delete(slot);
+    this.#update();
+    return null;
+  }
+
+  /** Changes with every run and activity, which ends a request. */
+  get #occasion(): string {
+    const { groupWork, runs } = this.#room.document ?? {};
+    return `${groupWork?.assignment?.serial} ${runs?.at(-1)?.id}`;
+  }
+
+  #findNode(slot: number): NodeId {
+    const { document, self } = this.#room;
+    return listSpares(document, [self]).find((spare) => spare.slot === slot)?.node ?? '';
+  }
+
+  #responds(slot: number): boolean {
+    return isResponding(this.#room, this.#findNode(slot));
+  }
+
+  #isNeeded(slot: number): boolean {
+    const { document, self } = this.#room;
+    if (this.#isStopped || document === null || slot >= countSpareSlots(this.#room, self)) return false;
+    // A lesson's runs can differ in size.
+    if (document.lesson !== null && this.#running.has(slot)) return true;
+    const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
+    return isRequested || document.runs.at(-1)?.servers.includes(this.#findNode(slot)) === true;
+  }
+
+  #update(): void {
+    for (const slot of spareNames.keys()) {
+      const stop = this.#running.get(slot);
+      if (!this.#isNeeded(slot)) {
+        this.#running.delete(slot);
+        stop?.();
+      } else if (stop === undefined && !this.#moved.has(slot) && !this.#responds(slot)) this.#launch(slot);
+    }
+  }
+
+  #launch(slot: number): void {
+    const room = this.#room;
+    const { scheduler } = room.page;
+    if (room.launchSpare === null || scheduler.now() < this.#retryAtMs) return;
+    const stop = room.launchSpare({
+      slot,
+      register: (signer, done) => registerSpare(room, slot, signer, done),
+      onEnd: (error) => {
+        if (this.#running.get(slot) !== stop) return;
+        this.#running.delete(slot);
+        if (error.code === 'superseded') return void this.#moved.add(slot);
+        console.warn(`A spare node has stopped, and will be started again: ${error.message}`);
+        this.#retryAtMs = scheduler.now() + retryMs;
+        scheduler.after(retryMs + 1, () => this.#update());
+      },
+    });
+    this.#running.set(slot, stop);
+  }
+}

@@ -1,0 +1,167 @@
+import { deriveNodeId } from '@quorate/shared/wire';
+import { describe, expect, it } from 'vitest';
+import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
+import { createFakeKeyPair } from '../../../testing/node/virtual-ports.js';
+import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { maxGroupMembers } from '../../api/seating.js';
+import { promisify } from '../api/async-commands.js';
+import type { Signer } from '../document/signed.js';
+import { listSpares } from '../document/spares.js';
+import { registerSpare } from './registration.js';
+
+const listVoters = (tab: VirtualTab) => tab.room.run?.voters ?? [];
+const listOpenSpares = ({ spares }: VirtualTab) => [...spares.values()].filter(({ isOpen }) => isOpen);
+const getSpare = ({ spares }: VirtualTab) => spares.get(0) ?? expect.fail('there is no spare');
+
+async function commit(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
+  const submitting = tab.quorate.client.submit({ op: 'put', path: '/lunch', value: 'pizza' });
+  expect(await sim.waitFor(submitting)).toMatchObject({ ok: true });
+}
+
+/** Starts a cluster without a teacher, which `people` join one after another. One more tab stays closed. */
+async function startCluster(people: number): Promise<SimulatedRoom> {
+  const sim = new SimulatedRoom(people + 1, 1, { hasSpares: true });
+  sim.host.open();
+  sim.advance(100);
+  await sim.waitFor(sim.host.quorate.groups.split(maxGroupMembers, { includesHost: true }));
+  await sim.waitFor(sim.host.quorate.groups.start(raftActivity));
+  for (const tab of sim.tabs.slice(0, people)) {
+    tab.open();
+    sim.advanceUntil(() => listVoters(tab).includes(tab.id));
+  }
+  sim.advance(1_000);
+  return sim;
+}
+
+describe('a cluster without a teacher', () => {
+  it.each([
+    [1, 3],
+    [2, 2],
+    [3, 0],
+    [4, 0],
+  ])('runs Raft on %i people and %i spares', async (people, spares) => {
+    const sim = await startCluster(people);
+    expect(listVoters(sim.host)).toHaveLength(people + spares);
+    expect(sim.tabs.flatMap(listOpenSpares)).toHaveLength(spares);
+    await commit(sim, sim.host);
+  });
+
+  it('keeps a used run when someone joins, until a member starts another', async () => {
+    const sim = await startCluster(1);
+    const friend = sim.tab(1);
+    await commit(sim, sim.host);
+    friend.open();
+    sim.advance(5_000);
+    expect(listVoters(sim.host)).not.toContain(friend.id);
+    await sim.waitFor(friend.quorate.groups.restart());
+    expect(listVoters(friend)).toEqual(
+      [sim.host, friend, ...sim.host.spares.values()].slice(0, 4).map(({ id }) => id),
+    );
+  });
+
+  it('restarts the spares with their disks when their holder reloads', async () => {
+    const sim = await startCluster(1);
+    await commit(sim, sim.host);
+    sim.host.close();
+    sim.host.open();
+    sim.advance(3_000);
+    expect(await sim.waitFor(sim.host.quorate.submit({ op: 'get', path: '/lunch' }))).toMatchObject({
+      value: 'pizza',
+    });
+  });
+
+  it('changes the protocol, admits a friend and starts a lab after its founder has left', async () => {
+    const sim = await startCluster(4);
+    const [jun, fifth] = [sim.tab(1), sim.tab(4)];
+    sim.host.close();
+    sim.advance(1_000);
+    await sim.waitFor(jun.quorate.groups.restart({ protocol: 'pbft' }));
+    await commit(sim, jun);
+    expect(listOpenSpares(jun)).toHaveLength(1);
+    fifth.open();
+    sim.advanceUntil(() => jun.room.reachability.peers.has(fifth.id) && fifth.room.document !== null);
+    await sim.waitFor(fifth.quorate.groups.claimSeat(null));
+    sim.advanceUntil(() => fifth.room.groupSync.coordinator !== null);
+    await sim.waitFor(fifth.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
+    expect(jun.quorate.room().groupWork?.assignment?.activity.kind).toBe('lab');
+  });
+
+  it('lets the founder remove a member', async () => {
+    const sim = await startCluster(2);
+    await sim.waitFor(sim.host.quorate.members.remove(sim.tab(1).id));
+    sim.advanceUntil(() => sim.tab(1).endReason === 'removed');
+    expect(sim.host.room.admission.policy.charter.coHosts).toEqual([]);
+  });
+});
+
+describe('a student’s spare nodes', () => {
+  function createKey(name: string): Signer {
+    const { publicKey } = createFakeKeyPair(name);
+    return {
+      node: deriveNodeId(publicKey),
+      publicKey,
+      sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
+    };
+  }
+
+  /** Starts a group of two in a locked class. */
+  async function startPair() {
+    const sim = createSimulatedRoom(3, 2, { hasSpares: true });
+    await sim.waitFor(sim.host.quorate.members.lock());
+    await startGroups(sim, 2);
+    const eve = sim.tab(1);
+    const register = (slot: number, key: Signer) =>
+      sim.waitFor(promisify((done) => registerSpare(eve.room, slot, key, done)));
+    return { sim, eve, register };
+  }
+
+  it('run in a locked room, and are removed with their holder', async () => {
+    const { sim, eve } = await startPair();
+    await commit(sim, eve);
+    const tickets = listOpenSpares(eve).map(({ room }) => room.admission.ticket);
+    await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+    expect(tickets.map((ticket) => sim.host.room.admission.isRevoked(ticket))).toEqual([true, true]);
+  });
+
+  it('get no seat, role or prediction', async () => {
+    const { sim, eve } = await startPair();
+    const { id: node, quorate } = getSpare(eve);
+    for (const change of [
+      { kind: 'seat' as const, seats: [{ node, group: 2 }] },
+      { kind: 'appoint' as const, node },
+    ])
+      await expect(
+        sim.waitFor(promisify((done) => sim.host.room.change(change, done))),
+      ).rejects.toMatchObject({ code: 'not-allowed' });
+    await expect(sim.waitFor(quorate.groups.answer('predict/1', 'a'))).rejects.toMatchObject({
+      code: 'no-group',
+    });
+    await expect(sim.waitFor(quorate.provideSpares(1))).rejects.toMatchObject({ code: 'not-host' });
+  });
+
+  it('cannot be someone else’s key', async () => {
+    const { eve, register } = await startPair();
+    await expect(register(2, { ...createKey('classmate'), sign: eve.signer.sign })).rejects.toMatchObject({
+      code: 'not-allowed',
+    });
+  });
+
+  it('occupy at most three places, however many keys their holder registers', async () => {
+    const { sim, eve, register } = await startPair();
+    await expect(register(3, createKey('fourth'))).rejects.toMatchObject({ code: 'not-host' });
+    for (let i = 0; i < 10; i++) await register(2, createKey(`key ${i}`));
+    await expect(register(2, createKey('one more'))).rejects.toMatchObject({ code: 'room-full' });
+    expect(listSpares(sim.host.room.document, [eve.id])).toHaveLength(3);
+    expect(sim.host.room.holders.list()).toHaveLength(6);
+  });
+
+  it('stop with the group work, and cannot be added outside it', async () => {
+    const { sim, eve, register } = await startPair();
+    await sim.waitFor(sim.host.quorate.groups.merge());
+    sim.advanceUntil(() => listOpenSpares(eve).length === 0);
+    await expect(register(2, createKey('late'))).rejects.toMatchObject({ code: 'not-host' });
+    expect(sim.host.quorate.room().tabs).toHaveLength(3);
+  });
+});
