@@ -84,9 +84,9 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
 
   await test.step('the groups drift apart, and one restarts a round', async () => {
     const restartAndSolve = restarting.playRound(async (group) => {
-      await group.untilStep('submit');
+      await group.untilGoal('submit');
       await group.chooseFromMenu('Restart round');
-      await expect.poll(async () => (await group.untilStep('submit')).attempt).toBe(2);
+      await expect.poll(async () => (await group.untilGoal('submit')).attempt).toBe(2);
       await getSolution('break-pbft', 1)(group);
     });
     await Promise.all([playRounds(fast, 1, 2), restartAndSolve]);
@@ -100,7 +100,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
 
   const finishAfterStarterLeaves = async (): Promise<void> => {
     await slow.playRound(async (group) => {
-      await group.untilStep('submit');
+      await group.untilGoal('submit');
       // `startRound` pressed Start on the first open page.
       await Promise.all([group.pageOf().close(), teacher.reload()]);
       await group

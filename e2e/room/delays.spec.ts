@@ -45,7 +45,7 @@ test('a lab names the member that it waits for, and restarts the round without t
 }) => {
   const { teacher, group } = await openLab(context, server.url, 'crash-raft', 3);
   await group.startRound();
-  const { players } = await group.untilStep('atLeader');
+  const { players } = await group.untilGoal('atLeader');
   const { leader } = await group.pageOf().evaluate(() => window.quorate.status());
   await group.close(...players.filter((player) => player !== leader));
   await group.press(leader ?? '', 'submit');

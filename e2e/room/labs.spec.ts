@@ -1,11 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
-import {
-  broadcastHeldCopies,
-  findRoles,
-  getSolution,
-  solutions,
-} from '../../client/testing/labs/solutions.js';
+import { findRoles } from '../../client/testing/labs/players.js';
+import { getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
@@ -31,25 +27,16 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   }
   await expect(group.pageOf().getByText('Your predictions differ')).toBeVisible();
   await group.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
-  const [leader, follower] = await findRoles(group, 'close', 'leader');
+  const [leader, follower] = await findRoles(group, 'elect', 'leader');
   await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
-  await expect(group.pageOf(leader).getByText('To come back')).toBeInViewport();
+  await expect(group.pageOf(leader).locator('.action-bar')).toBeInViewport({ ratio: 1 });
   await getSolution('crash-raft', 2)(group);
   expect(await group.untilResult()).toBe('A new leader took over');
   await expect(locateOwnRow(group.pageOf(leader))).toContainText('pizza');
-  await group.pageOf(follower).getByRole('button', { name: 'Replay slowly' }).click();
-  await expect(group.pageOf(follower).getByText('This is a replay')).toBeVisible();
-  expect(await group.pageOf(leader).evaluate(() => window.quorate.status().paused)).toBe(false);
-  await group.pageOf(follower).getByRole('button', { name: /now/i }).click();
-
-  await group.pageOf(leader).getByText('Play again', { exact: true }).click();
-  await group
-    .pageOf(leader)
-    .getByRole('button', { name: /^Confirm/ })
-    .click();
-  await expect(group.pageOf(follower).getByText('asked to play this round again')).toBeVisible();
-  await group.pageOf(leader).getByRole('button', { name: 'Cancel my request' }).click();
-  await expect(group.pageOf(follower).getByText('asked to play this round again')).toBeHidden();
+  await group.pageOf(follower).getByRole('button', { name: 'Keep experimenting' }).click();
+  await group.submit(follower, 'pizza');
+  await expect(locateOwnRow(group.pageOf(leader))).toContainText(/tea.*pizza/);
+  await group.pageOf(follower).getByRole('button', { name: 'Show result' }).click();
 
   const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
   await expect(next).toBeInViewport({ ratio: 1 });
@@ -58,17 +45,6 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
-
-  // The group has seen the answer, so its different predictions are no longer worth discussing.
-  const page = group.pageOf();
-  for (const title of ['Find the limit', 'Two leaders', 'Close every tab']) {
-    await expect(page.getByRole('heading', { name: title })).toBeVisible();
-    await group.chooseFromMenu('Skip round');
-  }
-  await page.getByText('Play again').nth(1).click();
-  await page.getByRole('button', { name: /^Confirm/ }).click();
-  await expect(page.getByRole('button', { name: 'Start round', exact: true })).toBeVisible();
-  await expect(page.getByText('Your predictions differ')).toBeHidden();
 });
 
 // Break PBFT has its own tests.
@@ -107,9 +83,9 @@ test('two remaining members play with a spare node, whose holder makes its move 
   await expect(holder.getByText('spare nodes fill the empty places')).toBeVisible();
   for (const name of [/Nothing$/, 'Start without waiting'])
     await holder.getByRole('button', { name }).click();
-  const { sender } = await broadcastHeldCopies(group);
-  await holder.getByText('Play a spare').click();
-  await holder.getByRole('button', { name: 'Iris: Let my copy through' }).click();
+  const [sender] = await findRoles(group, 'broadcast', 'sender');
+  await group.submit(sender, 'tea');
+  await holder.getByRole('button', { name: 'Send to Iris' }).click();
   await expect(holder.getByRole('row', { name: /^Iris/ })).toContainText('tea');
   await group.close(sender);
   expect(await holder.locator('.lab-verdict').innerText()).toBe('Only some nodes delivered');

@@ -15,6 +15,17 @@ const storedBookmarksSchema = v.pipe(v.string(), v.parseJson(), v.array(bookmark
 /** The learner's latest position in a lesson: the step, from 1, and the predictions made so far. */
 export type Bookmark = Readonly<v.InferOutput<typeof bookmarkSchema>>;
 
+const savedLabSchema = v.object({
+  round: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+  verdicts: v.array(v.nullable(v.string())),
+  answers: v.array(v.object({ node: v.string(), question: v.string(), choice: v.string() })),
+});
+const storedLabsSchema = v.pipe(v.string(), v.parseJson(), v.record(v.string(), savedLabSchema));
+
+/** The learner's round, results and predictions in a lab. The round after the last one is the summary. */
+export type SavedLab = Readonly<v.InferOutput<typeof savedLabSchema>>;
+
+const labsKey = 'quorate.labs';
 const completedKey = 'quorate.completed';
 const bookmarksKey = 'quorate.bookmarks';
 const completed = signal(loadCompleted());
@@ -50,8 +61,18 @@ export function saveBookmark(bookmark: Bookmark): void {
   reloadProgress();
 }
 
-/** Deletes all completions and bookmarks in this browser. */
+export function loadLabs(): { readonly [id: string]: SavedLab } {
+  const stored = v.safeParse(storedLabsSchema, loadPreference(labsKey));
+  return stored.success ? stored.output : {};
+}
+
+export function saveLab(id: string, saved: SavedLab): void {
+  savePreference(labsKey, JSON.stringify({ ...loadLabs(), [id]: saved }));
+}
+
+/** Deletes all completions, bookmarks and lab results in this browser. */
 export function resetProgress(): void {
+  savePreference(labsKey, null);
   savePreference(completedKey, null);
   savePreference(bookmarksKey, null);
   reloadProgress();

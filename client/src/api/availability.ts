@@ -27,3 +27,8 @@ export function isTabResponding(tab: Observed): boolean {
 export function hasCrashed(tab: Observed): boolean {
   return !isNodeUp({ ...tab, link: 'direct' });
 }
+
+/** Returns whether there is proof that a node is down: the Crash button, or a tab that was seen to close. */
+export function isKnownToBeDown({ presence, vanished, nodeState }: NodeInfo): boolean {
+  return presence === 'here' ? nodeState === 'crashed' : vanished !== true;
+}

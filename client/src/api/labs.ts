@@ -1,8 +1,8 @@
 import type { Facts } from './lessons.js';
 
-/** A player went absent, the set-up timed out, the run was replaced or lost too many disks, or the teacher moved the group. */
+/** A player went absent, the set-up timed out, or the teacher moved the group. */
 export type LabSetback = {
-  readonly cause: 'absent' | 'timeout' | 'otherRun' | 'disksLost' | 'moved';
+  readonly cause: 'absent' | 'timeout' | 'moved';
   readonly nodes: readonly string[];
 };
 
@@ -29,8 +29,6 @@ export type LabProgress = {
   readonly move: number;
   /** The members that were present when the attempt started. The order rotates with each round and attempt. */
   readonly players: readonly string[];
-  /** The members that the group has chosen to play this round without. */
-  readonly excluded?: readonly string[];
   /** The members that were absent when the group last chose to go on. It does not wait for them to return. */
   readonly absent?: readonly string[];
   /** Why the latest attempt was abandoned, while the group is back at the prediction. */
@@ -41,15 +39,15 @@ export type LabProgress = {
   readonly spares: readonly string[];
   /** The id of the attempt's run, or null if it has none. */
   readonly run: string | null;
-  /** The current step while the phase is `play`. `isReady` is true once the step's effect has been applied. */
-  readonly step: { readonly name: string; readonly isReady: boolean } | null;
-  /** The values that the set-up and the steps of this attempt have recorded, and those kept from earlier attempts. */
+  /** The name of the current goal while the phase is `play`. The goals before it have been reached. */
+  readonly goal: string | null;
+  /** The values that the set-up and the goals of this attempt have recorded, and those kept from earlier attempts. */
   readonly facts: Facts;
-  /** Null unless a member has paused the round. `resumesRun` is false if the run was paused already. */
-  readonly pause: { readonly resumesRun: boolean } | null;
+  /** The silent nodes that have crashed according to the group. */
+  readonly confirmedCrashes: readonly string[];
   /** The name of the current attempt's verdict, or null until it has one. */
   readonly verdict: string | null;
-  /** The name of each round's latest verdict, or null if it has none. A lost replay leaves a round solved. */
+  /** The name of each round's latest verdict, or null if it has none. An unsuccessful replay leaves a round solved. */
   readonly verdicts: readonly (string | null)[];
 };
 
@@ -58,9 +56,9 @@ export const noAttempt = {
   players: [],
   spares: [],
   run: null,
-  step: null,
+  goal: null,
   facts: {},
-  pause: null,
+  confirmedCrashes: [],
   verdict: null,
 } as const;
 

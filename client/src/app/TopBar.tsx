@@ -45,8 +45,8 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   const isGuided = activity !== undefined || showsLessonOrLab(room);
   const view = useIsPageReplaced() || isGuided ? null : navigation.view.value;
   const showsRun = view === 'cluster' && isRunActive(cluster);
-  // Lessons and labs pause and resume the run themselves.
-  const hasRunControls = isRunActive(cluster) && canControl(cluster) && !isGuided;
+  const showsCluster = view === 'cluster' || activity?.hasRunControls === true;
+  const hasRunControls = isRunActive(cluster) && canControl(cluster) && (!isGuided || showsCluster);
   // A phone has no timeline to show that the picture is not live.
   const isReplayOnPhone = isNarrow && !isShowingNow(stores);
   const isCrowded = hasRunControls || isNarrow;
@@ -65,16 +65,15 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
       {hasRunControls && !isNarrow && <RunSpeed />}
       {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
-      {activity?.buttons}
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
         {activity?.menuItems}
         {showsRun && !isLarge && <Slot name="runButtons" />}
-        {view === 'cluster' && <ActionButton action={replaySlowly} />}
-        {view === 'cluster' && <PanelsButton />}
+        {showsCluster && <ActionButton action={replaySlowly} />}
+        {showsCluster && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}
-        {hasRunControls && <ActionButton action={clearFaults} />}
-        {hasRunControls && <PauseConditionMenu />}
+        {hasRunControls && !isGuided && <ActionButton action={clearFaults} />}
+        {hasRunControls && !isGuided && <PauseConditionMenu />}
         <hr />
         {(room !== null || !isGuided) && <Slot name="menuItems" />}
         {view === 'lobby' && <Slot name="lobbyMenuItems" />}

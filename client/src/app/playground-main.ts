@@ -187,7 +187,7 @@ async function showPage(route: Route, element: Element): Promise<void> {
     case 'lab': {
       const lab = findLab(route.lab);
       if (lab === undefined) return showContents(route, element, route.lab);
-      return startLab(route.lab, lab, route.round, element);
+      return startLab(route.lab, lab, route.round ?? 0, element);
     }
     case 'lesson':
     case 'lessonRun': {

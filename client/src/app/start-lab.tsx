@@ -1,8 +1,9 @@
+import { getPredictionKey } from '../activities/lab/progress.js';
 import { effect } from '@preact/signals';
 import type { Lab } from '../activities/lab/lab.js';
 import { startSoloLab } from '../activities/lab/solo.js';
 import { LabPage } from '../activities/lab/views/LabPage.js';
-import { markCompleted } from '../activities/progress.js';
+import { loadLabs, markCompleted, saveLab } from '../activities/progress.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
 import { formatRoute } from '../ui/platform/routes.js';
@@ -10,11 +11,12 @@ import { restoreLanguage } from '../ui/text/language.js';
 import { createStores } from '../workbench/stores/index.js';
 import { mountCluster } from './mount.js';
 
-/** Shows a lab in a simulated cluster, and keeps its round in the URL. An invalid `first` round counts as 1. */
+/** Shows a lab in a simulated cluster, and saves its progress. Without a valid `first` round, it resumes. */
 export async function startLab(id: string, lab: Lab, first: number, element: Element): Promise<void> {
   await restoreLanguage();
   const { driver, cluster } = startSoloLab(lab, browserScheduler, {
-    round: first - 1 in lab.rounds ? first : 1,
+    saved: loadLabs()[id],
+    ...(first - 1 in lab.rounds && { round: first }),
   });
   mountCluster(createStores({ cluster, room: null, connection: null }), element, {
     page: { name: 'lesson', content: <LabPage driver={driver} /> },
@@ -22,7 +24,13 @@ export async function startLab(id: string, lab: Lab, first: number, element: Ele
   });
   Object.assign(window, { quorate: createSimulationApi(cluster) });
   effect(() => {
-    const { round, phase } = driver.progress;
+    const { progress, answers } = driver.store.read();
+    const { phase, verdicts } = progress;
+    const round = phase === 'finished' ? lab.rounds.length + 1 : progress.round;
+    const predictions = answers.filter(({ question }) =>
+      lab.rounds.some((_, i) => question === getPredictionKey(i + 1)),
+    );
+    saveLab(id, { round, verdicts: [...verdicts], answers: predictions });
     history.replaceState(null, '', formatRoute('lab', { lab: id, round }));
     if (phase === 'finished') markCompleted(`lab:${id}`);
   });

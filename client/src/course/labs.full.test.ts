@@ -7,13 +7,7 @@ import { labs } from './curriculum.js';
 const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
 const expectedVerdicts: Record<string, readonly unknown[]> = {
   'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived'],
-  'get-the-message-through': [
-    'partial',
-    'relayed',
-    expect.stringMatching(/spread|missed/),
-    'different',
-    'same',
-  ],
+  'get-the-message-through': ['partial', 'relayed', 'spread', 'different', 'same'],
 };
 
 describe.each(ids)('%s in a simulated room', (id) => {

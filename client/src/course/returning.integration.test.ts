@@ -31,14 +31,16 @@ test('a group moves on when all have pressed Next round, one of them with a new 
   expect(group.driverOf().store.read().members).toEqual(listStudents());
 });
 
-test('a round ends with an explanation once half of the disks are gone', async () => {
+test('every page names the nodes whose disks are gone, and a new run includes their owners', async () => {
   const { group, wait, returnWithNewKeys } = await openRound(5);
   await wait(group.driverOf().start());
-  const { players } = await wait(group.untilStep('closeAll'));
+  const { players } = await wait(group.untilGoal('closeAll'));
   await group.close(...players);
   await returnWithNewKeys(players.slice(2));
-  await wait(group.until(() => group.progress.phase !== 'play'));
-  expect(group.progress).toMatchObject({ round: 5, setback: { cause: 'disksLost' } });
+  expect(group.driverOf().listReplaced()).toEqual(players.slice(2));
+  await wait(group.driverOf().restart());
+  await wait(getSolution('crash-raft', 5)(group));
+  expect(await wait(group.untilResult())).toMatchObject({ isSolved: true, players: { length: 4 } });
 });
 
 test('a table whose browsers all forget everything keeps its seats, round and verdicts', async () => {
@@ -58,12 +60,14 @@ test('a table whose browsers all forget everything keeps its seats, round and ve
 test('a group that continues without an absent member does not wait for them again', async () => {
   const { group, wait } = await openRound(2);
   const { facts } = await wait(group.playRound(getSolution('crash-raft', 2)));
-  await wait(group.markReady(group.driverOf().listPresent(), 'replay'));
+  await wait(group.markReady(group.driverOf().listPresent()));
   await wait(group.sleep(1_000));
   await wait(group.driverOf().proceed());
-  expect(group.progress).toMatchObject({ phase: 'setUp', absent: [facts['oldLeader']] });
+  expect(group.progress).toMatchObject({ round: 3, absent: [facts['oldLeader']] });
+  await wait(group.driverOf().restart());
+  expect(group.progress.phase).toBe('setUp');
   await wait(group.gather());
-  await wait(group.untilStep('close'));
+  await wait(group.untilGoal('survive'));
   await wait(group.driverOf().restart());
   expect(group.progress.players).toHaveLength(4);
   expect(group.progress.absent).toEqual([]);

@@ -48,7 +48,7 @@ it.each([
   await sim.waitFor(group.sleep(readingMs));
   const startMs = sim.clock.now();
   await sim.waitFor(group.driverOf().start());
-  while (group.progress.step?.isReady !== true && sim.clock.now() - startMs < withinMs)
+  while (group.progress.phase !== 'play' && sim.clock.now() - startMs < withinMs)
     await sim.waitFor(group.sleep(10));
   expect(sim.clock.now() - startMs).toBeLessThan(withinMs);
 });

@@ -10,7 +10,12 @@ import type { Stores } from './stores/index.js';
 import { useStores } from './stores/index.js';
 
 /** What an activity that controls the run itself shows in place of the run's controls. */
-export type ActivityParts = { readonly [Part in 'title' | 'buttons' | 'menuItems']?: ComponentChildren };
+export type ActivityParts = {
+  readonly title?: ComponentChildren;
+  readonly menuItems?: ComponentChildren;
+  /** True if the user may pause the run, change its speed, replay it and open its panels. */
+  readonly hasRunControls?: boolean;
+};
 
 /** The places in the screens that features can fill, with the props that each place passes. */
 type SlotProps = {

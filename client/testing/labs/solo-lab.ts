@@ -4,7 +4,7 @@ import { type SoloOptions, startSoloLab } from '../../src/activities/lab/solo.js
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { VirtualClock } from '../net/virtual-network.js';
-import type { RoundScript } from './solutions.js';
+import type { RoundScript } from './players.js';
 import { VirtualPlayers } from './virtual-players.js';
 
 const stepMs = 20;

@@ -1,12 +1,13 @@
+import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { assert, type ManualPhase } from '@quorate/shared/core';
 import { listDecided } from '../../src/activities/lab/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
-import { findOutcome, getRound, type Intent } from '../../src/activities/lab/progress.js';
+import { findOutcome, getRound } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { listKnownPlayers } from '../../src/workbench/byzantine/manual/ChoiceForm.js';
 import { listOfferedChoices } from '../../src/workbench/byzantine/manual/slot-messages.js';
-import type { LabPlayers, RoundScript } from './solutions.js';
+import type { LabPlayers, RoundScript } from './players.js';
 
 const thinkingMs = 1_000;
 const pollMs = 100;
@@ -14,7 +15,7 @@ const timeoutMs = 90_000;
 
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
 export abstract class VirtualPlayers implements LabPlayers {
-  /** How long the players wait at the start of each step. */
+  /** How long the players wait at the start of each goal. */
   discussionMs = 0;
   readonly #clock: LabScheduler;
 
@@ -46,11 +47,11 @@ export abstract class VirtualPlayers implements LabPlayers {
     });
   }
 
-  async untilStep(name: string): Promise<LabProgress> {
+  async untilGoal(name: string): Promise<LabProgress> {
     const reached = await this.until(() => {
       const { progress } = this;
-      return progress.step?.name === name && progress.step.isReady && progress;
-    }, `the step "${name}"`);
+      return progress.goal === name && progress;
+    }, `the goal "${name}"`);
     if (this.discussionMs > 0) await this.sleep(this.discussionMs);
     return reached;
   }
@@ -59,15 +60,41 @@ export abstract class VirtualPlayers implements LabPlayers {
     await this.until(() => listDecided(this.driverOf(player).context.stage, player).length > 0);
   }
 
-  async press(player: string, name: string): Promise<void> {
-    const driver = this.driverOf(player);
+  async press(player: string | null, name: string): Promise<void> {
+    const driver = this.driverOf(player ?? undefined);
     const { revision } = this.progress;
     const move = await this.until(
       () =>
-        driver.progress.revision >= revision && driver.listMoves(player).find((each) => each.name === name),
+        driver.progress.revision >= revision &&
+        driver.listMoves().find((each) => each.name === name && each.node === (player ?? each.node)),
       `the move "${name}" of ${player}`,
     );
-    await driver.play(player, move);
+    await move.play();
+  }
+
+  async submit(player: string, value: string): Promise<void> {
+    await this.sleep(thinkingMs);
+    this.driverOf(player).context.stage.beginSubmit(player, value);
+  }
+
+  cut(player: string): Promise<void> {
+    return this.driverOf(player).context.stage.addFaults(createLinkCutFaults([player], ['*']));
+  }
+
+  async reconnect(player: string): Promise<void> {
+    const { cluster } = this.driverOf(player);
+    for (const { id, fault } of cluster.faults.value)
+      if (fault.kind === 'cut' && [fault.from, fault.to].includes(player))
+        await requireControl(cluster).faults.remove(id);
+  }
+
+  /** Waits until a page remarks on a move, and returns the remark's facts. */
+  async untilRemark(name: string) {
+    return this.until(() => {
+      const { goal, context } = this.driverOf();
+      const remark = goal?.remark?.(context);
+      return remark !== false && remark?.name === name && (remark.facts ?? {});
+    }, `the remark "${name}"`);
   }
 
   /** Returns the present members whose own pages say that they are Byzantine. */
@@ -90,8 +117,7 @@ export abstract class VirtualPlayers implements LabPlayers {
       for (const [i, { to }] of offered.entries())
         await requireControl(cluster).byzantine.choose(player, { phase, to, request: i === 0 ? 0 : 1 });
     }
-    // A learner who plays alone presses Send instead of waiting.
-    if (this.driverOf().cluster.hasSharedClock) await this.proceed();
+    await this.proceed();
   }
 
   proceed(): Promise<void> {
@@ -99,9 +125,9 @@ export abstract class VirtualPlayers implements LabPlayers {
     return driver.cluster.hasSharedClock ? driver.proceed() : this.markReady(this.progress.players);
   }
 
-  async markReady(players: readonly string[], intent?: Intent): Promise<void> {
+  async markReady(players: readonly string[]): Promise<void> {
     const { progress } = this;
-    for (const player of players) await this.driverOf(player).markReady(player, intent, progress);
+    for (const player of players) await this.driverOf(player).markReady(player, progress);
   }
 
   /** Waits for the verdict, and returns it with its explanation, the facts and each player's latest values. */

@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
 import { fuzzCases } from './cases.js';
 
-test.each([
-  ['log-replication in a class', 1],
-  ['crash-raft in round 2', 1],
-  ['break-pbft in round 3', 353344693],
-])('%s survives seed %i', (name, seed) =>
+test.each([['log-replication in a class', 1]])('%s survives seed %i', (name, seed) =>
   (fuzzCases.find((each) => each.name === name) ?? expect.fail(`there is no case ${name}`)).run(seed),
 );

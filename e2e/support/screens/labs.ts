@@ -1,19 +1,11 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type { LabProgress } from '../../../client/src/api/labs.js';
-import type { LabPlayers, RoundScript } from '../../../client/testing/labs/solutions.js';
+import type { LabPlayers, RoundScript } from '../../../client/testing/labs/players.js';
 import { getItemOrThrow, openRoom, type Tab, waitForJoin } from '../tabs.js';
 
 /** How long a step may take on a busy machine. */
 const patiently = { timeout: 60_000 };
 const studentNames = ['Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Nele'];
-
-const moveLabels: { readonly [move: string]: RegExp } = {
-  submit: /^Submit/,
-  broadcast: /^Broadcast/,
-  receive: /^Let my copy through/,
-  cut: /^Cut my links/,
-  reconnect: /^Restore my links/,
-};
 
 /** Returns the state and the log of a page's own node, as a screen reader gets them. */
 export function locateOwnRow(page: Page) {
@@ -39,23 +31,41 @@ export class LabTabs implements LabPlayers {
     return page;
   }
 
-  async untilStep(name: string): Promise<LabProgress> {
+  async untilGoal(name: string): Promise<LabProgress> {
     const read = (page: Page) => page.evaluate(() => window.quorate.room().group?.lab);
     for (const page of this.openPages) {
-      await expect.poll(() => read(page), patiently).toMatchObject({ step: { name, isReady: true } });
-      await expect(page.locator('.lab')).toHaveAttribute('data-step', name);
+      await expect.poll(() => read(page), patiently).toMatchObject({ goal: name });
+      await expect(page.locator('.lab')).toHaveAttribute('data-goal', name);
       const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
-      expect(overflow, `the step ${name} must fit the screen`).toBe(0);
+      expect(overflow, `the goal ${name} must fit the screen`).toBe(0);
     }
     const progress = await read(this.pageOf());
     if (!progress) throw new Error('the group has no lab');
     return progress;
   }
 
-  async press(player: string, move: string): Promise<void> {
-    const page = this.pageOf(player);
-    await page.getByRole('button', { name: moveLabels[move] ?? move }).click();
-    if (move === 'cut') await expect(locateOwnRow(page)).toContainText('cut');
+  async press(player: string | null, move: string): Promise<void> {
+    const buttons = this.openPages.map((page) =>
+      page.locator(`[data-move^="${move} ${player ?? ''}"]`).first(),
+    );
+    const listShown = () => Promise.all(buttons.map((button) => button.isVisible()));
+    await expect.poll(listShown, patiently).toContain(true);
+    await getItemOrThrow(buttons, (await listShown()).indexOf(true)).click();
+  }
+
+  async submit(player: string, value: string): Promise<void> {
+    await this.pageOf(player).locator('.action-bar').getByRole('button', { name: value }).click();
+  }
+
+  async cut(player: string): Promise<void> {
+    await this.pageOf(player).getByRole('button', { name: 'Cut my links' }).click();
+    await expect(locateOwnRow(this.pageOf(player))).toContainText('cut');
+  }
+
+  async reconnect(player: string): Promise<void> {
+    await this.pageOf(player)
+      .getByRole('button', { name: /^Restore/ })
+      .click();
   }
 
   async untilDelivered(player: string): Promise<void> {

@@ -40,6 +40,7 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
     case 'state':
     case 'speed':
     case 'cuts':
+    case 'peer':
     case 'breakpoint':
     case 'entryText':
     case 'proposed':
@@ -53,7 +54,6 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
     case 'lost':
     case 'timerFired':
     case 'persisted':
-    case 'peer':
       return 'noise';
   }
 }

@@ -1,10 +1,11 @@
 import { assert } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
-import { findRoles, getSolution } from '../../../testing/labs/solutions.js';
+import { findRoles } from '../../../testing/labs/players.js';
+import { getSolution } from '../../../testing/labs/solutions.js';
 import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { completeStep } from './progress.js';
+import { completeGoal } from './progress.js';
 
 const solve = (round: number) => getSolution('crash-raft', round);
 
@@ -21,11 +22,11 @@ async function withGroup(size: number, script: (group: RoomPlayers, sim: Simulat
   await sim.waitFor(script(group, sim), labTimeoutMs);
 }
 
-function findCoordinator(group: RoomPlayers): string | undefined {
+function findFirstPage(group: RoomPlayers): string | undefined {
   return group
     .driverOf()
     .listPresent()
-    .find((node) => group.driverOf(node).store.read().isCoordinator);
+    .find((node) => group.driverOf(node).store.read().rank === 0);
 }
 
 describe('a lab in a group', () => {
@@ -55,11 +56,10 @@ describe('a lab in a group', () => {
       expect(group.progress).toMatchObject({ round: 3, phase: 'predict' });
     }));
 
-  it('repeats a solved round with rotated players if one member asks', () =>
+  it('repeats a solved round with rotated players', () =>
     withGroup(3, async (group) => {
       const { players } = await group.playRound(solve(1));
-      await group.markReady(players.slice(0, 1), 'replay');
-      await group.markReady(players.slice(1));
+      await group.driverOf().restart();
       await solve(1)(group);
       await group.sleep(10_000);
       expect(group.progress).toMatchObject({
@@ -87,73 +87,56 @@ describe('a lab in a group', () => {
       expect(await group.untilResult()).toMatchObject({ isSolved: true, attempt: 1 });
     }));
 
-  it('can start without a coordinator that closed its tab during the set-up', () =>
+  it('can start without a member who closed their tab while it was setting up the round', () =>
     withGroup(4, async (group) => {
       await group.driverOf().start();
       await group.until(() => group.driverOf().cluster.readStatus().run !== null);
-      const coordinator = await group.until(() => findCoordinator(group));
-      await group.close(coordinator);
+      const starter = await group.until(() => findFirstPage(group));
+      await group.close(starter);
       await group.until(() => group.progress.phase === 'predict');
-      expect(group.progress.setback).toEqual({ cause: 'absent', nodes: [coordinator] });
+      expect(group.progress.setback).toEqual({ cause: 'absent', nodes: [starter] });
       expect((await group.playRound(solve(1))).players).toHaveLength(3);
     }));
 
-  it('names a player whose node stalls the set-up, and plays the round without them', () =>
+  it('gives up a set-up that does not finish, and blames nobody', () =>
     withGroup(4, async (group, sim) => {
-      const prankster = sim.tab(3);
-      loseMessages(prankster, labTimeoutMs);
+      for (const tab of sim.openTabs) loseMessages(tab, 50_000);
+      await group.driverOf().open(2);
       await group.driverOf().start();
-      await group.sleep(20_000);
-      expect(group.driverOf().awaited.value).toEqual([prankster.id]);
       await group.until(() => group.progress.phase === 'predict');
-      expect(group.progress.setback).toEqual({ cause: 'timeout', nodes: [prankster.id] });
-      await group.driverOf().restartWithout([prankster.id]);
-      await solve(1)(group);
-      expect(await group.untilResult()).toMatchObject({ isSolved: true, players: { length: 3 } });
+      expect(group.progress.setback).toEqual({ cause: 'timeout', nodes: [] });
+      expect((await group.playRound(solve(2))).isSolved).toBe(true);
     }));
 
-  it('names the player whose move is missing within 20 s, and plays the round without them', () =>
+  it('records a goal on another page if the first one never does', () =>
     withGroup(4, async (group) => {
+      await group.driverOf().open(4);
       await group.driverOf().start();
-      const [leader, follower] = await findRoles(group, 'atLeader', 'leader');
-      const driver = group.driverOf(follower);
-      await group.sleep(19_000);
-      expect(driver.awaited.value).toEqual([leader]);
-      await driver.restartWithout(driver.membersToOmit);
-      await group.until(() => group.progress.attempt === 2);
-      await solve(1)(group);
-      expect(await group.untilResult()).toMatchObject({ isSolved: true, players: { length: 3 } });
-    }));
-
-  it('names every player who could make the missing move, and omits none of them', () =>
-    withGroup(3, async (group) => {
-      const driver = group.driverOf();
-      await driver.open(2);
-      await driver.start();
-      const { players } = await group.untilStep('close');
-      await group.sleep(19_000);
-      expect([driver.awaited.value, driver.membersToOmit]).toEqual([players, []]);
+      await group.untilGoal('split');
+      group.driverOf(findFirstPage(group)).store.record = async () => undefined;
+      await solve(4)(group);
+      expect((await group.untilResult()).isSolved).toBe(true);
     }));
 
   it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>
     withGroup(3, async (group, sim) => {
-      // The first round's set-up would end before the coordinator's next tick.
+      // The first round's set-up would end before the next tick.
       await group.driverOf().open(2);
       await group.driverOf().start();
       const first = await group.until(() => group.driverOf().cluster.readStatus().run ?? false);
-      const coordinator = await group.until(() => findCoordinator(group));
-      const visible = group.progress.players.find((node) => node !== coordinator);
+      const starter = await group.until(() => findFirstPage(group));
+      const visible = group.progress.players.find((node) => node !== starter);
       for (const tab of sim.openTabs) tab.setHidden(tab.id !== visible);
-      expect((await group.untilStep('close')).run).not.toBe(first);
+      expect((await group.untilGoal('elect')).run).not.toBe(first);
     }));
 
   it('continues when the leader’s phone sleeps instead of closing its tab', () =>
     withGroup(3, async (group) => {
       await group.driverOf().open(2);
       await group.driverOf().start();
-      const [leader, follower] = await findRoles(group, 'close', 'leader');
+      const [leader, follower] = await findRoles(group, 'elect', 'leader');
       group.tabOf(leader).freeze();
-      await group.until(() => group.driverOf(follower).progress.step?.name === 'submit');
+      await group.until(() => group.driverOf(follower).progress.goal === 'commit');
       expect(group.driverOf(follower).progress.facts['leader']).not.toBe(leader);
     }));
 
@@ -170,20 +153,20 @@ describe('a lab in a group', () => {
       expect((await group.playRound(solve(2))).players).toContain(late);
     }));
 
-  it.each(['member', 'teacher'])('stops the run and the steps while a %s has paused', (who) =>
+  it.each(['member', 'teacher'])('stops the run while a %s has paused', (who) =>
     withGroup(3, async (group, sim) => {
       const { groups } = sim.host.quorate;
       await group.driverOf().open(2);
       await group.driverOf().start();
-      const [leader] = await findRoles(group, 'close', 'leader');
-      await (who === 'teacher' ? groups.setPaused(true) : group.driverOf().pause());
+      const [leader] = await findRoles(group, 'elect', 'leader');
+      await (who === 'teacher' ? groups.setPaused(true) : group.driverOf().context.stage.pause());
       await group.until(() => group.driverOf().cluster.readStatus().paused);
       await group.close(leader);
       await group.sleep(10_000);
-      expect(group.progress.step?.name).toBe('close');
-      expect(group.driverOf().context.elapsedMs).toBeLessThan(2_000);
-      await (who === 'teacher' ? groups.setPaused(false) : group.driverOf().resume());
-      await group.untilStep('submit');
+      expect(group.progress.goal).toBe('elect');
+
+      await (who === 'teacher' ? groups.setPaused(false) : group.driverOf().context.stage.resume());
+      await group.untilGoal('commit');
     }),
   );
 
@@ -198,14 +181,15 @@ describe('a lab in a group', () => {
       expect(group.driverOf().cluster.readStatus().run).toBeNull();
     }));
 
-  it('can restart after a member has recorded a step that does not exist', () =>
+  it('can restart after a member has recorded a goal that does not exist', () =>
     withGroup(3, async (group) => {
       const { lab, progress, store } = group.driverOf();
-      expect(() => completeStep(lab, progress, { next: 'constructor' })).toThrow('is not one of');
+      expect(() => completeGoal(lab, progress, { verdict: 'constructor' })).toThrow('is not one of');
       await store.record({
         ...progress,
         revision: progress.revision + 1,
-        step: { name: 'constructor', isReady: true },
+        phase: 'play',
+        goal: 'constructor',
       });
       await group.sleep(3_000);
       await group.driverOf().restart();

@@ -3,14 +3,14 @@ import type { NodeId } from '@quorate/shared/core';
 import type { FunctionComponent } from 'preact';
 import type { Facts, StepText } from '../lesson/lesson.js';
 import type { Stage } from '../stage/stage.js';
+import type { RunHistory } from './run-history.js';
 
-/** The instruction of one step. If it has a question, the players' choices become the round's `answers`. */
-export type LabStepText = Pick<StepText, 'body' | 'question' | 'choices'> & {
-  /**
-   * Replaces `body` for a player who has a move to make, after "Your turn". A key is the name of a move, `crash`
-   * or `restart`. To address only one player, add a space and the fact that names the player.
-   */
-  readonly turns?: { readonly [move: string]: string };
+/** The text of one goal. If it has a question, the players' choices become the round's `answers`. */
+export type GoalText = Pick<StepText, 'body' | 'question' | 'choices'> & {
+  /** Replaces `body` for a learner who is alone. */
+  readonly solo?: string;
+  /** Replaces `body` for one member of a group, after "Your turn". A key is the fact that names that member. */
+  readonly turns?: { readonly [fact: string]: string };
   /** The text behind the Hint button. */
   readonly hint?: string;
   /** Replaces the label of the Continue button. */
@@ -20,12 +20,13 @@ export type LabStepText = Pick<StepText, 'body' | 'question' | 'choices'> & {
 /** The text of one round. Its functions receive the facts with names in place of node ids. */
 export type RoundText<RoundFacts = never> = {
   readonly title: string;
-  /** The goal in one sentence. */
+  /** What the round is about, in one sentence that does not give away the prediction. */
   readonly goal: string;
   /** The prediction. It mentions no facts, so that the teacher can compare groups of different sizes. */
   readonly question: string;
   readonly choices: NonNullable<StepText['choices']>;
-  readonly steps: { readonly [step: string]: (facts: RoundFacts) => LabStepText };
+  readonly goals: { readonly [goal: string]: (facts: RoundFacts) => GoalText };
+  readonly remarks?: { readonly [remark: string]: (facts: RoundFacts) => string };
   readonly verdicts: {
     readonly [verdict: string]: {
       /** The outcome in a few words, for the result's heading and the teacher's comparison. */
@@ -39,67 +40,68 @@ export type RoundText<RoundFacts = never> = {
 /** The state of an attempt at a round. Every member's page can compute it. */
 export type RoundContext<RoundFacts = Facts> = {
   readonly stage: Stage;
+  readonly history: RunHistory;
   /** The members that take part, and then any spares. The order rotates with each attempt, so assign roles by position. */
   readonly players: readonly NodeId[];
-  /** The facts recorded so far. Those of later steps are missing. */
+  /** The facts of the set-up and of the goals that have been reached. */
   readonly facts: RoundFacts;
-  /** Each player's latest answer during this attempt. The predictions are not included. */
+  /** Each member's latest answer during this attempt. The predictions are not included. */
   readonly answers: { readonly [node: NodeId]: string };
-  /** Real time for which this page has seen the step ready, without pauses. */
-  readonly elapsedMs: number;
+  /**
+   * Returns whether an incarnation of a node has ended, by default its first in this run. The proof is a goodbye,
+   * the Crash button, a new incarnation or the group's confirmation. Silence is no proof.
+   */
+  hasCrashed(node: NodeId, incarnation?: number): boolean;
 };
 
-/** How a step ends. With neither `verdict` nor `next`, the round continues with the following step. */
-export type StepResult<RoundFacts = Facts> = {
+export type GoalResult<RoundFacts = Facts> = {
   readonly facts?: Partial<RoundFacts>;
-  /** Ends the round. After the last step, the default is the round's first solved verdict. */
+  /** Ends the round. After the last goal, the default is the round's first solved verdict. */
   readonly verdict?: string;
-  /** The name of the step with which to continue. */
-  readonly next?: string;
 };
 
-/** An action that a player takes with one button. */
+/** An action that the cluster screen does not have. */
 export type LabMove = {
   /** Identifies the move in every language. */
   readonly name: string;
   readonly label: string;
-  /** Becomes the player's answer, which disables the button. A move may leave nothing in the trace. */
-  readonly answer?: string;
+  /** The node whose owner gets the button. A holder owns the spares, and a learner who is alone owns every node. */
+  readonly node: NodeId;
   play(): Promise<void> | void;
 };
 
-export type RoundViewProps<RoundFacts = Facts> = Omit<RoundContext<RoundFacts>, 'stage'> & {
+export type RoundViewProps<RoundFacts = Facts> = RoundContext<RoundFacts> & {
   /** The player that the user acts as. Null for a teacher, the projector and a latecomer. */
   readonly self: NodeId | null;
   /** True in a simulation, where the user plays every member. */
   readonly isSolo: boolean;
   /** Records the answer of `self`. */
   onAnswer(choice: string): void;
-  /** Ends the step for the whole group. */
-  onComplete(result?: StepResult<RoundFacts>): void;
+  /** Ends the goal for the whole group. */
+  onComplete(result?: GoalResult<RoundFacts>): void;
 };
 
-/** One step of a round. A step with neither `check` nor `durationMs` ends when every player has pressed Continue. */
-export type LabStep<RoundFacts = Facts> = {
-  /** The step's effect. It must be idempotent, because a new coordinator repeats it if it is unfinished. */
-  enter?(context: RoundContext<RoundFacts>): Promise<Partial<RoundFacts>> | Promise<void>;
-  /** Real time before `check` is first called. Without `check`, the step ends after this time. */
-  readonly durationMs?: number;
-  /** Returns the result once the step is over. It must test for a state that lasts. */
-  check?(context: RoundContext<RoundFacts>): StepResult<RoundFacts> | false;
-  /** Real time for which `check` must keep returning a result. The default is 0, or 2 s for a lost round. */
-  readonly settleMs?: number;
-  /** The answer that a player needs to continue. It is a choice of the step's question, or comes from `View`. */
+/** One of the things that a group achieves in a round. No goal has a deadline. */
+export type Goal<RoundFacts = Facts> = {
+  /**
+   * Returns the result once the recorded events prove it. Any page may call it with any part of the trace, so it
+   * must conclude nothing from a missing event or a silent node. Without it, every player presses Continue.
+   */
+  check?(context: RoundContext<RoundFacts>): GoalResult<RoundFacts> | false;
+  /** Prepares the cluster just before the goal is shown. It must be idempotent, because several pages may run it. */
+  enter?(context: RoundContext<RoundFacts>): Promise<void>;
+  /** Returns the sentence about a move that has not helped. It replaces the headline for as long as it is returned. */
+  remark?(
+    context: RoundContext<RoundFacts>,
+  ): { readonly name: string; readonly facts?: Partial<RoundFacts> } | false;
+  /** Returns the nodes for which `check` calls `hasCrashed`. If one is silent, the group is asked whether it crashed. */
+  awaitsCrashOf?(context: RoundContext<RoundFacts>): readonly NodeId[];
+  moves?(context: RoundContext<RoundFacts>): readonly LabMove[];
+  /** The answer that a player needs to continue. It is a choice of the goal's question, or comes from `View`. */
   readonly answer?: string;
   /** True if the page must not name the players who have yet to press Continue. */
   readonly isAnonymous?: boolean;
-  /** Returns the buttons of a player whose node is up. */
-  moves?(context: RoundContext<RoundFacts>, player: NodeId): readonly LabMove[];
-  /** Returns whether to explain to a player how to close the tab and come back, and to offer a crash button. */
-  mayClose?(context: RoundContext<RoundFacts>, player: NodeId): boolean;
-  /** True if losing the quorum is part of the exercise, so that the teacher is not alerted. */
-  readonly mayLoseQuorum?: boolean;
-  /** Replaces the nodes, the logs, the panels and the timeline. */
+  /** Replaces the cluster's picture and actions. */
   readonly View?: FunctionComponent<RoundViewProps<RoundFacts>>;
 };
 
@@ -112,17 +114,16 @@ export type Round<RoundFacts = Facts> = {
   setUp?(stage: Stage, players: readonly NodeId[], kept: Facts): Promise<Partial<RoundFacts>>;
   /** Number of roles that a spare node cannot play. The default is 1. */
   readonly minPeople?: number;
-  /** The steps in order. */
-  readonly steps: { readonly [step: string]: LabStep<RoundFacts> };
-  /** Whether each verdict completes the round or calls for another attempt. */
-  readonly verdicts: { readonly [verdict: string]: 'solved' | 'lost' };
-  /**
-   * The picture of a solved round. The default is the live cluster. Draw it from the facts, because a
-   * reopened tab may lack the trace.
-   */
+  /** True for an extra round, whose first page offers to skip it. */
+  readonly isOptional?: boolean;
+  /** The goals, in the order in which they are shown. */
+  readonly goals: { readonly [goal: string]: Goal<RoundFacts> };
+  /** Prepares the cluster for the result and for further experiments. It must be idempotent. */
+  finish?(context: RoundContext<RoundFacts>): Promise<void>;
+  /** Whether each verdict completes the round, or explains why the goal needs a new run. */
+  readonly verdicts: { readonly [verdict: string]: 'solved' | 'unreachable' };
+  /** Replaces the live cluster at the result. Draw it from the facts, because a reopened tab may lack the trace. */
   readonly Result?: FunctionComponent<RoundViewProps<RoundFacts>>;
-  /** The verdicts that `Result` draws, if those are not just the solved ones. */
-  readonly drawnVerdicts?: readonly string[];
 };
 
 /** A group activity of a few rounds. The same definition runs on a group's tabs and in a simulation. */

@@ -2,7 +2,7 @@ import { assert, getOwn, type NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
 import { initialProgress, type LabProgress, type LabSetback, noAttempt } from '../../api/labs.js';
 import { without } from '../stage/nodes.js';
-import type { Lab, LabStep, Round, StepResult } from './lab.js';
+import type { Lab, Goal, GoalResult, Round } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
 
@@ -15,8 +15,8 @@ export function getRound({ rounds }: Lab, { round }: LabProgress): Round {
   return found;
 }
 
-export function findStep(lab: Lab, progress: LabProgress): LabStep | undefined {
-  return progress.step === null ? undefined : getOwn(getRound(lab, progress).steps, progress.step.name);
+export function findGoal(lab: Lab, progress: LabProgress): Goal | undefined {
+  return getOwn(getRound(lab, progress).goals, progress.goal ?? '');
 }
 
 /** Returns the verdict of a round or, by default, of the current attempt, with its text in the current language. */
@@ -46,35 +46,24 @@ export function getOpenPrediction({ phase, round, attempt }: LabProgress): strin
   return phase === 'predict' && attempt === 0 ? getPredictionKey(round) : null;
 }
 
-/** Returns whether the group is at a result, or at a step that ends when every player has pressed Continue. */
+/** Returns whether the group is at a result, or at a goal that ends when every player has pressed Continue. */
 export function isAwaitingPlayers(lab: Lab, progress: LabProgress): boolean {
   if (progress.phase === 'result') return true;
-  const step = progress.step?.isReady === true ? findStep(lab, progress) : undefined;
-  return step !== undefined && step.check === undefined && step.durationMs === undefined;
+  const goal = findGoal(lab, progress);
+  return goal !== undefined && goal.check === undefined;
 }
 
-/** What a member wants to do after a step or a result. */
-export type Intent = 'continue' | 'replay';
-
-/** Returns the answer which records that a member has finished with the current step or result. */
-export function createReadyAnswer(
-  { attemptId, step }: LabProgress,
-  node: NodeId,
-  intent: Intent,
-): GroupAnswer {
-  return { node, question: 'ready', choice: `${attemptId}/${step?.name ?? ''}/${intent}` };
+/** Returns the answer which records that a member has finished with the current goal or result. */
+export function createReadyAnswer({ attemptId, goal }: LabProgress, node: NodeId): GroupAnswer {
+  return { node, question: 'ready', choice: `${attemptId}/${goal ?? ''}` };
 }
 
-/** Returns the members who have finished with the current step or result, and the players who have not. */
-export function getReadiness(progress: LabProgress, answers: readonly GroupAnswer[]) {
-  const listWith = (intent: Intent): readonly NodeId[] =>
-    answers.flatMap(({ node, question, choice }) => {
-      const expected = createReadyAnswer(progress, node, intent);
-      return question === expected.question && choice === expected.choice ? node : [];
-    });
-  const replaying = listWith('replay');
-  const ready = [...listWith('continue'), ...replaying];
-  return { ready, replaying, awaited: progress.players.filter((node) => !ready.includes(node)) };
+/** Returns the members who have finished with the current goal or result. */
+export function listReady(progress: LabProgress, answers: readonly GroupAnswer[]): readonly NodeId[] {
+  return answers.flatMap(({ node, question, choice }) => {
+    const expected = createReadyAnswer(progress, node);
+    return question === expected.question && choice === expected.choice ? node : [];
+  });
 }
 
 function clearAttempt({ keptFacts = [] }: Lab, { setback: _, ...progress }: LabProgress): LabProgress {
@@ -87,7 +76,6 @@ export function openRound(lab: Lab, progress: LabProgress, round: number): LabPr
   const cleared = {
     ...clearAttempt(lab, progress),
     attempt: round === progress.round ? progress.attempt : 0,
-    excluded: round === progress.round ? (progress.excluded ?? []) : [],
   };
   return round > lab.rounds.length
     ? { ...cleared, phase: 'finished' }
@@ -104,19 +92,16 @@ export function abandonAttempt(
   return { ...openRound(lab, progress, progress.round), setback: { cause, nodes } };
 }
 
-/** Starts an attempt at the current round with the members that are present and not excluded. */
-export function startAttempt(lab: Lab, progress: LabProgress, members: readonly NodeId[]): LabProgress {
-  const included = without(members, ...(progress.excluded ?? []));
+/** Starts an attempt at the current round with the members that are present. */
+export function startAttempt(lab: Lab, progress: LabProgress, present: readonly NodeId[]): LabProgress {
   const { minPeople = 1 } = getRound(lab, progress);
-  if (members.length < minPeople) return openRound(lab, progress, progress.round);
-  const present = included.length < minPeople ? members : included;
+  if (present.length < minPeople) return openRound(lab, progress, progress.round);
   // The first player often has to close their tab, so the member who holds the spares always comes last.
   const holder = present.slice(0, present.length < lab.minPlayers ? 1 : 0);
   const rotating = without(present, ...holder);
   const first = (progress.round - 1 + progress.attempt) % Math.max(1, rotating.length);
   return {
     ...clearAttempt(lab, progress),
-    ...(included.length < minPeople && { excluded: [] }),
     phase: 'setUp',
     attempt: progress.attempt + 1,
     attemptId: progress.revision + 1,
@@ -124,28 +109,23 @@ export function startAttempt(lab: Lab, progress: LabProgress, members: readonly 
   };
 }
 
-/** Ends the set-up or the current step. */
-export function completeStep(lab: Lab, progress: LabProgress, result: StepResult): LabProgress {
+/** Ends the set-up or the current goal. */
+export function completeGoal(lab: Lab, progress: LabProgress, result: GoalResult): LabProgress {
   const round = getRound(lab, progress);
-  const names = Object.keys(round.steps);
-  const name = result.next ?? names[names.indexOf(progress.step?.name ?? '') + 1];
+  const facts = { ...progress.facts };
+  for (const [name, value] of Object.entries(result.facts ?? {}))
+    if (value !== undefined) facts[name] = value;
+  const goals = Object.keys(round.goals);
+  const goal = goals[goals.indexOf(progress.goal ?? '') + 1];
+  if (result.verdict === undefined && goal !== undefined) return { ...progress, facts, phase: 'play', goal };
+
   const outcomes = Object.keys(round.verdicts);
   const verdict = result.verdict ?? outcomes.find((each) => round.verdicts[each] === 'solved') ?? '';
-  assert(name === undefined || names.includes(name), `the step "${name}" is not one of ${names.join(', ')}`);
   assert(outcomes.includes(verdict), `the verdict "${verdict}" is not one of ${outcomes.join(', ')}`);
-  const updated = addFacts(progress, result.facts);
-  if (result.verdict === undefined && name !== undefined)
-    return { ...updated, phase: 'play', step: { name, isReady: round.steps[name]?.enter === undefined } };
-  const isLostReplay =
-    round.verdicts[verdict] === 'lost' && findOutcome(lab, progress, progress.round)?.isSolved;
+  const staysSolved =
+    round.verdicts[verdict] !== 'solved' && findOutcome(lab, progress, progress.round)?.isSolved;
   const verdicts = lab.rounds.map(
-    (_, i) => (i + 1 === progress.round && !isLostReplay ? verdict : progress.verdicts[i]) ?? null,
+    (_, i) => (i + 1 === progress.round && !staysSolved ? verdict : progress.verdicts[i]) ?? null,
   );
-  return { ...updated, phase: 'result', step: null, verdict, verdicts };
-}
-
-export function addFacts(progress: LabProgress, added: StepResult['facts'] = {}): LabProgress {
-  const facts = { ...progress.facts };
-  for (const [name, value] of Object.entries(added)) if (value !== undefined) facts[name] = value;
-  return { ...progress, facts };
+  return { ...progress, facts, phase: 'result', goal: null, verdict, verdicts };
 }

@@ -1,3 +1,4 @@
+import type { SavedLab } from '../progress.js';
 import { signal } from '@preact/signals';
 import type { GroupAnswer } from '../../api/groups.js';
 
@@ -6,29 +7,30 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
 import type { Lab } from './lab.js';
-import { initialProgress } from './progress.js';
+import { initialProgress, openRound } from './progress.js';
 
 export type SoloOptions = {
   readonly round?: number;
   readonly playerCount?: number;
   readonly seed?: number;
+  /** The results and predictions of an earlier visit. */
+  readonly saved?: SavedLab | undefined;
 };
 
 /** Starts a lab in which one learner plays every member. */
 export function startSoloLab(lab: Lab, scheduler: LabScheduler, options: SoloOptions = {}) {
-  const { round = 1, playerCount = lab.simulatedPlayers } = options;
+  const { saved, round = saved?.round ?? 1, playerCount = lab.simulatedPlayers } = options;
   const { names, seed } = createExampleNodes(playerCount);
   const cluster = new SimulatedCluster({ names, seed: options.seed ?? seed });
   const members = cluster.nodes.peek().map(({ id }) => id);
-  const progress = signal({ ...initialProgress, round });
-  const answers = signal<readonly GroupAnswer[]>([]);
+  const progress = signal(openRound(lab, { ...initialProgress, verdicts: saved?.verdicts ?? [] }, round));
+  const answers = signal<readonly GroupAnswer[]>(saved?.answers ?? []);
   const store: LabStore = {
     read: () => ({
       progress: progress.value,
       members,
       answers: answers.value,
-      coordinator: null,
-      isCoordinator: true,
+      rank: 0,
       isPausedByTeacher: false,
       move: null,
     }),

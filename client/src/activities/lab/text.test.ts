@@ -11,16 +11,16 @@ afterAll(() => setLanguage('en'));
 
 describe.each(Object.entries(labs))('the lab %s', (_, { rounds, text }) => {
   it.each(languageCodes)(
-    'has text in %s for every step and verdict, with valid glossary links',
+    'has text in %s for every goal and verdict, with valid glossary links',
     async (code) => {
       await setLanguage(code);
       for (const round of rounds) {
-        const { choices, steps, verdicts } = round.text();
+        const { choices, goals, verdicts } = round.text();
         expect(choices).toHaveProperty(round.answer);
         const bodies = [
           text.value.conclusion,
-          ...Object.keys(round.steps).map((name) => steps[name]?.(facts).body),
-          ...Object.values(steps).flatMap((step) => Object.values(step(facts).turns ?? {})),
+          ...Object.keys(round.goals).map((name) => goals[name]?.(facts).body),
+          ...Object.values(goals).flatMap((goal) => Object.values(goal(facts).turns ?? {})),
           ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
         ];
         expect(bodies).not.toContain(undefined);

@@ -1,6 +1,5 @@
 import type { LabStore } from '../../activities/lab/driver.js';
 import { initialProgress } from '../../activities/lab/progress.js';
-import { without } from '../../activities/stage/nodes.js';
 import { isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { RoomInfo } from '../../api/types.js';
@@ -16,18 +15,15 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
   const work = identifyGroupWork(api.room());
   return {
     read: () => {
-      // The room's signals are throttled, and a coordinator must see its own latest change.
+      // The room's signals are throttled, and a driver must see its own latest change.
       const room = api.room();
       const group = identifyGroupWork(room) === work ? room.group : null;
       const assignment = room.groupWork?.assignment;
-      const coordinator = group && findCoordinator(room);
       return {
         progress: group?.lab ?? initialProgress,
         members: group?.members ?? [],
         answers: group?.answers ?? [],
-        coordinator,
-        // A hidden page does not coordinate, because its view of the cluster is not updated.
-        isCoordinator: room.tabs.some(({ id, self, hidden }) => self && !hidden && id === coordinator),
+        rank: group && findRank(room),
         isPausedByTeacher: assignment?.paused === true,
         move: assignment?.move ?? null,
       };
@@ -45,11 +41,12 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
   };
 }
 
-/** Returns the group's coordinator or, if the group plays without that member, the next one. */
-function findCoordinator({ group, tabs }: RoomInfo): string | null {
+/** Ranks the players in their order, so that another page sets up each attempt. A hidden page receives no trace. */
+function findRank({ group, tabs }: RoomInfo): number | null {
+  // A page has no coordinator until it has the group's latest document.
   if (!group?.coordinator) return null;
-  const able = group.members.filter((node) =>
-    tabs.some((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)),
-  );
-  return without([group.coordinator, ...able], ...(group.lab?.excluded ?? []))[0] ?? group.coordinator;
+  const rank = [...new Set([...(group.lab?.players ?? []), ...group.members])]
+    .flatMap((node) => tabs.filter((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)))
+    .findIndex(({ self }) => self);
+  return rank < 0 ? null : rank;
 }

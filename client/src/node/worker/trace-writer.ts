@@ -85,7 +85,7 @@ export class TraceWriter {
 
 /**
  * Returns true for trace events that must be kept for the whole run, because later events do not repeat them.
- * These are speed changes, network partitions, breakpoints and the events that invariant checks read.
+ * These are speed changes, network partitions, peers, breakpoints and the events that invariant checks read.
  */
 function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
@@ -95,6 +95,7 @@ function isEssential(event: TraceEvent): boolean {
     getTraceEventPriority(event) === 'report' ||
     event.type === 'speed' ||
     event.type === 'cuts' ||
+    (event.type === 'peer' && event.instance === serverInstanceName) ||
     event.type === 'breakpoint' ||
     isCheckerInput
   );

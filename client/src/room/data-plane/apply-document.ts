@@ -50,14 +50,10 @@ function listParticipants(
   run: RunEntry,
   { kind }: AnyProtocolManifest,
 ): readonly NodeId[] | null {
-  const { lesson, group } = document;
+  const { lesson } = document;
   // A spectator's command would make a lesson's text untrue. In a broadcast, every tab forwards messages.
   if (lesson !== null && kind !== 'broadcast') return [...run.servers, lesson.by];
-  return (
-    listGroupNodes(document)?.filter(
-      (node) => !group?.lab?.excluded?.includes(node) && !isUnusedSpare(document, run, node),
-    ) ?? null
-  );
+  return listGroupNodes(document)?.filter((node) => !isUnusedSpare(document, run, node)) ?? null;
 }
 
 /**

@@ -6,7 +6,7 @@ import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './les
 const maxRounds = 8;
 
 /**
- * Validates the shape and size of a `LabProgress`. It does not check that the round, the step, the verdicts or
+ * Validates the shape and size of a `LabProgress`. It does not check that the round, the goal, the verdicts or
  * the facts exist in the lab, so the UI must handle their absence.
  */
 export const LabProgressSchema = v.object({
@@ -17,11 +17,10 @@ export const LabProgressSchema = v.object({
   attemptId: CounterSchema,
   move: CounterSchema,
   players: NodesSchema,
-  excluded: OptionalNodesSchema,
   absent: OptionalNodesSchema,
   setback: v.exactOptional(
     v.object({
-      cause: v.picklist(['absent', 'timeout', 'otherRun', 'disksLost', 'moved']),
+      cause: v.picklist(['absent', 'timeout', 'moved']),
       nodes: NodesSchema,
     }),
   ),
@@ -30,9 +29,9 @@ export const LabProgressSchema = v.object({
   ),
   spares: v.optional(NodesSchema, []),
   run: v.nullable(NameSchema),
-  step: v.nullable(v.object({ name: NameSchema, isReady: v.boolean() })),
+  goal: v.nullable(NameSchema),
   facts: FactsSchema,
-  pause: v.nullable(v.object({ resumesRun: v.boolean() })),
+  confirmedCrashes: NodesSchema,
   verdict: v.nullable(NameSchema),
   verdicts: v.pipe(v.array(v.nullable(NameSchema)), v.maxLength(maxRounds)),
 });

@@ -87,7 +87,7 @@ const routes = {
     theme: optionalText,
     lang: optionalText,
   }),
-  lab: define('playground/', { lab: text, round: ordinal }),
+  lab: define('playground/', { lab: text, round: optionalCount }),
   /** The playground in a lesson's final state. */
   lessonRun: define('playground/', { lesson: text }, 'open=playground'),
   /** `plan` is the number of the class plan's item whose wording applies. */

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
@@ -18,8 +19,13 @@ import './action-bar.css';
 /** Number of buttons for values that fit on a phone. */
 const maxValueButtons = 3;
 
+type Props = {
+  /** Replaces the Byzantine menu, which a node's own menu also has. */
+  readonly lastButton?: ComponentChildren;
+};
+
 /** What the user can do with their own node or, while an earlier time is shown, the way back. */
-export function ActionBar() {
+export function ActionBar({ lastButton }: Props) {
   const stores = useStores();
   const isNow = isShowingNow(stores);
   const bar = useRef<HTMLElement>(null);
@@ -33,7 +39,7 @@ export function ActionBar() {
       {isNow ? (
         <>
           <SubmitButtons />
-          <OwnFaultButtons />
+          <OwnFaultButtons lastButton={lastButton} />
         </>
       ) : (
         <>
@@ -100,7 +106,7 @@ export function ValueLabel({ value }: { readonly value: string }) {
   );
 }
 
-function OwnFaultButtons() {
+function OwnFaultButtons({ lastButton }: Props) {
   const { cluster, commands } = useStores();
   const member = useClusterMembers().find(({ isSelf }) => isSelf);
   if (member === undefined || !isRunActive(cluster))
@@ -109,7 +115,7 @@ function OwnFaultButtons() {
     <div class="own-faults">
       <ActionButton action={crashOrRestart(member)} />
       <ActionButton action={cutOrRestoreLinks(member)} />
-      <Slot name="ownFault" props={{ member }} />
+      {lastButton ?? <Slot name="ownFault" props={{ member }} />}
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { isShowingNow } from '../actions/run-actions.js';
 import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
@@ -14,9 +15,12 @@ import './headline.css';
 /** The headline's layouts, from the one that needs the most space to the one that needs the least. */
 const fits = ['explained', 'sentence', 'small', 'abridged'] as const;
 
-/** Shows one sentence about what has just happened. A large screen adds its explanation. */
-export function Headline() {
-  const { text = '', why = '', isViolation = false } = useHeadline() ?? {};
+/** Shows one sentence about what has just happened. A large screen adds its explanation. A violation and a replay take precedence over `replacement`. */
+export function Headline({ replacement }: { readonly replacement?: string | undefined }) {
+  const headline = useHeadline();
+  const isViolation = headline?.isViolation === true;
+  const isReplaced = isShowingNow(useStores()) && replacement !== undefined && !isViolation;
+  const { text = '', why = '' } = isReplaced ? { text: replacement } : (headline ?? {});
   const { ref, size } = useSize<HTMLDivElement>();
   useLayoutEffect(() => {
     if (ref.current !== null) applyFirstFit(ref.current);

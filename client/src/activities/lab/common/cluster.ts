@@ -1,8 +1,10 @@
+import { isKnownToBeDown } from '../../../api/availability.js';
+import { isNodeIsolated } from '../../../cluster/state/membership/node-appearance.js';
 import type { NodeId } from '@quorate/shared/core';
 import type { NodeSummary } from '../../../api/types.js';
 import type { Stage } from '../../stage/stage.js';
 
-/* The queries here read the nodes' summaries. Unlike the trace, those are complete on a page that has just opened. */
+/* These queries sample the present, which suits a set-up or a remark. A goal's condition needs the `RunHistory`. */
 
 /** At this speed a message takes half a second, and an election timeout three to six seconds. */
 export const labSpeed = 1 / 20;
@@ -19,7 +21,7 @@ export async function fastForward(stage: Stage, isDone: () => boolean): Promise<
   await stage.setSpeed(labSpeed);
 }
 
-/** Removes every breakpoint, including those that an earlier coordinator has set. */
+/** Removes every breakpoint, including those that another page has set. */
 export function clearBreakpoints(stage: Stage): Promise<void> {
   return stage.control((control, run) => control.breakpoints.clear(run));
 }
@@ -28,8 +30,16 @@ export function listUp(stage: Stage): readonly NodeId[] {
   return stage.status.voters.filter((node) => stage.isUp(node));
 }
 
-export function listDown(stage: Stage): readonly NodeId[] {
-  return stage.status.voters.filter((node) => !stage.isUp(node));
+/** Returns the voters that are known to be down. A silent node is not one of them. */
+export function listDown({ status, cluster }: Stage): readonly NodeId[] {
+  return cluster.nodes
+    .peek()
+    .flatMap((tab) => (status.voters.includes(tab.id) && isKnownToBeDown(tab) ? tab.id : []));
+}
+
+/** Returns whether a node's links to all other voters are cut. */
+export function isIsolated({ status, cluster }: Stage, node: NodeId): boolean {
+  return isNodeIsolated(node, status.voters, cluster.faults.peek());
 }
 
 /** Returns a node's latest summary, or undefined if the node is down or has sent none. */

@@ -1,3 +1,4 @@
+import type { LabViewProps } from './lab-view.js';
 import { Button } from '../../../ui/Button.js';
 import { Menu, type Submenu } from '../../../ui/Menu.js';
 import { labsText } from '../text.js';
@@ -22,5 +23,17 @@ export function Confirmation({ as: Container = Menu, title, warning, isShared, o
         {isShared ? text.confirmForGroup : text.confirm}
       </Button>
     </Container>
+  );
+}
+
+/** The button that starts the round again with a new run. */
+export function RestartRound({ view, ...props }: LabViewProps & Pick<Props, 'as' | 'title'>) {
+  return (
+    <Confirmation
+      {...props}
+      warning={labsText.value.warnings.restart}
+      isShared={!view.isAlone}
+      onConfirm={() => view.intervene('restart', (seen) => view.driver.restart(seen))}
+    />
   );
 }

@@ -1,9 +1,9 @@
-import { Button } from '../../../ui/Button.js';
+import { findGoal } from '../progress.js';
 import { Submenu } from '../../../ui/Menu.js';
 import { Slot } from '../../../workbench/feature.js';
 import { labsText } from '../text.js';
-import { Confirmation } from './Confirmation.js';
-import { findOverdue, type LabViewProps } from './lab-view.js';
+import { Confirmation, RestartRound } from './Confirmation.js';
+import type { LabViewProps } from './lab-view.js';
 import '../../../workbench/frame/bar.css';
 import './lab.css';
 
@@ -23,56 +23,23 @@ export function LabBar({ view, group }: LabViewProps & { readonly group: number 
   );
   if (view.isProjector) return title;
   const canAct = view.hasControls && !isFinished;
+  const View = progress.phase === 'result' ? round.Result : findGoal(driver.lab, progress)?.View;
+  const showsCluster = progress.run !== null && View === undefined;
   // The key withdraws an open confirmation once another member has moved the group on.
   const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
   return (
-    <Slot name="activityBar" props={{ title, buttons: canAct && <PauseButton view={view} />, menuItems }}>
+    <Slot name="activityBar" props={{ title, hasRunControls: canAct && showsCluster, menuItems }}>
       <header class="bar top-bar">{title}</header>
     </Slot>
-  );
-}
-
-function PauseButton({ view: { driver, shared, progress, act } }: LabViewProps) {
-  const text = labsText.value;
-  const isPaused = shared.progress.pause !== null;
-  if (!isPaused && progress.phase !== 'play') return null;
-  return (
-    <span class="pause-button">
-      <Button
-        kind={isPaused ? 'main' : 'plain'}
-        onClick={() => act(() => (isPaused ? driver.resume(shared.progress) : driver.pause()))}
-      >
-        {isPaused ? text.resume : text.pause}
-      </Button>
-    </span>
   );
 }
 
 function MenuItems({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, intervene } = view;
-  const omitted = findOverdue(view)?.omitted ?? [];
   return (
     <>
-      {progress.phase !== 'predict' && (
-        <Confirmation
-          as={Submenu}
-          title={text.restart}
-          warning={text.warnings.restart}
-          isShared={!view.isAlone}
-          onConfirm={() => intervene('restart', (seen) => driver.restart(seen))}
-        />
-      )}
-      {omitted.length > 0 && (
-        <Confirmation
-          key={omitted.join()}
-          as={Submenu}
-          title={text.restartWithout(view.formatNames(omitted))}
-          warning={text.warnings.restart}
-          isShared
-          onConfirm={() => intervene('restart', (seen) => driver.restartWithout(omitted, seen))}
-        />
-      )}
+      {progress.phase !== 'predict' && <RestartRound view={view} as={Submenu} title={text.restart} />}
       <Confirmation
         as={Submenu}
         title={text.skip}

@@ -8,7 +8,7 @@ import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
 import { LabBar } from './LabBar.js';
 import { LabSummary } from './LabSummary.js';
-import { createLabView, findOverdue, type LabSource, type LabViewProps } from './lab-view.js';
+import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Result } from './Result.js';
@@ -16,17 +16,17 @@ import './lab.css';
 
 /** The page of a lab: for a member, a learner who plays alone, a teacher who has opened a group, or the projector. */
 export function LabPage(source: LabSource) {
-  // Moves and hints depend on the time and on breakpoints, which are not signals.
+  // Moves and remarks depend on the trace and on breakpoints, which are not signals.
   usePeriodicRerender(tickMs);
   const stores = useStores();
   const view = createLabView(stores, source);
-  const { phase, round, step, revision } = view.progress;
+  const { phase, round, goal, revision } = view.progress;
   const error = view.driver.error.value;
   useLayoutEffect(() => {
     scrollTo({ top: 0 });
   }, [round, phase]);
   return (
-    <div class="lab" data-round={round} data-phase={phase} data-step={step?.name}>
+    <div class="lab" data-round={round} data-phase={phase} data-goal={goal}>
       <LabBar view={view} group={source.group} />
       {error !== null && (
         <div class="notices">
@@ -53,7 +53,7 @@ function Phase({ view }: LabViewProps) {
         <main class="lab-text">
           <p class="lab-goal">{round.text().goal}</p>
           <p class="muted" role="status">
-            {findOverdue(view)?.status ?? (round.setUp !== undefined && text.settingUp)}
+            {round.setUp !== undefined && text.settingUp}
           </p>
         </main>
       );

@@ -1,175 +1,145 @@
+import { RestartRound } from './Confirmation.js';
 import { getOwn } from '@quorate/shared/core';
 import { Button } from '../../../ui/Button.js';
-import { CheckIcon } from '../../../ui/icons.js';
 import { Menu } from '../../../ui/Menu.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { useRoster } from '../../../workbench/stores/index.js';
+import { ActionBar } from '../../../workbench/actions/ActionBar.js';
+import { ClusterView } from '../../../workbench/ClusterView.js';
+import { Headline } from '../../../workbench/headline/Headline.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { playerText } from '../../lesson/text.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
-import type { LabStepText } from '../lab.js';
-import { findStep } from '../progress.js';
+import type { GoalText } from '../lab.js';
+import { findGoal } from '../progress.js';
 import { labsText } from '../text.js';
-import { findOverdue, type LabView, type LabViewProps } from './lab-view.js';
+import type { LabView, LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
-import { findTurn, listPlayerMoves, type PlayerMove } from './player-moves.js';
 import { RoundScreen } from './RoundScreen.js';
-import './lab.css';
 
-/** These moves have their own place in the action bar, so that none replaces Submit under a finger. */
-const faultMoves = ['crash', 'restart', 'cut', 'reconnect'];
+type GoalProps = LabViewProps & { readonly goalText: GoalText };
 
-/** Shows the current step: its instruction, its picture and the player's moves. */
+/** Shows the current goal above the ordinary cluster screen, or above the goal's own view. */
 export function Play({ view }: LabViewProps) {
   const text = labsText.value;
-  const roster = useRoster();
-  const { driver, progress, round, self } = view;
-  const step = findStep(driver.lab, progress);
-  const stepText = getOwn(round.text().steps, progress.step?.name ?? '')?.(view.textFacts);
-  if (step === undefined || stepText === undefined)
+  const { driver, progress, round } = view;
+  const goal = findGoal(driver.lab, progress);
+  const goalText = getOwn(round.text().goals, progress.goal ?? '')?.(view.markUp());
+  if (goal === undefined || goalText === undefined)
     return (
       <p class="lab-text" role="alert">
         {text.unknown}
       </p>
     );
-  const moves = self === null || view.isPaused ? [] : listPlayerMoves(driver, self);
-  const turn = self === null ? undefined : findTurn(stepText, moves, roster.nameOf(self));
-  const instruction = turn ?? stepText.body;
-  const isLive = step.View === undefined;
-  const status = findStatus(view, moves) ?? (isLive ? text.goal(round.text().goal) : undefined);
+  const turn = Object.entries(goalText.turns ?? {}).find(([fact]) => progress.facts[fact] === view.self)?.[1];
+  const instruction = (view.isAlone ? goalText.solo : turn) ?? goalText.body;
+  const label = turn !== undefined && !view.isAlone ? text.yourTurn : goal.View === undefined && text.goal;
+  const sentence = (
+    <>
+      {label && <mark>{label}</mark>} <TextWithTerms key={instruction} text={instruction} />
+    </>
+  );
+  const actions = (
+    <>
+      <Obstacle view={view} />
+      {goal.moves !== undefined && <Moves view={view} />}
+      <Question view={view} goalText={goalText} answer={goal.answer} />
+      <Proceed view={view} />
+    </>
+  );
+  if (goal.View !== undefined || view.isProjector)
+    return <RoundScreen view={view} View={goal.View} sentence={sentence} actions={actions} />;
   return (
-    <RoundScreen
-      view={view}
-      View={step.View}
-      sentence={
-        <>
-          {turn !== undefined && (
-            <>
-              <mark>{text.yourTurn}</mark>{' '}
-            </>
-          )}
-          <TextWithTerms key={instruction} text={instruction} />
-        </>
-      }
-      actions={
-        <>
-          {view.isAlone && isLive && !view.isPaused ? (
-            <PlayerSwitch view={view} />
-          ) : (
-            status !== undefined && (
-              <p class="lab-status" role="status">
-                {status}
-              </p>
-            )
-          )}
-          {!view.isProjector && (isLive || moves.length > 0) && (
-            <Moves view={view} moves={moves} hint={stepText.hint ?? text.defaultHint} />
-          )}
-          <Question view={view} stepText={stepText} answer={step.answer} />
-          <Proceed view={view} />
-        </>
-      }
-    />
+    <>
+      <div key={progress.goal} class="lab-sentence lab-goal-bar" role="status">
+        {sentence}
+      </div>
+      <ClusterView
+        sentence={<Headline replacement={findRemark(view)} />}
+        actions={
+          <div class="lab-controls">
+            <div class="lab-actions">{actions}</div>
+            <ActionBar lastButton={<Hint view={view} goalText={goalText} />} />
+          </div>
+        }
+      />
+    </>
   );
 }
 
-/** Returns the most urgent remark for the line above the buttons. */
-function findStatus(view: LabView, moves: readonly PlayerMove[]): string | undefined {
-  const text = labsText.value;
-  const { self, member, progress, driver } = view;
-  if (view.isPaused) return text.paused;
-  if (self === null && member !== null)
-    return progress.excluded?.includes(member) ? text.excluded : text.latecomer;
-  const isAwaited = driver.awaited.value?.includes(self ?? '') === true;
-  const overdue = isAwaited && moves.length > 0 ? undefined : findOverdue(view)?.status;
-  // The node is stored under this page's origin, which can differ from the address in the invitation.
-  const address = location.host + location.pathname.replace(/\/$/, '');
-  if (overdue !== undefined || !moves.some(({ name }) => name === 'crash')) return overdue;
-  return view.spares.length > 0 ? text.sharedTab(view.formatNames(view.spares)) : text.howToReturn(address);
+function findRemark({ driver, round, markUp }: LabView): string | undefined {
+  const remark = driver.goal?.remark?.(driver.context);
+  return remark ? getOwn(round.text().remarks, remark.name)?.(markUp(remark.facts)) : undefined;
 }
 
-/** Lets a learner who plays alone choose the member to act as. */
-function PlayerSwitch({ view: { driver, self } }: LabViewProps) {
-  const roster = useRoster();
-  const { playAs } = labsText.value;
-  return (
-    <fieldset class="lab-players" aria-label={playAs}>
-      <span aria-hidden="true">{playAs}</span>
-      {roster.tabs.map(({ id }) => (
-        <Button key={id} pressed={id === self} onClick={() => driver.cluster.control?.setOwnNode?.(id)}>
-          {roster.nameOf(id)}
-        </Button>
-      ))}
-    </fieldset>
-  );
-}
-
-function Moves({
-  view,
-  moves,
-  hint,
-}: LabViewProps & { readonly moves: readonly PlayerMove[]; readonly hint: string }) {
+/** Shows what the cluster cannot resolve by itself, with the button that does. */
+function Obstacle({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, progress, self, act } = view;
-  const renderMoves = (isFault: boolean) =>
-    moves
-      .filter(({ name }) => faultMoves.includes(name) === isFault)
-      .map((move) => (
-        <Button
-          key={move.name}
-          kind={isFault ? 'plain' : 'main'}
-          disabledReason={move.isDone ? text.done : null}
-          onClick={() => self !== null && act(() => driver.play(self, move, progress))}
-        >
-          {move.isDone && <CheckIcon />} {move.label}
+  const { driver, progress, formatNames } = view;
+  if (!view.hasControls) return null;
+  const [silent] = driver.listUnconfirmed();
+  const reason = findReasonForNewRun(view);
+  if (silent !== undefined)
+    return (
+      <div class="lab-aside" role="status">
+        <p>{text.silent(formatNames([silent]))}</p>
+        <Button onClick={() => view.act(() => driver.confirmCrash(silent, progress))}>
+          {text.confirmCrash}
         </Button>
-      ));
+      </div>
+    );
+  if (reason === undefined) return null;
   return (
-    <div class="lab-slots">
-      <div>{renderMoves(false)}</div>
-      <div>{renderMoves(true)}</div>
-      {view.spares.length > 0 && <SpareMoves view={view} />}
-      <Menu key={progress.step?.name} title={text.hint}>
-        <p>
-          <Sentence text={hint} />
-        </p>
-      </Menu>
+    <div class="lab-aside" role="status">
+      <p>{reason}</p>
+      <RestartRound view={view} title={text.newRun} />
     </div>
   );
 }
 
-/** The moves of the spare nodes in this tab. */
-function SpareMoves({ view: { driver, progress, spares, isPaused, formatNames, act } }: LabViewProps) {
+function findReasonForNewRun({ driver, progress, self, member, formatNames }: LabView): string | undefined {
   const text = labsText.value;
-  const moves = spares.flatMap((spare) =>
-    listPlayerMoves(driver, spare).flatMap((move) => (move.isDone || isPaused ? [] : { spare, move })),
-  );
-  if (moves.length === 0) return <div />;
+  if (progress.run !== driver.cluster.readStatus().run) return text.otherRun;
+  const replaced = driver.listReplaced();
+  if (progress.run !== null && replaced.length > 0) return text.diskLost(formatNames(replaced));
+  return self === null && member !== null ? text.latecomer : undefined;
+}
+
+function Moves({ view: { driver, ownNodes, act } }: LabViewProps) {
+  const moves = driver.listMoves().filter(({ node }) => ownNodes.includes(node));
   return (
-    <Menu title={text.spareMoves}>
-      {moves.map(({ spare, move }) => (
-        <Button
-          key={spare + move.name}
-          onClick={() => act(() => driver.play(spare, move, progress))}
-        >{`${formatNames([spare])}: ${move.label}`}</Button>
+    <div class="lab-slots">
+      {moves.map(({ name, node, label, play }) => (
+        <Button key={name + node} kind="main" onClick={() => act(async () => play())}>
+          <span data-move={`${name} ${node}`}>{label}</span>
+        </Button>
       ))}
+    </div>
+  );
+}
+
+function Hint({ view: { progress, isAlone }, goalText }: GoalProps) {
+  const text = labsText.value;
+  // The node is stored under this page's origin, which can differ from the address in the invitation.
+  const address = location.host + location.pathname.replace(/\/$/, '');
+  return (
+    <Menu key={progress.goal} title={text.hint}>
+      <p>
+        <Sentence text={goalText.hint ?? text.defaultHint} />
+      </p>
+      <p class="muted">{isAlone ? text.howToAct : text.howToReturn(address)}</p>
     </Menu>
   );
 }
 
-function Question({
-  view,
-  stepText,
-  answer,
-}: LabViewProps & { readonly stepText: LabStepText; readonly answer: string | undefined }) {
+function Question({ view, goalText, answer }: GoalProps & { readonly answer: string | undefined }) {
   const { driver, progress, self, act } = view;
-  if (stepText.question === undefined) return null;
+  if (goalText.question === undefined) return null;
   const chosen = driver.context.answers[self ?? ''];
-  const reply = answer && getOwn(stepText.choices, chosen ?? '')?.reply;
+  const reply = answer && getOwn(goalText.choices, chosen ?? '')?.reply;
   return (
     <div class="lab-question">
       <StepQuestion
-        text={stepText}
+        text={goalText}
         chosen={chosen}
         onChoose={self === null ? null : (choice) => act(() => driver.answer(self, choice, progress))}
       />

@@ -4,7 +4,7 @@ import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
-import { findOverdue, type LabViewProps } from './lab-view.js';
+import type { LabViewProps } from './lab-view.js';
 import './lab.css';
 
 /** Shows a round's goal and its question, and lets any member start the round. */
@@ -28,14 +28,18 @@ export function Prediction({ view }: LabViewProps) {
     awaited.length === 0 &&
     new Set(present.map((node) => predictions[node])).size > 1;
   const lacksPeople = present.length > 0 && present.length < (round.minPeople ?? 1);
-  const overdue = findOverdue(view);
+  const { setback } = progress;
+  const tally = Object.entries(round.text().choices).flatMap(([choice, { label }]) => {
+    const { length } = present.filter((node) => predictions[node] === choice);
+    return length === 0 ? [] : text.tally(label, length);
+  });
   return (
     <main class="lab-text">
       <p class="lab-goal">{round.text().goal}</p>
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
-      {overdue !== undefined && (
+      {setback !== undefined && progress.attemptId > 0 && (
         <p class="lab-note" role="status">
-          {overdue.status}
+          {text.setbacks[setback.cause](view.formatNames(setback.nodes))}
         </p>
       )}
       <StepQuestion
@@ -45,9 +49,9 @@ export function Prediction({ view }: LabViewProps) {
       />
       <p class="muted" role="status">
         {mustPredict
-          ? text.predictAlone
+          ? !view.isAlone && text.predictAlone
           : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
-        {isSplit && text.predictionsDiffer}{' '}
+        {isSplit && text.predictionsDiffer(tally.join(', '))}{' '}
         {lacksPeople
           ? text.needsPartner
           : round.setUp !== undefined &&
@@ -59,6 +63,14 @@ export function Prediction({ view }: LabViewProps) {
         <div class="lab-buttons">
           <Button kind={isEveryoneReady ? 'main' : 'quiet'} onClick={() => act(() => driver.start(progress))}>
             {isEveryoneReady ? text.start : text.startAnyway}
+          </Button>
+        </div>
+      )}
+      {round.isOptional === true && view.hasControls && (
+        <div class="lab-aside">
+          <p>{text.optional}</p>
+          <Button onClick={() => view.intervene('skip', (seen) => driver.open(seen.round + 1, seen))}>
+            {text.skipOptional}
           </Button>
         </div>
       )}

@@ -1,3 +1,11 @@
+import { useState } from 'preact/hooks';
+import { Button } from '../../../ui/Button.js';
+import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
+import { isShowingNow, replaySlowly } from '../../../workbench/actions/run-actions.js';
+import { ClusterView } from '../../../workbench/ClusterView.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { RestartRound } from './Confirmation.js';
 import { getOwn } from '@quorate/shared/core';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { findOutcome } from '../progress.js';
@@ -11,6 +19,9 @@ import './lab.css';
 export function Result({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, round } = view;
+  const [isExperimenting, setExperimenting] = useState(false);
+  const stores = useStores();
+  const isLarge = useIsLarge();
   const outcome = findOutcome(driver.lab, progress);
   if (outcome === undefined)
     return (
@@ -19,31 +30,48 @@ export function Result({ view }: LabViewProps) {
       </p>
     );
   const { isSolved, verdict } = outcome;
-  const isDrawn = round.drawnVerdicts?.includes(verdict) ?? isSolved;
+  const isLive = round.Result === undefined && !view.isProjector;
+  const showResult = (): void => {
+    stores.timeline.goToNow();
+    setExperimenting(false);
+  };
+  if (isLive && (isExperimenting || !isShowingNow(stores)))
+    return (
+      <>
+        <div class="lab-goal-bar lab-aside">
+          <strong>{outcome.summary}</strong>
+          <Button onClick={showResult}>{text.showResult}</Button>
+        </div>
+        <ClusterView />
+      </>
+    );
   return (
     <RoundScreen
       view={view}
-      View={round.Result && (isDrawn ? round.Result : NoPicture)}
+      View={round.Result}
       sentence={
         <>
           <h2 data-verdict={verdict} class={`lab-verdict ${isSolved ? 'correct' : ''}`}>
             {outcome.summary}
           </h2>
-          <TextWithTerms text={outcome.explain(view.textFacts)} />
+          <TextWithTerms text={outcome.explain(view.markUp())} />
         </>
       }
       actions={
         <>
-          {isSolved ? <Feedback view={view} /> : <p class="lab-status">{text.newClusterOnRetry}</p>}
-          <Proceed view={view} />
+          {isSolved && <Feedback view={view} />}
+          <Proceed view={view}>
+            {isLive && !isLarge && <ActionButton action={replaySlowly} />}
+            {isLive ? (
+              <Button onClick={() => setExperimenting(true)}>{text.experiment}</Button>
+            ) : (
+              isSolved && round.setUp !== undefined && <RestartRound view={view} title={text.playAgain} />
+            )}
+          </Proceed>
         </>
       }
     />
   );
-}
-
-function NoPicture() {
-  return null;
 }
 
 function Feedback({ view: { round, getPrediction } }: LabViewProps) {

@@ -1,14 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
-import { withoutControl } from '../../../cluster/cluster.js';
-import { ActionButton } from '../../../workbench/actions/action.js';
-import { goToNow, isShowingNow, replaySlowly, stepBack } from '../../../workbench/actions/run-actions.js';
 import { ClusterScene, ClusterView } from '../../../workbench/ClusterView.js';
-import { Headline } from '../../../workbench/headline/Headline.js';
-import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
-import { TimelineStore } from '../../../workbench/stores/timeline.js';
-import type { LabStep } from '../lab.js';
-import { labsText } from '../text.js';
+import type { Goal } from '../lab.js';
 import type { LabViewProps } from './lab-view.js';
 import '../../../workbench/cluster-view.css';
 import './lab.css';
@@ -17,10 +9,10 @@ type Props = LabViewProps & {
   readonly sentence: ComponentChildren;
   readonly actions: ComponentChildren;
   /** Replaces the nodes, the logs, the panels and the timeline, any of which could reveal a secret role. */
-  readonly View: LabStep['View'] | undefined;
+  readonly View: Goal['View'] | undefined;
 };
 
-/** Shows a step or a result on the cluster screen. */
+/** Shows a result, or a goal without the ordinary actions. */
 export function RoundScreen({ view, View, ...parts }: Props) {
   const { driver, progress, self, isAlone, act } = view;
   const sentence = (
@@ -29,7 +21,7 @@ export function RoundScreen({ view, View, ...parts }: Props) {
     </div>
   );
   const actions = <div class="lab-actions">{parts.actions}</div>;
-  if (View === undefined && !view.isProjector) return <LiveCluster {...{ view, sentence, actions }} />;
+  if (View === undefined && !view.isProjector) return <ClusterView sentence={sentence} actions={actions} />;
   return (
     <main class="cluster-view">
       <header>{sentence}</header>
@@ -48,51 +40,5 @@ export function RoundScreen({ view, View, ...parts }: Props) {
       )}
       <footer>{actions}</footer>
     </main>
-  );
-}
-
-function LiveCluster({ view: { progress }, sentence, actions }: Omit<Props, 'View'>) {
-  const stores = useStores();
-  // Only the lab's moves change the run. The inspector cannot crash a node, and a replay pauses nothing.
-  const observing = useMemo(() => {
-    const cluster = withoutControl(stores.cluster);
-    const timeline = new TimelineStore(cluster, stores.room, stores.viewStore, stores.commands);
-    return { ...stores, cluster, timeline };
-  }, [stores]);
-  // A replay would hide the next instruction.
-  useEffect(() => () => observing.timeline.goToNow(), [observing, progress.step?.name]);
-  const setOwnNode = progress.phase === 'play' && stores.cluster.control?.setOwnNode;
-  const isNow = isShowingNow(observing);
-  return (
-    <StoresProvider stores={observing}>
-      <ClusterView
-        sentence={
-          isNow ? (
-            sentence
-          ) : (
-            <div class="lab-sentence">
-              <Headline />
-            </div>
-          )
-        }
-        actions={isNow ? actions : <ReplayActions />}
-        onSelect={(subject) =>
-          setOwnNode && subject.node ? setOwnNode(subject.node) : stores.selection.inspect(subject)
-        }
-      />
-    </StoresProvider>
-  );
-}
-
-function ReplayActions() {
-  return (
-    <div class="lab-actions">
-      <p class="lab-status">{labsText.value.replaying}</p>
-      <div class="lab-slots">
-        <ActionButton action={replaySlowly} />
-        <ActionButton action={goToNow} />
-        <ActionButton action={stepBack} />
-      </div>
-    </div>
   );
 }

@@ -3,10 +3,8 @@ import type { LabIntervention, LabProgress } from '../../../api/labs.js';
 import type { Stores } from '../../../workbench/stores/index.js';
 import { markUpFacts } from '../../lesson/step-text.js';
 import { without } from '../../stage/nodes.js';
-import { waitText } from '../../stage/text.js';
-import { isPaused, type LabDriver } from '../driver.js';
+import type { LabDriver } from '../driver.js';
 import { getPredictions, getRound } from '../progress.js';
-import { labsText } from '../text.js';
 
 export type LabSource = {
   /** Holds the round, the predictions and the results. */
@@ -28,6 +26,8 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
   const isAlone = driver.cluster.hasSharedClock;
   // A learner who plays every member still makes only one prediction.
   const member = isAlone ? (shared.members[0] ?? null) : findOwn(shared.members);
+  const self = findOwn(progress.players);
+  const spares = self === progress.players.at(-1) ? progress.spares : [];
   const present = driver.listPresent();
   return {
     driver,
@@ -36,19 +36,20 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
     round: getRound(driver.lab, progress),
     isAlone,
     isProjector: navigation.isProjector,
-    isPaused: isPaused(shared),
+    isPaused: shared.isPausedByTeacher,
     hasControls: !navigation.isProjector && !shared.isPausedByTeacher && present.length > 0,
     /** The member who uses this page, or null for a teacher and the projector. */
     member,
     /** The player that the user acts as, or null if the user does not play in this round. */
-    self: findOwn(progress.players),
-    /** The spare nodes whose moves the user makes. */
-    spares: member === progress.players.at(-1) ? progress.spares : [],
+    self,
+    /** The nodes whose moves the user makes. */
+    ownNodes: [...progress.players.filter((node) => isAlone || node === self), ...spares],
     present,
     /** The absent members that the group has not yet gone on without. */
     absent: without(shared.members, ...present, ...(shared.progress.absent ?? [])),
-    /** The facts as the round's text takes them. The round's definition has checked their type. */
-    textFacts: markUpFacts(progress.facts, (id) => roster.tab(id) && roster.nameOf(id)) as never,
+    /** Returns the facts as the round's text takes them. The round's definition has checked their type. */
+    markUp: (added: object = {}) =>
+      markUpFacts({ ...progress.facts, ...added }, (id) => roster.tab(id) && roster.nameOf(id)) as never,
     getPrediction: (round = progress.round) => getPredictions(shared.answers, round)[member ?? ''],
     formatNames: (nodes: readonly NodeId[]) => nodes.map((node) => roster.nameOf(node)).join(', '),
     act: (action: () => Promise<unknown>) => commands.act(action),
@@ -60,19 +61,4 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
       );
     },
   };
-}
-
-/** Describes what an overdue or abandoned attempt has waited for. The group may start again without `omitted`. */
-export function findOverdue({ driver, shared, isPaused, hasControls, formatNames }: LabView) {
-  const text = labsText.value;
-  const { setback, attempt } = shared.progress;
-  const nodes = setback?.nodes ?? driver.awaited.value;
-  if (nodes === null || isPaused || attempt === 0) return undefined;
-  const names = formatNames(nodes);
-  if (setback !== undefined && setback.cause !== 'timeout')
-    return { status: text.setbacks[setback.cause](names) };
-  const omitted = setback?.nodes ?? driver.membersToOmit;
-  if (setback === undefined && driver.isAwaitingMove) return { status: text.awaitedMove(names), omitted };
-  const wait = setback === undefined ? waitText.value.overdue(names) : text.setbacks.timeout(names);
-  return { status: hasControls ? `${wait} ${text.seeMenu}` : wait, omitted };
 }

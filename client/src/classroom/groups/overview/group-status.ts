@@ -3,7 +3,6 @@ import { findManifest } from '@quorate/shared/manifest';
 import { parseTerms } from '../../../activities/glossary/terms.js';
 import {
   findOutcome,
-  findStep,
   getOpenPrediction,
   getRound,
   initialProgress,
@@ -79,7 +78,7 @@ export function describeGroup(
   const ageMs = Math.max(0, nowMs - updatedAtMs);
   if (report !== null && hasFinished(activity, report)) return working(text.finished);
   if (!isReporting && ageMs >= limitsMs.contact) {
-    const isIntended = mayCloseTabs(activity, report) && ageMs < limitsMs.intended;
+    const isIntended = mayCloseTabs(activity) && ageMs < limitsMs.intended;
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
     return (isIntended ? working : stuck)(
       text.noReport(ageMs),
@@ -109,9 +108,9 @@ function describeReport(context: Context, isPaused: boolean): GroupStatus {
 }
 
 /** Returns whether the group is at a step of a lab in which it may close any number of tabs. */
-function mayCloseTabs(activity: GroupActivity, report: GroupReport | null): boolean {
+function mayCloseTabs(activity: GroupActivity): boolean {
   const lab = findAssignedLab(activity);
-  return lab !== undefined && findStep(lab, report?.lab ?? initialProgress)?.mayLoseQuorum === true;
+  return lab !== undefined;
 }
 
 function working(headline: string, detail = ''): GroupStatus {
@@ -139,7 +138,7 @@ function findStall(context: Context): GroupStatus | null {
   if (run === null) return null;
   const text = groupStatusText.value;
   const isFree = activity.kind === 'protocol';
-  const needsQuorum = !mayCloseTabs(activity, report);
+  const needsQuorum = !mayCloseTabs(activity);
   const guidedMs =
     activity.kind === 'lab' && needsQuorum && !run.hasFaults ? limitsMs.labStall : limitsMs.intended;
   const stallMs = isFree ? limitsMs.stall * Math.max(1, referenceSpeed / run.speed) : guidedMs;
@@ -164,7 +163,7 @@ function findStall(context: Context): GroupStatus | null {
 function findShortage(context: Context): GroupStatus | null {
   const { activity, report, ageMs, isInRoom } = context;
   const { lab, run, members } = report;
-  if (activity.kind !== 'lab' || mayCloseTabs(activity, report)) return null;
+  if (activity.kind !== 'lab' || mayCloseTabs(activity)) return null;
   // While a cluster has a quorum to lose, `findStall` reports the loss.
   if (report.durationsMs.noQuorum !== null) return null;
   const needsNewCluster = run === null || isRoundLost(context);
@@ -190,10 +189,10 @@ function describeTask(context: Context): string {
   const lab = findAssignedLab(activity);
   if (lab === undefined) return activity.kind === 'lesson' ? tasks.result : '';
   const progress = report.lab ?? initialProgress;
-  const { phase, step, facts, players, spares } = progress;
+  const { phase, facts, players, spares } = progress;
   if (phase !== 'play') return phase === 'finished' ? '' : tasks[phase];
-  const { goal, steps } = getRound(lab, progress).text();
-  const render = getOwn(steps, step?.name ?? '');
+  const { goal, goals } = getRound(lab, progress).text();
+  const render = getOwn(goals, progress.goal ?? '');
   // An instruction may name the member whose turn it is.
   if (isProjector || render === undefined) return goal;
   try {
@@ -204,7 +203,7 @@ function describeTask(context: Context): string {
       .map(({ text }) => text)
       .join('');
   } catch (error) {
-    console.warn(`A group reported malformed facts for the step ${step?.name}:`, error);
+    console.warn(`A group reported malformed facts for the goal ${progress.goal}:`, error);
     return goal;
   }
 }
@@ -274,7 +273,6 @@ function describeProgress(context: Context): GroupStatus {
   const lab = findAssignedLab(activity);
   if (lab !== undefined && report.lab?.phase === 'result')
     return working(headline, findOutcome(lab, report.lab)?.summary);
-  if (report.lab?.pause) return working(headline, text.paused);
   return working(headline);
 }
 

@@ -1,15 +1,8 @@
-import { labsText } from '../../../activities/lab/text.js';
 import type { SeatClaim } from '../../../api/groups.js';
 import { Notice } from '../../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import {
-  canManageRoom,
-  getCurrentGroup,
-  getGroupLabId,
-  getOwnGroup,
-  getRoomInfo,
-} from '../../../workbench/stores/room.js';
+import { canManageRoom, getGroupLabId, getOwnGroup, getRoomInfo } from '../../../workbench/stores/room.js';
 import { restartCluster } from '../actions.js';
 import { getMemberName } from '../names.js';
 import { formatClaimCode } from './claim-code.js';
@@ -48,14 +41,13 @@ export function EmptyDiskNotice() {
   const { cluster, room, roster } = useStores();
   const { voters, run } = cluster.status.value;
   const self = roster.self?.id ?? '';
-  const isPlaying = getCurrentGroup(room)?.lab?.phase === 'play';
+  // A lab explains this to the whole group.
+  if (getGroupLabId(room) !== null) return null;
   if (voters.includes(self) || !voters.some((id) => roster.tab(id)?.replacedBy === self)) return null;
   return (
     <Notice key={run}>
-      <p>
-        {seatsText.value.emptyDisk} {isPlaying && labsText.value.seeMenu}
-      </p>
-      {getGroupLabId(room) === null && <ActionButton action={restartCluster} />}
+      <p>{seatsText.value.emptyDisk}</p>
+      <ActionButton action={restartCluster} />
     </Notice>
   );
 }

@@ -1,29 +1,20 @@
+import type { EventOf } from '../../../activities/lab/run-history.js';
 import type { NodeId } from '@quorate/shared/core';
-import { haveAllDecided, labSpeed, listDecided, listUp } from '../../../activities/lab/common/cluster.js';
-import {
-  createLinksMove,
-  createSubmitMove,
-  isIsolated,
-  listReconnectMoves,
-} from '../../../activities/lab/common/moves.js';
-import { defineRound, type Lab, type LabStep, type RoundContext } from '../../../activities/lab/lab.js';
+import { clearBreakpoints, listDown, labSpeed, listDecided } from '../../../activities/lab/common/cluster.js';
+import { defineRound, type Lab, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
 import type { Json } from '../../../api/types.js';
 import { requireControl } from '../../../cluster/cluster.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../../raft/lab-set-up.js';
 import { dataMessages, textbookReliableBroadcast, untilStarted } from '../set-up.js';
 import { type BroadcastFacts, text } from './text.js';
 
 type Context = RoundContext<BroadcastFacts>;
-type Step = LabStep<BroadcastFacts>;
 
-/** How long the group watches after the sender's crash. A message could make about fifteen hops in this time. */
-const watchMs = 8_000;
-/** Time for the copies that were released just before the crash to be delivered and reported. */
-const inFlightMs = 1_750;
+/** Number of each node's latest deliveries whose order is compared. */
+const maxCompared = 16;
 /** Maximum time for the nodes of a new run to connect to each other. */
 const connectMs = 1_000;
 /** Gossip to ⌈ln N⌉ random voters, which is two in a group of three to seven. */
@@ -38,165 +29,162 @@ async function startBroadcast(stage: Stage, players: readonly NodeId[], protocol
 
 /* Rounds 1 to 3: the sender crashes. */
 
-/** Starts a run with one breakpoint for each of the sender's copies, and one for all forwarding by other nodes. */
+/** Starts a run with one breakpoint for the copies to each node. Any node may become the sender. */
 async function setUpHeldCopies(
   stage: Stage,
   players: readonly NodeId[],
   protocol: string,
   options: Json = {},
 ) {
-  const [sender] = takeNodes(1, players);
-  const receivers = without(players, sender);
   await startBroadcast(stage, players, protocol, options);
-  for (const node of receivers) await stage.hold({ ...dataMessages, to: [node] }, [sender]);
-  await stage.hold(dataMessages, receivers);
-  return { sender, tea: exampleValues.value.tea };
+  for (const node of players) await stage.hold({ ...dataMessages, to: [node] }, without(players, node));
+  return { sender: takeNodes(1, players)[0] };
 }
 
-/** Returns the id of the breakpoint that holds a receiver's copy or, without a receiver, all forwarding. */
-function findHold({ cluster }: Stage, receiver?: NodeId): string | undefined {
-  const breakpoints = requireControl(cluster).breakpoints.list();
-  return breakpoints.find(({ breakpoint: { on } }) => on.event === 'send' && on.to?.[0] === receiver)?.id;
+/** Returns the nodes whose copies are still held, with the ids of their breakpoints. */
+function listHolds({ cluster }: Stage) {
+  return requireControl(cluster)
+    .breakpoints.list()
+    .flatMap(({ id, breakpoint: { on } }) =>
+      (on.event === 'send' ? (on.to ?? []) : []).map((node) => ({ id, node })),
+    );
 }
 
-async function release(stage: Stage, receiver?: NodeId): Promise<void> {
-  const id = findHold(stage, receiver);
-  if (id !== undefined) await stage.control(({ breakpoints }) => breakpoints.remove(id));
+function release(stage: Stage, id: string): Promise<void> {
+  return stage.control(({ breakpoints }) => breakpoints.remove(id));
 }
 
-/** Divides the running receivers into those that have delivered the message and those that have not. */
-function splitReceivers({ stage, facts }: Context) {
-  const receivers = without(listUp(stage), facts.sender);
-  const reached = receivers.filter((node) => listDecided(stage, node).includes(facts.tea));
-  return { reached, missed: without(receivers, ...reached) };
+function listReleaseMoves({ stage, history }: Context) {
+  const matched = history.list('breakpoint').map(({ breakpoint }) => breakpoint);
+  return listHolds(stage).flatMap(({ id, node }) => {
+    const tab = stage.cluster.nodes.peek().find((each) => each.id === node);
+    if (tab === undefined || !matched.includes(id)) return [];
+    const label = tab.self ? text.value.receive : text.value.sendTo(tab.name);
+    return { name: 'receive', node, label, play: () => release(stage, id) };
+  });
 }
 
-const broadcast: Step = {
-  mayLoseQuorum: true,
-  settleMs: 500,
-  moves: ({ stage, facts }, player) =>
-    player === facts.sender ? [createSubmitMove(stage, player, facts.tea, 'broadcast')] : [],
-  check: ({ stage, players, facts }) => {
-    if (!stage.isUp(facts.sender)) return { verdict: 'tooEarly' };
-    const matched = stage.events().flatMap((event) => (event.type === 'breakpoint' ? event.breakpoint : []));
-    const targets = players.filter((node) => matched.includes(findHold(stage, node) ?? ''));
-    return targets.length > 0 && { facts: { targets } };
+function identify({ origin, originIncarnation, sequence }: EventOf<'delivery'>): string {
+  return [origin, originIncarnation, sequence].join('/');
+}
+
+/** Returns the receivers that are known to have delivered a message. */
+function listReached({ history }: Context, id: string): readonly NodeId[] {
+  return history
+    .list('delivery')
+    .flatMap((event) => (identify(event) === id && event.node !== event.origin ? event.node : []));
+}
+
+const crashGoals: { readonly [goal: string]: Goal<BroadcastFacts> } = {
+  broadcast: {
+    check: ({ history }) => {
+      const [first] = history.list('delivery');
+      return first !== undefined && { facts: { sender: first.origin } };
+    },
+  },
+  deliver: {
+    moves: listReleaseMoves,
+    check: ({ history }) => {
+      const first = history.list('delivery').find(({ node, origin }) => node !== origin);
+      if (first === undefined) return false;
+      const { origin: sender, preview: message, node } = first;
+      // If the sender's incarnation is unknown, no restart may count as a later one.
+      const incarnation = history.list('started', sender).at(-1)?.incarnation ?? Number.MAX_SAFE_INTEGER;
+      return { facts: { id: identify(first), sender, message, incarnation, reached: [node] } };
+    },
+    remark: ({ history, hasCrashed }) => {
+      const sent = history.list('delivery');
+      return (
+        sent.length > 0 &&
+        sent.every(({ node, incarnation }) => hasCrashed(node, incarnation)) && { name: 'tooEarly' }
+      );
+    },
+  },
+  crash: {
+    moves: listReleaseMoves,
+    awaitsCrashOf: ({ facts }) => [facts.sender],
+    check: (context) => {
+      const { stage, facts, hasCrashed } = context;
+      // A node whose copy is still held cannot have delivered the message.
+      const missed = without(
+        listHolds(stage).map(({ node }) => node),
+        facts.sender,
+      );
+      if (missed.length === 0) return { verdict: 'tooLate' };
+      const reached = [...new Set([...facts.reached, ...listReached(context, facts.id)])];
+      return hasCrashed(facts.sender, facts.incarnation) && { facts: { reached, missed } };
+    },
+    remark: ({ stage, facts }) => {
+      const [node] = without(listDown(stage), facts.sender);
+      return node !== undefined && { name: 'receiverDown', facts: { node } };
+    },
   },
 };
 
-const crash: Step = {
-  mayLoseQuorum: true,
-  settleMs: inFlightMs,
-  mayClose: ({ facts }, player) => player === facts.sender,
-  moves: ({ stage, facts }, player) =>
-    facts.targets.includes(player) && findHold(stage, player) !== undefined
-      ? [{ name: 'receive', label: text.value.receive, play: () => release(stage, player) }]
-      : [],
-  check: (context) => {
-    const { reached, missed } = splitReceivers(context);
-    if (reached.length > 0 && missed.length === 0) return { verdict: 'tooLate' };
-    if (context.stage.isUp(context.facts.sender)) return false;
-    return reached.length === 0 ? { verdict: 'tooEarly' } : { facts: { reached, missed } };
-  },
-};
-
-/** Lets the receivers forward. The sender's copies stay held, so reopening its tab does not change the outcome. */
-const watch: Step = { mayLoseQuorum: true, enter: ({ stage }) => release(stage) };
-
-const mistimed = { tooEarly: 'lost', tooLate: 'lost' } as const;
+const finish = ({ stage }: Context) => clearBreakpoints(stage);
 
 const bestEffort = defineRound<BroadcastFacts>({
   text: () => text.value.bestEffort,
   answer: 'never',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'best-effort'),
-  steps: {
-    broadcast,
-    crash,
-    watch: {
-      ...watch,
-      durationMs: watchMs,
-      check: (context) => ({ verdict: splitReceivers(context).missed.length > 0 ? 'partial' : 'tooLate' }),
-    },
-  },
-  verdicts: { partial: 'solved', ...mistimed },
+  goals: crashGoals,
+  finish,
+  verdicts: { partial: 'solved', tooLate: 'unreachable' },
 });
-
-function checkRelayed(context: Context) {
-  const { reached, missed } = splitReceivers(context);
-  return reached.length > 0 && missed.length === 0 && { verdict: 'relayed' };
-}
 
 const reliable = defineRound<BroadcastFacts>({
   text: () => text.value.reliable,
   answer: 'relayed',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'reliable', textbookReliableBroadcast),
-  steps: {
-    broadcast,
-    crash,
+  goals: {
+    ...crashGoals,
     watch: {
-      ...watch,
-      settleMs: inFlightMs,
-      check: (context) => checkRelayed(context) || (context.elapsedMs >= watchMs && {}),
-    },
-    // If the sender's links did not close, only a timeout reveals the crash, and that takes long in slow motion.
-    detect: {
-      mayLoseQuorum: true,
-      enter: ({ stage }) => stage.setSpeed(1),
-      check: (context) =>
-        checkRelayed(context) || (context.stage.isUp(context.facts.sender) && { verdict: 'returned' }),
+      // Only the receivers may send, so that reopening the sender's tab does not change the outcome.
+      enter: async ({ stage, facts }) => {
+        await stage.hold(dataMessages, [facts.sender]);
+        for (const { id } of listHolds(stage)) await release(stage, id);
+      },
+      check: (context) => {
+        const node = listReached(context, context.facts.id).find((each) =>
+          context.facts.missed.includes(each),
+        );
+        return node !== undefined && { facts: { node } };
+      },
+      remark: ({ stage, facts }) => stage.isUp(facts.sender) && { name: 'returned' },
     },
   },
-  verdicts: { relayed: 'solved', returned: 'lost', ...mistimed },
+  finish,
+  verdicts: { relayed: 'solved', tooLate: 'unreachable' },
 });
 
 const gossip = defineRound<BroadcastFacts>({
   text: () => text.value.gossip,
   answer: 'probably',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'gossip', fanOutGossip),
-  steps: {
-    broadcast,
-    crash,
-    watch: {
-      ...watch,
-      durationMs: watchMs,
-      check: (context) => {
-        const { missed } = splitReceivers(context);
-        return { verdict: missed.length === 0 ? 'spread' : 'missed', facts: { missed } };
-      },
-    },
-  },
-  verdicts: { spread: 'solved', missed: 'solved', ...mistimed },
+  goals: crashGoals,
+  finish,
+  verdicts: { spread: 'solved', tooLate: 'unreachable' },
 });
 
 /* Rounds 4 and 5: two senders. */
 
-function chooseSenders(players: readonly NodeId[]) {
-  const [sender, otherSender] = takeNodes(2, players);
-  const { pizza, tea } = exampleValues.value;
-  return { sender, otherSender, pizza, tea };
+/** Finds two nodes that delivered two different values in opposite orders. */
+function findInversion({ history, players }: Context) {
+  const earlier = new Map<string, NodeId>();
+  for (const other of players) {
+    const log = [
+      ...new Map(history.list('delivery', other).map((event) => [identify(event), event.preview])),
+    ].slice(-maxCompared);
+    for (const [i, [first, otherMessage]] of log.entries())
+      for (const [second, message] of log.slice(i + 1)) {
+        const node = earlier.get(`${second} ${first}`);
+        if (node !== undefined && message !== otherMessage)
+          return { facts: { node, other, message, otherMessage } };
+        earlier.set(`${first} ${second}`, other);
+      }
+  }
+  return false;
 }
-
-function listBroadcastMoves({ stage, facts }: Context, player: NodeId) {
-  const message = { [facts.sender]: facts.pizza, [facts.otherSender]: facts.tea }[player];
-  return message === undefined ? [] : [createSubmitMove(stage, player, message, 'broadcast')];
-}
-
-function checkBothSent({ facts, answers }: Context) {
-  return facts.sender in answers && facts.otherSender in answers && {};
-}
-
-/** Waits until every running node has delivered both messages, and compares their orders. */
-const deliver: Step = {
-  mayLoseQuorum: true,
-  moves: ({ stage }, player) => listReconnectMoves(stage, player),
-  check: ({ stage, facts: { pizza, tea } }) => {
-    if (!haveAllDecided(stage, pizza, tea)) return false;
-    const firsts = listUp(stage).map((node) =>
-      listDecided(stage, node).find((each) => each === pizza || each === tea),
-    );
-    return { verdict: new Set(firsts).size > 1 ? 'different' : 'same' };
-  },
-};
 
 const order = defineRound<BroadcastFacts>({
   text: () => text.value.order,
@@ -204,20 +192,19 @@ const order = defineRound<BroadcastFacts>({
   setUp: async (stage, players) => {
     // Frequent anti-entropy lets a reconnected node catch up within seconds.
     await startBroadcast(stage, players, 'reliable', { syncEveryMs: 100 });
-    return chooseSenders(players);
+    return {};
   },
-  steps: {
-    broadcast: {
-      mayLoseQuorum: true,
-      moves: (context, player) => [
-        ...listBroadcastMoves(context, player),
-        createLinksMove(context.stage, player),
-      ],
-      check: checkBothSent,
+  goals: {
+    invert: {
+      check: findInversion,
+      remark: ({ stage, players }) => {
+        const logs = players.map((node) => listDecided(stage, node));
+        const isSame = logs.every((log) => log.length > 1 && log.join() === logs[0]?.join());
+        return isSame && stage.cluster.faults.peek().length === 0 && { name: 'same' };
+      },
     },
-    deliver,
   },
-  verdicts: { different: 'solved', same: 'lost' },
+  verdicts: { different: 'solved' },
 });
 
 const atomic = defineRound<BroadcastFacts>({
@@ -226,24 +213,42 @@ const atomic = defineRound<BroadcastFacts>({
   setUp: async (stage, players) => {
     // With PreVote, the partitioned sender does not raise its term, which would distract from the deliveries.
     await startWithLeader(stage, players, { preVote: true });
-    return chooseSenders(players);
+    return {};
   },
-  steps: {
-    cut: {
-      moves: ({ stage }, player) => [createLinksMove(stage, player)],
-      check: ({ stage, facts }) =>
-        (isIsolated(stage, facts.sender) || isIsolated(stage, facts.otherSender)) && {},
+  goals: {
+    isolate: {
+      check: ({ history }) => {
+        const [request] = history.listMinorityRequests();
+        if (request === undefined) return false;
+        return {
+          facts: { sender: request.node, index: history.listBefore('applied', request).at(-1)?.last ?? 0 },
+        };
+      },
     },
-    broadcast: { mayLoseQuorum: true, moves: listBroadcastMoves, check: checkBothSent },
-    deliver,
+    other: {
+      check: ({ history, facts }) =>
+        history.listCommitted().some(({ author, index }) => author !== facts.sender && index > facts.index) &&
+        {},
+    },
+    heal: {
+      check: ({ history, facts }) => {
+        const own = history
+          .listCommitted()
+          .find(
+            ({ author, event, index }) =>
+              author === facts.sender && event.node === author && index > facts.index,
+          );
+        return own !== undefined && { facts: { message: own.text, index: own.index } };
+      },
+    },
   },
-  verdicts: { same: 'solved', different: 'lost' },
+  verdicts: { same: 'solved' },
 });
 
 /** A group tries the same two attacks on broadcast protocols with increasingly strong guarantees. */
 export const getTheMessageThrough: Lab = {
   text,
   minPlayers: 3,
-  simulatedPlayers: 5,
+  simulatedPlayers: 4,
   rounds: [bestEffort, reliable, gossip, order, atomic],
 };

@@ -1,60 +1,60 @@
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { defineText } from '../../../ui/text/language.js';
 
-export type BroadcastFacts = NamedFacts<'pizza' | 'tea' | 'sender' | 'otherSender'> & {
-  /** The nodes to which the sender addressed a copy. */
-  readonly targets: readonly string[];
+export type BroadcastFacts = NamedFacts<
+  'id' | 'message' | 'otherMessage' | 'sender' | 'node' | 'other',
+  'index' | 'incarnation'
+> & {
   /** The receivers that delivered the message before the sender crashed. */
   readonly reached: readonly string[];
   readonly missed: readonly string[];
 };
 
-const crashSteps = {
-  broadcast: ({ sender, tea }: BroadcastFacts) => ({
-    body: `${sender} broadcasts ${tea}. Each copy waits until its receiver lets it through.`,
-    turns: { broadcast: `You are the sender. Broadcast ${tea}.` },
-  }),
-  crash: ({ sender, tea }: BroadcastFacts) => ({
-    body: `${sender} has to crash when some receivers, but not all, have [delivered](deliver) ${tea}.`,
+const crashGoals = {
+  broadcast: ({ sender }: BroadcastFacts) => ({
+    body: `${sender} broadcasts a value. Each copy waits until its receiver lets it through.`,
+    solo: 'Broadcast a value. Each copy waits until you let it through.',
     turns: {
-      receive: `Agree on who lets their copy through before ${sender} crashes: some, but not all.`,
-      crash: `Close your tab when some receivers, but not all, have [delivered](deliver) ${tea}.`,
+      sender: 'Broadcast a value. Each copy waits until its receiver lets it through.',
     },
-    hint: `Let exactly one copy through. Then close ${sender}’s tab, and leave it closed.`,
+    hint: 'Press one of the values at the bottom.',
   }),
-  watch: ({ sender, tea, missed }: BroadcastFacts) => ({
-    body: `${sender} has crashed, and its unsent copies are lost. Watch whether ${tea} still reaches ${missed.join(', ')}.`,
+  deliver: () => ({
+    body: 'Agree on just one receiver, who lets their copy through.',
+    solo: 'Let just one copy through.',
+    hint: 'A crash or a cut link loses a copy. If none is waiting, broadcast again.',
+  }),
+  crash: ({ sender, message }: BroadcastFacts) => ({
+    body: `Now crash ${sender}, before ${message} has reached everyone.`,
+    turns: {
+      sender: `Close your tab or press Crash, before ${message} has reached everyone.`,
+    },
+    hint: `Select ${sender} in the picture to crash it.`,
   }),
 };
 
-const mistimed = {
-  tooEarly: {
-    summary: 'The sender crashed too early',
-    explain: ({ tea }: BroadcastFacts) =>
-      `No running node has delivered ${tea}, so they all agree. Let a copy through before the sender crashes.`,
-  },
-  tooLate: {
-    summary: 'Every copy got through',
-    explain: ({ tea }: BroadcastFacts) =>
-      `Every running node has delivered ${tea}, so a crash changes nothing. The sender has to crash while a copy is still waiting.`,
-  },
+const crashRemarks = {
+  tooEarly: ({ sender }: BroadcastFacts) =>
+    `${sender} crashed, and its waiting copies went with it. Broadcast again.`,
+  receiverDown: ({ node, sender }: BroadcastFacts) => `${node} is down, but the sender is ${sender}.`,
 };
 
-const deliver = () => ({
-  body: 'Both messages have been broadcast. Compare what each node delivers.',
-  turns: { reconnect: 'Compare what each node has delivered, then restore your links.' },
-  hint: 'The round ends when every node has delivered both. If a sender has crashed, restart the round.',
-});
+const tooLate = {
+  summary: 'No copy is left waiting',
+  explain: (): string =>
+    'Every copy was let through, so a crash can no longer interrupt the broadcast. In the new run, leave at least one waiting.',
+};
 
 export const text = defineText('broadcastLab', {
   title: 'Get the message through',
   summary: 'Crash the sender and cut links to find out what each kind of broadcast guarantees.',
   conclusion:
     '[Best-effort broadcast](bestEffortBroadcast) depends on the sender. [Reliable broadcast](reliableBroadcast) survives the sender’s crash, and [gossip](gossip) probably does. Only [atomic broadcast](atomicBroadcast) also gives every node the same order, and it needs a majority.',
+  sendTo: (name: string) => `Send to ${name}`,
   receive: 'Let my copy through',
   bestEffort: {
     title: 'Best-effort broadcast',
-    goal: 'Close the sender’s tab after only some of its copies have got through.',
+    goal: 'Crash the sender in the middle of a broadcast.',
     question: 'The sender crashes after sending only some copies. What do the other nodes deliver?',
     choices: {
       relayed: {
@@ -67,13 +67,14 @@ export const text = defineText('broadcastLab', {
       },
       never: { label: 'Nothing', reply: 'They do not even know that there was a message.' },
     },
-    steps: crashSteps,
+    goals: crashGoals,
+    remarks: crashRemarks,
     verdicts: {
-      ...mistimed,
+      tooLate,
       partial: {
         summary: 'Only some nodes delivered',
-        explain: ({ reached, tea, missed }: BroadcastFacts) =>
-          `${reached.join(', ')} delivered ${tea}, and ${missed.join(', ')} did not. [Best-effort broadcast](bestEffortBroadcast) reaches every node only if the sender stays up. It does not guarantee [agreement](agreement).`,
+        explain: ({ reached, message, sender, missed }: BroadcastFacts) =>
+          `${reached.join(', ')} delivered ${message}, but ${sender} crashed before sending it to ${missed.join(', ')}. [Best-effort broadcast](bestEffortBroadcast) does not guarantee [agreement](agreement).`,
       },
     },
   },
@@ -95,29 +96,30 @@ export const text = defineText('broadcastLab', {
         reply: 'The sender may never return, so the protocol cannot depend on it.',
       },
     },
-    steps: {
-      ...crashSteps,
-      detect: ({ sender }: BroadcastFacts) => ({
-        body: `The [failure detectors](failureDetector) have yet to suspect ${sender}. Keep that tab closed.`,
+    goals: {
+      ...crashGoals,
+      watch: ({ sender, message, missed }: BroadcastFacts) => ({
+        body: `Leave ${sender} down. Does ${message} still reach ${missed.join(', ')}?`,
+        hint: 'Keep every other node running and connected. If a link was cut, restart the sender and crash it again.',
       }),
     },
+    remarks: {
+      ...crashRemarks,
+      returned: ({ sender }: BroadcastFacts) =>
+        `${sender} is back, so nobody has a reason to relay. Crash it again.`,
+    },
     verdicts: {
-      ...mistimed,
+      tooLate,
       relayed: {
         summary: 'A receiver relayed the message',
-        explain: ({ reached, sender, tea }: BroadcastFacts) =>
-          `${reached.join(', ')} suspected that ${sender} had crashed, and relayed ${tea}. [Reliable broadcast](reliableBroadcast) guarantees [agreement](agreement): if one correct node delivers a message, all correct nodes do.`,
-      },
-      returned: {
-        summary: 'The sender came back too soon',
-        explain: ({ sender }: BroadcastFacts) =>
-          `${sender} was back before any [failure detector](failureDetector) suspected it. Keep the sender’s tab closed until the result appears.`,
+        explain: ({ node, message, sender }: BroadcastFacts) =>
+          `${node} got ${message} from another receiver, and not from ${sender}. [Reliable broadcast](reliableBroadcast) guarantees [agreement](agreement): if one correct node delivers, all do.`,
       },
     },
   },
   gossip: {
     title: 'Gossip',
-    goal: 'Try the same crash against gossip, where each node forwards to a few random peers.',
+    goal: 'Try the same crash against gossip.',
     question: 'Does gossip reach every running node after the sender’s crash?',
     choices: {
       always: {
@@ -133,18 +135,14 @@ export const text = defineText('broadcastLab', {
         reply: 'Gossip forwards every new message, whether or not the sender has crashed.',
       },
     },
-    steps: crashSteps,
+    goals: crashGoals,
+    remarks: crashRemarks,
     verdicts: {
-      ...mistimed,
+      tooLate,
       spread: {
-        summary: 'Gossip reached every node',
-        explain: ({ tea, targets }: BroadcastFacts) =>
-          `Each receiver forwarded ${tea} once, to at most ${targets.length} random peers. That number is the [fan-out](fanOut). [Gossip](gossip) needs no failure detector, but in a larger cluster it can miss a node by chance.`,
-      },
-      missed: {
-        summary: 'Gossip missed a node by chance',
-        explain: ({ tea, targets, missed }: BroadcastFacts) =>
-          `Each receiver forwarded ${tea} once, to ${targets.length} random peers, and none chose ${missed.join(', ')}. [Gossip](gossip) is probabilistic. Real systems use a larger [fan-out](fanOut), and repair gaps later.`,
+        summary: 'Gossip does not need the sender',
+        explain: ({ message, sender }: BroadcastFacts) =>
+          `Every node that gets ${message} forwards it once, to a few random peers: the [fan-out](fanOut). No copy is held now, so the logs show how far it gets without ${sender}.`,
       },
     },
   },
@@ -164,27 +162,20 @@ export const text = defineText('broadcastLab', {
       },
       arrival: { label: 'Which arrives first at that node', reply: 'That can differ from node to node.' },
     },
-    steps: {
-      broadcast: ({ sender, pizza, otherSender, tea }: BroadcastFacts) => ({
-        body: `${sender} broadcasts ${pizza}, and ${otherSender} ${tea}. Can a cut link make the orders differ?`,
-        turns: {
-          [`broadcast ${sender}`]: `You broadcast ${pizza}, and ${otherSender} ${tea}. First plan whose links to cut.`,
-          broadcast: `You broadcast ${tea}, and ${sender} ${pizza}. First plan whose links to cut.`,
-        },
-        hint: `A sender delivers its own message at once. Cut ${sender}’s links before either message is sent.`,
+    goals: {
+      invert: () => ({
+        body: 'Make two nodes [deliver](deliver) two different values in opposite orders.',
+        hint: 'A sender delivers its own message at once. Cut one node’s links, broadcast a different value on each side, and restore the links.',
       }),
-      deliver,
+    },
+    remarks: {
+      same: (): string => 'The orders match so far. Could a cut link delay one of the messages?',
     },
     verdicts: {
       different: {
         summary: 'The orders differed',
-        explain: ({ pizza, tea }: BroadcastFacts) =>
-          `Some nodes delivered ${pizza} first, and others ${tea}. [Reliable broadcast](reliableBroadcast) has no [total order](totalOrder), so replicas that apply these messages can end up in different states.`,
-      },
-      same: {
-        summary: 'The orders happened to match',
-        explain: (): string =>
-          'The same message arrived first at every node. Keep the first message from reaching the other sender until both have broadcast.',
+        explain: ({ node, message, otherMessage, other }: BroadcastFacts) =>
+          `${node} delivered ${message} before ${otherMessage}, and ${other} did the opposite. [Reliable broadcast](reliableBroadcast) has no [total order](totalOrder), so replicas can end up in different states.`,
       },
     },
   },
@@ -203,30 +194,28 @@ export const text = defineText('broadcastLab', {
         reply: 'A timeout reveals nothing about what the others have delivered.',
       },
     },
-    steps: {
-      cut: ({ sender, otherSender }: BroadcastFacts) => ({
-        body: `Raft now carries the messages. First, separate the senders, ${sender} and ${otherSender}.`,
+    goals: {
+      isolate: () => ({
+        body: 'Raft now carries the messages. Cut one node’s links, and submit a value there.',
+        hint: 'Press Cut my links, and then a value.',
+      }),
+      other: ({ sender }: BroadcastFacts) => ({
+        body: `${sender} submitted while cut off. Now submit a different value at another node.`,
+        hint: 'That node needs links to a majority.',
+      }),
+      heal: ({ sender }: BroadcastFacts) => ({
+        body: `Restore ${sender}’s links, and compare the logs.`,
         turns: {
-          [`cut ${sender}`]: `Raft now carries the messages. Separate yourself from ${otherSender}, the other sender.`,
+          sender: 'Restore your links, and compare the logs.',
         },
-        hint: `Cut ${sender}’s links.`,
+        hint: `If ${sender}’s value does not appear, submit it there again.`,
       }),
-      broadcast: ({ sender, pizza, otherSender, tea }: BroadcastFacts) => ({
-        body: `Now ${sender} broadcasts ${pizza}, and ${otherSender} broadcasts ${tea}.`,
-        turns: { [`broadcast ${sender}`]: `Broadcast ${pizza}.`, broadcast: `Broadcast ${tea}.` },
-      }),
-      deliver,
     },
     verdicts: {
       same: {
-        summary: 'One order on every node',
-        explain: (): string =>
-          '[Atomic broadcast](atomicBroadcast) delivers a message only once a [majority](majority) has agreed on its position. That gives a [total order](totalOrder). The price is that a partitioned node has to wait.',
-      },
-      different: {
-        summary: 'The orders differed',
-        explain: (): string =>
-          'Crashes and cut links cannot cause this. Some node did not follow the protocol, and Raft does not tolerate [Byzantine nodes](byzantine).',
+        summary: 'The sender had to wait its turn',
+        explain: ({ sender, message, index }: BroadcastFacts) =>
+          `${sender} delivered its own ${message} only once a [majority](majority) had agreed on position ${index}. That is how [atomic broadcast](atomicBroadcast) gives every node the same order.`,
       },
     },
   },

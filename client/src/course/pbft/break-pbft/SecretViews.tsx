@@ -27,17 +27,13 @@ const accusation = signal<{ readonly run: string | null; readonly suspect: NodeI
 /** Returns the screen for the step in which the messages of `sentCount` phases have been sent. */
 export function createPhaseView(sentCount: number, durationMs: number) {
   return function PhaseView(props: Props) {
-    const { self, facts, isSolo, elapsedMs } = props;
+    const { self, facts, isSolo } = props;
     const isReplica = self !== null && facts.replicas.includes(self);
     const isPlayer = listKnownPlayers(useCluster()).includes(self ?? '');
     if (isSolo) return <SoloPhase {...props} sentCount={sentCount} />;
     return (
       <div class="secret-round">
-        <Countdown
-          sentCount={sentCount}
-          leftMs={Math.max(0, durationMs - elapsedMs)}
-          durationMs={durationMs}
-        />
+        <Countdown sentCount={sentCount} leftMs={Math.max(0, durationMs)} durationMs={durationMs} />
         {!isReplica && <Spectator {...props} />}
         {isReplica && isPlayer && <Player {...props} sentCount={sentCount} nodes={[self]} />}
         {isReplica && !isPlayer && <CorrectMember {...props} sentCount={sentCount} node={self} />}
@@ -182,13 +178,7 @@ function Player({ facts, sentCount, nodes }: PhaseProps & { readonly nodes: read
   );
 }
 
-function CorrectMember({
-  facts,
-  sentCount,
-  node,
-  isSolo,
-  elapsedMs,
-}: PhaseProps & { readonly node: NodeId }) {
+function CorrectMember({ facts, sentCount, node, isSolo }: PhaseProps & { readonly node: NodeId }) {
   const roster = useRoster();
   const { run } = useCluster().status.value;
   const { play } = text.value;
@@ -216,7 +206,7 @@ function CorrectMember({
           ))}
         </fieldset>
       )}
-      {!isSolo && <VotePrediction {...{ facts, node, sentCount, elapsedMs }} />}
+      {!isSolo && <VotePrediction {...{ facts, node, sentCount }} />}
     </>
   );
 }

@@ -19,9 +19,6 @@ type Votes = { readonly [Phase in ManualPhase]?: RequestIndex | null };
 /** The user's predictions in one run. They never leave this page, because only correct members are asked. */
 const predictions = signal<{ readonly run: string | null; readonly votes: Votes }>({ run: null, votes: {} });
 
-/** Real time that the messages of the previous phase may take to appear in the trace. */
-const settleMs = 1_500;
-
 /**
  * Asks a correct member what their node will send next, and compares the previous prediction with what it sent.
  * Every member therefore has something to tap, and tapping does not identify a Byzantine player.
@@ -30,7 +27,6 @@ export function VotePrediction(props: {
   readonly facts: SecretFacts;
   readonly node: NodeId;
   readonly sentCount: number;
-  readonly elapsedMs: number;
 }) {
   const { facts, node, sentCount } = props;
   const { play } = text.value;
@@ -42,7 +38,7 @@ export function VotePrediction(props: {
   return (
     <>
       {previous !== undefined && predicted !== undefined && (
-        <p class="muted" style={{ visibility: props.elapsedMs < settleMs ? 'hidden' : 'visible' }}>
+        <p class="muted">
           {play.ownVote(
             phaseNames[previous],
             formatRequest(predicted),

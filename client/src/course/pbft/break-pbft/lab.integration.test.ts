@@ -9,7 +9,8 @@ import {
   startRoomLab,
 } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
-import { getSolution, passBriefing } from '../../../../testing/labs/solutions.js';
+import { getSolution } from '../../../../testing/labs/solutions.js';
+import { passBriefing } from '../../../../testing/labs/solutions/break-pbft.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { breakPbft } from './lab.js';
 import { findPlayedRoles } from './roles.js';
@@ -37,7 +38,7 @@ it.each([
   fixRoles(0.1);
   const result = await playSoloRound(breakPbft, { round: expected.round }, async (group) => {
     await solve(expected.round)(group);
-    if (group.progress.step?.name === 'accuse') await group.proceed();
+    if (group.progress.goal === 'accuse') await group.proceed();
   });
   expect(result).toMatchObject({ ...expected, isSolved: true });
   expect(result.explanation).not.toMatch(/undefined|NaN/);
@@ -57,19 +58,19 @@ describe('a round with secret roles', () => {
 
   it('starts its clock only when every player is ready', () =>
     withRound(3, async (group) => {
-      const [slow = '', ...others] = (await group.untilStep('briefing')).players;
+      const [slow = '', ...others] = (await group.untilGoal('briefing')).players;
       await group.markReady(others);
       await group.sleep(60_000);
-      expect(group.progress.step?.name).toBe('briefing');
+      expect(group.progress.goal).toBe('briefing');
       expect(group.listByzantine()).toHaveLength(1);
       await group.markReady([slow]);
-      await group.untilStep('prePrepare');
+      await group.untilGoal('prePrepare');
     }));
 
   it('is not solved if the player sends nothing', () =>
     withRound(3, async (group) => {
       await passBriefing(group);
-      await group.untilStep('commit');
+      await group.untilGoal('commit');
       expect(await group.untilResult()).toMatchObject({ verdict: 'silent', isSolved: false });
     }));
 
@@ -77,13 +78,13 @@ describe('a round with secret roles', () => {
     withRound(4, async (group) => {
       await solve(4)(group);
       const first = await group.untilResult();
-      await group.markReady(first.players, 'replay');
+      await group.driverOf().restart();
       await solve(4)(group);
       const { facts } = await group.untilResult();
       expect(first.facts['byzantine']).not.toContain(facts['primary']);
       await group.driverOf().open(5);
       await group.driverOf().start();
-      const last = await group.untilStep('choose');
+      const last = await group.untilGoal('choose');
       expect(findPlayedRoles(last.facts, 2)?.slice(0, 2)).toEqual(facts['byzantine']);
     }));
 
@@ -91,7 +92,7 @@ describe('a round with secret roles', () => {
     withRound(4, async (group) => {
       await passBriefing(group);
       await group.equivocate('PrePrepare');
-      await group.untilStep('commit');
+      await group.untilGoal('commit');
       expect(group.progress.facts).not.toHaveProperty('byzantine');
       expect(await group.untilResult()).toMatchObject({ verdict: 'held', isSolved: false });
       await group.driverOf().restart();
@@ -102,7 +103,7 @@ describe('a round with secret roles', () => {
   it('ends if the player leaves', () =>
     withRound(3, async (group) => {
       await passBriefing(group);
-      await group.untilStep('prepare');
+      await group.untilGoal('prepare');
       await group.close(...group.listByzantine());
       expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
     }));
@@ -111,9 +112,9 @@ describe('a round with secret roles', () => {
     withRound(4, async (group) => {
       const { players } = await passBriefing(group);
       await group.equivocate('PrePrepare');
-      await group.untilStep('prepare');
+      await group.untilGoal('prepare');
       await group.equivocate('Prepare');
-      await group.untilStep('commit');
+      await group.untilGoal('commit');
       await group.equivocate('Commit');
       for (const player of players) {
         await group.close(player);
@@ -136,13 +137,13 @@ describe('a round with secret roles', () => {
     withRound(3, async (group) => {
       const { players } = await passBriefing(group);
       const { quorate } = group.tabOf(String(players[0]));
-      await group.driverOf().pause();
+      await group.driverOf().context.stage.pause();
       await group.until(() => quorate.status().paused);
       await quorate.breakpoints.remove(String(quorate.breakpoints.list().find(isSecrecyHold)?.id));
       await group.until(() => quorate.room().byzantineNodes.some(({ revealed }) => revealed));
       await quorate.breakpoints.add({ action: 'hold', on: { event: 'report' } });
       await group.sleep(1_000);
-      await group.driverOf().resume();
+      await group.driverOf().context.stage.resume();
       expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
     }));
 

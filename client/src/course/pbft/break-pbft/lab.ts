@@ -1,6 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findSummary, haveAllDecided, labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
-import { createSubmitMove } from '../../../activities/lab/common/moves.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -27,11 +26,8 @@ const commit = defineRound<CommitFacts>({
   text: () => text.value.commit,
   answer: 'three',
   setUp,
-  steps: {
+  goals: {
     submit: {
-      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.pizza)],
-      // The last COMMITs arrive after a quorum has executed the command.
-      settleMs: 1_500,
       check: ({ stage, facts }) => haveAllDecided(stage, facts.pizza) && {},
     },
   },
@@ -42,14 +38,11 @@ const viewChange = defineRound<ViewChangeFacts>({
   text: () => text.value.viewChange,
   answer: 'request',
   setUp,
-  steps: {
+  goals: {
     close: {
-      mayClose: ({ facts }, player) => player === facts.oldPrimary,
-      settleMs: 1_000,
       check: ({ stage, facts }) => !stage.isUp(facts.oldPrimary) && {},
     },
     submit: {
-      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.pizza)],
       check: ({ stage, facts }) => {
         const { epoch: view = 0, leader: primary = null } =
           findSummary(stage, listUp(stage).at(-1) ?? '')?.observation ?? {};
@@ -61,27 +54,27 @@ const viewChange = defineRound<ViewChangeFacts>({
       },
     },
   },
-  verdicts: { replaced: 'solved', returned: 'lost' },
+  verdicts: { replaced: 'solved', returned: 'unreachable' },
 });
 
 const oneByzantine = defineRound<SecretFacts>({
   ...createSecretRound(1),
   text: () => text.value.oneByzantine,
   answer: 'never',
-  verdicts: { held: 'solved', violated: 'lost', silent: 'lost', abandoned: 'lost' },
+  verdicts: { held: 'solved', violated: 'unreachable', silent: 'unreachable', abandoned: 'unreachable' },
 });
 
 const collusion = defineRound<SecretFacts>({
   ...createSecretRound(2),
   text: () => text.value.collusion,
   answer: 'violate',
-  verdicts: { violated: 'solved', held: 'lost', silent: 'lost', abandoned: 'lost' },
+  verdicts: { violated: 'solved', held: 'unreachable', silent: 'unreachable', abandoned: 'unreachable' },
 });
 
 const quorums = defineRound({
   text: () => text.value.quorums,
   answer: 'two',
-  steps: {
+  goals: {
     choose: { View: QuorumPicker, answer: 'smallest' },
     explain: { View: QuorumComparison, answer: 'overlap' },
     generalise: { View: QuorumComparison, answer: 'seven' },

@@ -1,7 +1,7 @@
 import { manualPhases, type NodeId } from '@quorate/shared/core';
 import { isSecrecyHold } from '@quorate/shared/runtime';
 import { labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
-import type { LabStep, Round } from '../../../activities/lab/lab.js';
+import type { Goal, Round } from '../../../activities/lab/lab.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { requireControl } from '../../../cluster/cluster.js';
@@ -13,13 +13,10 @@ import { encodeHistory, getSlot, type SecretFacts } from './facts.js';
 import { dealRoles, type PlayerCount, recordRoles } from './roles.js';
 import { Briefing, createPhaseView, EmptyView, Reveal } from './SecretViews.js';
 
-/** How long the reveal waits for the trace and the role of a tab that does not respond. */
-const revealTimeoutMs = 15_000;
-
 /** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
 export function createSecretRound(
   playerCount: PlayerCount,
-): Pick<Round<SecretFacts>, 'minPeople' | 'setUp' | 'steps' | 'Result' | 'drawnVerdicts'> {
+): Pick<Round<SecretFacts>, 'minPeople' | 'setUp' | 'goals' | 'Result'> {
   return {
     minPeople: playerCount,
     async setUp(stage, nodes, kept) {
@@ -30,7 +27,7 @@ export function createSecretRound(
       const { digests } = await startContestedSlot(stage, replicas, players, { isSecret: true });
       return { replicas, primary: replicas[0], playerCount, digests };
     },
-    steps: {
+    goals: {
       briefing: { View: Briefing, isAnonymous: true },
       prePrepare: createPhase(0, 30_000),
       prepare: createPhase(1, 20_000),
@@ -39,7 +36,6 @@ export function createSecretRound(
       reveal,
     },
     Result: Reveal,
-    drawnVerdicts: ['held', 'violated', 'silent'],
   };
 }
 
@@ -47,39 +43,31 @@ export function createSecretRound(
  * Returns the step in which the messages of `sentCount` phases have been sent. In a group it lasts for
  * `durationMs` whatever the players do, so that its length reveals nobody.
  */
-function createPhase(sentCount: number, durationMs: number): LabStep<SecretFacts> {
+function createPhase(sentCount: number, durationMs: number): Goal<SecretFacts> {
   return {
     async enter({ stage }) {
       for (const phase of manualPhases.slice(0, sentCount))
         await stage.control(({ breakpoints }, run) => releasePhase(breakpoints, phase, run));
     },
-    check({ stage, elapsedMs }) {
-      // A member who ends the secrecy from the console ends the attempt for everyone.
-      if (listSecrecyHolds(stage).length === 0) return { verdict: 'abandoned' };
-      const isSolo = requireControl(stage.cluster).setOwnNode !== null;
-      // The secrecy may have been ended and restored since the last check.
-      if (!isSolo && stage.cluster.byzantineNodes.value.some(({ revealed }) => revealed))
-        return { verdict: 'abandoned' };
-      return !isSolo && elapsedMs >= durationMs && {};
-    },
+    isAnonymous: true,
     View: createPhaseView(sentCount, durationMs),
   };
 }
 
-const reveal: LabStep<SecretFacts> = {
+const reveal: Goal<SecretFacts> = {
   async enter({ stage }) {
     for (const { id } of listSecrecyHolds(stage))
       await stage.control(({ breakpoints }) => breakpoints.remove(id));
     // Each replica traces the new speed. Once that event has arrived, so has everything that was withheld.
     await stage.setSpeed(labSpeed);
   },
-  check({ stage, facts, elapsedMs }) {
+  check({ stage, facts }) {
     const events = stage.events();
     const hasReported = (node: NodeId): boolean =>
       events.some((event) => event.node === node && 'speed' in event && event.speed === labSpeed);
     const players = facts.replicas.filter((node) => listKnownPlayers(stage.cluster).includes(node));
     const arePlayersKnown = players.length === facts.playerCount;
-    if (!(arePlayersKnown && listUp(stage).every(hasReported)) && elapsedMs < revealTimeoutMs) return false;
+    if (!(arePlayersKnown && listUp(stage).every(hasReported))) return false;
     if (!arePlayersKnown) return { verdict: 'abandoned' };
     const history = readSlotHistory(events, facts.replicas, getSlot(facts));
     const hasSent = history.messages.some(({ from, to }) => players.includes(from) && !players.includes(to));

@@ -10,7 +10,7 @@ function formatSubject([first = '', second]: readonly string[]): string {
     : `${appendKoreanParticle(first, '과/와')} ${appendKoreanParticle(second, '이/가')}`;
 }
 
-const secretSteps: SecretRoundText['steps'] = {
+const secretSteps: SecretRoundText['goals'] = {
   briefing: () => ({ body: '새 클러스터를 시작하고 역할을 나눴습니다.', continueLabel: '준비 완료' }),
   prePrepare: ({ primary }) => ({
     body: `피자와 녹차 요청이 들어왔습니다. 무엇을 먼저 실행할지 [프라이머리](primary)인 ${appendKoreanParticle(primary, '이/가')} 제안합니다.`,
@@ -114,7 +114,7 @@ export const breakPbftLab: typeof text.value = {
       three: { label: '4개 중 3개', reply: '3f + 1개 중 2f + 1개가 정족수이고, 여기서는 f = 1입니다.' },
       four: { label: '4개 모두', reply: '그러면 하나만 침묵해도 클러스터가 멈춥니다.' },
     },
-    steps: {
+    goals: {
       submit: ({ pizza }) => ({
         body: `${appendKoreanParticle(pizza, '을/를')} 커밋하려고 [프라이머리](primary)와 [백업](backup) 셋이 무엇을 보내는지 보세요.`,
         turns: {
@@ -150,7 +150,7 @@ export const breakPbftLab: typeof text.value = {
         reply: '레플리카 3개면 정족수이므로 계속 진행할 수 있습니다.',
       },
     },
-    steps: {
+    goals: {
       close: ({ oldPrimary }) => ({
         body: `[뷰](view) 0의 [프라이머리](primary)인 ${appendKoreanParticle(oldPrimary, '이/가')} 먼저 다운되어야 합니다.`,
         turns: {
@@ -193,7 +193,7 @@ export const breakPbftLab: typeof text.value = {
       },
       never: { label: '무엇을 보내도 불가능하다', reply: '기껏해야 다음 뷰 변경까지 요청을 늦출 뿐입니다.' },
     },
-    steps: secretSteps,
+    goals: secretSteps,
     verdicts: {
       held: {
         summary: '일치성 유지됨',
@@ -223,7 +223,7 @@ export const breakPbftLab: typeof text.value = {
         reply: '요청에는 클라이언트의 서명이 있어 몇이 모여도 위조할 수 없습니다.',
       },
     },
-    steps: secretSteps,
+    goals: secretSteps,
     verdicts: {
       violated,
       held: {
@@ -244,7 +244,7 @@ export const breakPbftLab: typeof text.value = {
       one: { label: '1개', reply: '그러려면 레플리카가 3 + 3 − 1 = 5개 있어야 합니다.' },
       two: { label: '2개', reply: '3 + 3 − 4 = 2, 곧 f + 1개입니다.' },
     },
-    steps: {
+    goals: {
       choose: () => ({
         body: '피자와 녹차에 각각 [정족수](quorum) 3표가 필요합니다. 양쪽에 속하면 두 번 투표해야 합니다. 겹치는 부분을 얼마나 줄일 수 있나요?',
         continueLabel: '더는 줄일 수 없다',

@@ -118,7 +118,7 @@ export const text = defineText('breakPbftLab', {
       },
       four: { label: 'All four', reply: 'Then one silent replica could stop the cluster.' },
     },
-    steps: {
+    goals: {
       submit: ({ pizza }: CommitFacts) => ({
         body: `Watch what the [primary](primary) and the three [backups](backup) send to commit ${pizza}.`,
         turns: {
@@ -154,7 +154,7 @@ export const text = defineText('breakPbftLab', {
         reply: 'Three replicas are a quorum, so they can continue.',
       },
     },
-    steps: {
+    goals: {
       close: ({ oldPrimary }: ViewChangeFacts) => ({
         body: `${oldPrimary} is the [primary](primary) of [view](view) 0, and has to crash first.`,
         turns: { crash: 'You are the [primary](primary). Close your tab until the others see the result.' },
@@ -196,7 +196,7 @@ export const text = defineText('breakPbftLab', {
         reply: 'At worst, it delays a request until the next view change.',
       },
     },
-    steps: secretSteps,
+    goals: secretSteps,
     verdicts: {
       held: {
         summary: 'Agreement held',
@@ -226,7 +226,7 @@ export const text = defineText('breakPbftLab', {
         reply: 'Clients sign their requests, so no number of replicas can forge one.',
       },
     },
-    steps: secretSteps,
+    goals: secretSteps,
     verdicts: {
       violated,
       held: {
@@ -247,7 +247,7 @@ export const text = defineText('breakPbftLab', {
       one: { label: 'One', reply: 'That would need five replicas: 3 + 3 − 1.' },
       two: { label: 'Two', reply: '3 + 3 − 4 = 2, which is f + 1.' },
     },
-    steps: {
+    goals: {
       choose: () => ({
         body: 'Pizza and tea each need a [quorum](quorum) of three. Anyone in both votes twice. How small can you make the overlap?',
         continueLabel: 'It cannot get smaller',

@@ -1,22 +1,15 @@
+import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { NodeId } from '@quorate/shared/core';
 import {
   clearBreakpoints,
   fastForward,
   findLeader,
-  findSummary,
   haveAllDecided,
-  listDecided,
+  isIsolated,
   listDown,
   listUp,
 } from '../../../activities/lab/common/cluster.js';
-import {
-  createLinksMove,
-  createSubmitMove,
-  isIsolated,
-  listReconnectMoves,
-} from '../../../activities/lab/common/moves.js';
-import { defineRound, type Lab, type LabStep, type RoundContext } from '../../../activities/lab/lab.js';
-import { without } from '../../../activities/stage/nodes.js';
+import { defineRound, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../lab-set-up.js';
@@ -25,59 +18,37 @@ import { type RaftFacts, text } from './text.js';
 
 type Context = RoundContext<RaftFacts>;
 
-/** How long the last round waits for the remaining tabs once a majority has recovered. */
-const stragglerMs = 20_000;
-/** How long the state must be unchanged before tabs count as closed. Members close them at about the same time. */
-const closingMs = 1_500;
-
 async function setUp(stage: Stage, players: readonly NodeId[]) {
   const leader = await startWithLeader(stage, players);
-  const { pizza, tea, bulgogi } = exampleValues.value;
   const count = players.length;
   const majority = Math.floor(count / 2) + 1;
-  return {
-    pizza,
-    tea,
-    bulgogi,
-    command: pizza,
-    tries: 1,
-    leader,
-    count,
-    majority,
-    tolerated: count - majority,
-  };
+  return { leader, count, majority, tolerated: count - majority };
 }
 
 /** Also commits a first command, and keeps the leader in place until the breakpoints are cleared. */
 async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const facts = await setUp(stage, players);
+  const { pizza } = exampleValues.value;
   await stage.hold(electionTimeout);
   const { leader, term } = await stage.until(() => findLeader(stage));
-  stage.beginSubmit(leader, facts.pizza);
-  const isCommitted = (): boolean => haveAllDecided(stage, facts.pizza);
+  stage.beginSubmit(leader, pizza);
+  const isCommitted = (): boolean => haveAllDecided(stage, pizza);
   await fastForward(stage, isCommitted);
   await stage.until(isCommitted);
-  return { ...facts, leader, oldLeader: leader, oldTerm: term };
+  return { ...facts, pizza, leader, oldLeader: leader, oldTerm: term };
 }
 
-function isOldLeaderInPlace({ stage, facts }: Context): boolean {
-  return findLeader(stage, [facts.oldLeader])?.term === facts.oldTerm;
-}
+const releaseAll = ({ stage }: Context) => clearBreakpoints(stage);
 
-function nameTry(command: string, number: number): string {
-  return number === 1 ? command : `${command} ${number}`;
-}
-
-/** Ends a round whose first leader no longer leads. A slow tab can cause that without any crash. */
-function concludeWithoutOldLeader({ stage, facts }: Context) {
-  return { verdict: stage.isUp(facts.oldLeader) ? 'steppedDown' : 'leaderCrashed' };
-}
-
-/** Ends a step once every running node has committed the command. */
-function checkCommitted(stage: Stage, command: string) {
-  const leader = findLeader(stage);
+/** Explains why a follower's crash or isolation causes no election among the others. */
+function remarkOnFollower({ stage, players, facts }: Context) {
+  const { leader } = findLeader(stage) ?? {};
+  const connected = listUp(stage).filter((node) => !isIsolated(stage, node));
+  if (leader === undefined || !connected.includes(leader) || connected.length < facts.majority) return false;
+  const [crashed] = listDown(stage);
+  const node = crashed ?? players.find((each) => isIsolated(stage, each));
   return (
-    leader !== undefined && haveAllDecided(stage, command) && { facts: { down: listDown(stage), ...leader } }
+    node !== undefined && { name: node === crashed ? 'followerDown' : 'followerCut', facts: { node, leader } }
   );
 }
 
@@ -85,18 +56,7 @@ const commit = defineRound<RaftFacts>({
   text: () => text.value.commit,
   answer: 'viaLeader',
   setUp,
-  steps: {
-    atLeader: {
-      moves: ({ stage, facts }, player) =>
-        findLeader(stage)?.leader === player ? [createSubmitMove(stage, player, facts.pizza)] : [],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
-    },
-    atFollower: {
-      moves: ({ stage, facts }, player) =>
-        findLeader(stage)?.leader === player ? [] : [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
-    },
-  },
+  goals: { submit: { check: ({ history }) => history.listCommitted().length > 0 && {} } },
   verdicts: { committed: 'solved' },
 });
 
@@ -104,149 +64,161 @@ const failover = defineRound<RaftFacts>({
   text: () => text.value.failover,
   answer: 'timeout',
   setUp: setUpWithCommand,
-  steps: {
-    close: {
-      mayClose: () => true,
-      check: (context) => {
-        const down = listDown(context.stage);
-        if (!isOldLeaderInPlace(context)) return {};
-        return down.length > 0 && { verdict: 'followerClosed', facts: { down } };
-      },
-    },
+  goals: {
     elect: {
-      enter: ({ stage }) => clearBreakpoints(stage),
-      check: ({ stage, facts }) => {
-        const elected = findLeader(stage);
-        return elected !== undefined && elected.term > facts.oldTerm && { facts: elected };
+      enter: releaseAll,
+      remark: remarkOnFollower,
+      check: ({ history, facts }) => {
+        const won = history
+          .listElections()
+          .find(({ node, epoch }) => node !== facts.oldLeader && epoch > facts.oldTerm);
+        return won !== undefined && { facts: { leader: won.node, term: won.epoch } };
       },
     },
-    submit: {
-      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.tea)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.tea),
+    commit: {
+      check: ({ history, facts }) => {
+        const entry = history.listCommitted().find(({ epoch }) => epoch >= facts.term);
+        return entry !== undefined && { facts: { command: entry.text } };
+      },
     },
   },
-  verdicts: { elected: 'solved', followerClosed: 'lost' },
+  verdicts: { elected: 'solved' },
 });
 
-/** The group closes tabs and tries a command. Each try has its own command. */
-const tryCommand: LabStep<RaftFacts> = {
-  mayClose: () => true,
-  mayLoseQuorum: true,
-  settleMs: closingMs,
-  moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.command)],
-  check: ({ stage, facts, answers }) => {
-    const { command, pizza, tries, tolerated } = facts;
-    const down = listDown(stage);
-    if (down.length > tolerated)
-      return Object.values(answers).includes(command) && { verdict: 'tooMany', facts: { down } };
-    if (!haveAllDecided(stage, command)) return false;
-    return {
-      next: down.length === tolerated ? 'oneMore' : 'tryMore',
-      facts: { down, command: nameTry(pizza, tries + 1), tries: tries + 1 },
-    };
-  },
-};
+/** Returns the commands that a leader committed in their own term, with the nodes that it could not reach then. */
+function listCommits({ history }: Context) {
+  return history.listCommitted().flatMap(({ event, epoch, index, text: command }) => {
+    const role = history.listBefore('role', event).at(-1);
+    if (role?.leader !== event.node || role.epoch !== epoch) return [];
+    return { command, index, leader: event.node, down: history.listUnreachable(event) };
+  });
+}
 
 const majority = defineRound<RaftFacts>({
   text: () => text.value.majority,
   answer: 'minority',
   setUp,
-  steps: {
-    tryFirst: tryCommand,
-    tryMore: tryCommand,
-    oneMore: {
-      mayClose: ({ stage, facts }) => listUp(stage).length >= facts.majority,
-      mayLoseQuorum: true,
-      moves: ({ stage, facts }, player) =>
-        listUp(stage).length < facts.majority ? [createSubmitMove(stage, player, facts.bulgogi)] : [],
-      check: ({ facts, answers }) => Object.values(answers).includes(facts.bulgogi) && {},
+  goals: {
+    survive: {
+      check: (context) => {
+        const facts = listCommits(context).find(({ down }) => down.length === context.facts.tolerated);
+        return facts !== undefined && { facts };
+      },
+      remark: (context) => {
+        const {
+          stage,
+          history,
+          facts: { count, tolerated },
+        } = context;
+        const lastIndex = Math.max(...history.listEntries().map(({ index }) => index));
+        const facts = listCommits(context).find(({ index }) => index === lastIndex);
+        const lost = count - listUp(stage).filter((node) => !isIsolated(stage, node)).length;
+        return facts?.down.length === lost && lost < tolerated && { name: 'tooFew', facts };
+      },
     },
-    stalled: {
-      mayLoseQuorum: true,
-      // The request is lost if its client's tab closes, so the others can submit it too.
-      moves: ({ stage, facts }, player) => [createSubmitMove(stage, player, facts.bulgogi)],
-      check: ({ stage, facts }) => checkCommitted(stage, facts.bulgogi),
+    stall: {
+      check: ({ history, facts }) => {
+        const committed = history.listCommitted();
+        const request = history.listMinorityRequests().findLast(({ node }) => !facts.down.includes(node));
+        if (request === undefined) return false;
+        const before = committed.filter(
+          ({ event }) => event.node === request.node && compareEvents(event, request) < 0,
+        );
+        return {
+          facts: {
+            node: request.node,
+            reached: facts.count - history.listUnreachable(request).length,
+            index: Math.max(0, ...before.map(({ index }) => index)),
+          },
+        };
+      },
+    },
+    recover: {
+      check: ({ history, facts }) => history.listCommitted().some(({ index }) => index > facts.index) && {},
     },
   },
-  verdicts: { found: 'solved', tooMany: 'lost' },
+  verdicts: { found: 'solved' },
 });
+
+/** Returns the commands at whose index some node has stored an entry of a later term. */
+function listConflicts({ history }: Context) {
+  const entries = history.listEntries();
+  return entries.flatMap(({ text: command, index, epoch, event }) => {
+    const rivals = entries.filter((rival) => rival.index === index && rival.epoch > epoch);
+    if (command === null || rivals.length === 0) return [];
+    const isOverwritten = rivals.some(
+      (rival) => rival.event.node === event.node && compareEvents(event, rival.event) < 0,
+    );
+    return { isOverwritten, facts: { command, index, node: event.node, oldTerm: epoch } };
+  });
+}
+
+function listLeaders(stage: Stage): readonly NodeId[] {
+  return listUp(stage).filter((node) => findLeader(stage, [node]) !== undefined);
+}
 
 const twoLeaders = defineRound<RaftFacts>({
   text: () => text.value.twoLeaders,
   answer: 'overwritten',
   setUp: setUpWithCommand,
-  steps: {
-    cut: {
-      moves: ({ stage }, player) => [createLinksMove(stage, player)],
+  goals: {
+    split: {
+      enter: releaseAll,
+      // This goal only selects the instruction, so a sample will do. The verdict rests on the next two.
       check: (context) => {
-        const { stage, players, facts } = context;
-        if (!isOldLeaderInPlace(context)) return concludeWithoutOldLeader(context);
-        if (without(players, facts.oldLeader).some((node) => isIsolated(stage, node)))
-          return { verdict: 'followerCut' };
-        return isIsolated(stage, facts.oldLeader) && {};
+        const { stage } = context;
+        const isSplit = stage.cluster.faults.peek().length > 0 && listLeaders(stage).length > 1;
+        return (isSplit || listConflicts(context).length > 0) && {};
+      },
+      remark: (context) => {
+        const [node] = listDown(context.stage);
+        return node === undefined ? remarkOnFollower(context) : { name: 'crashed', facts: { node } };
       },
     },
-    elect: {
-      enter: ({ stage }) => clearBreakpoints(stage),
-      moves: ({ stage, facts }, player) =>
-        player === facts.oldLeader ? [] : listReconnectMoves(stage, player),
-      check: ({ stage, players, facts }) => {
-        if (!isIsolated(stage, facts.oldLeader)) return { next: 'cut' };
-        const elected = findLeader(stage, without(players, facts.oldLeader));
-        return elected !== undefined && { facts: elected };
-      },
+    conflict: {
+      check: (context) => listConflicts(context)[0] ?? false,
+      remark: ({ stage, facts }) =>
+        listUp(stage).length === facts.count &&
+        stage.cluster.faults.peek().length === 0 && { name: 'healed' },
     },
-    submit: {
-      moves: ({ stage, facts: { oldLeader, tea, bulgogi } }, player) => {
-        if (player === oldLeader) return [createSubmitMove(stage, player, tea)];
-        return listDecided(stage, player).includes(bulgogi) ? [] : [createSubmitMove(stage, player, bulgogi)];
-      },
-      check: (context) => {
-        const { stage, facts, answers } = context;
-        const old = findSummary(stage, facts.oldLeader)?.observation;
-        if (old === undefined || !isOldLeaderInPlace(context)) return concludeWithoutOldLeader(context);
-        const isAppended = answers[facts.oldLeader] === facts.tea && old.lastIndex > old.commitIndex;
-        return (
-          isAppended && listUp(stage).some((node) => listDecided(stage, node).includes(facts.bulgogi)) && {}
-        );
-      },
-    },
-    heal: {
-      moves: ({ stage }, player) => listReconnectMoves(stage, player),
-      check: ({ stage, facts }) => stage.isUp(facts.oldLeader) && haveAllDecided(stage, facts.bulgogi) && {},
-    },
+    heal: { check: (context) => listConflicts(context).find(({ isOverwritten }) => isOverwritten) ?? false },
   },
-  verdicts: { overwritten: 'solved', followerCut: 'lost', leaderCrashed: 'lost', steppedDown: 'lost' },
+  verdicts: { overwritten: 'solved' },
 });
-
-/** Returns whether a node is down or has restarted. While messages are held, a restarted node applies nothing. */
-function hasLostMemory(stage: Stage, node: NodeId): boolean {
-  return !stage.isUp(node) || findSummary(stage, node)?.observation.appliedIndex === 0;
-}
 
 const outage = defineRound<RaftFacts>({
   text: () => text.value.outage,
   answer: 'log',
   setUp: setUpWithCommand,
-  steps: {
+  goals: {
     closeAll: {
       // No page can observe that every tab is closed. With messages held, the order of the crashes is irrelevant.
       enter: async ({ stage }) => {
         await stage.hold({ event: 'send' });
       },
-      mayClose: ({ stage }, player) => !hasLostMemory(stage, player),
-      mayLoseQuorum: true,
-      settleMs: closingMs,
-      check: ({ stage, players }) => players.every((node) => hasLostMemory(stage, node)) && {},
+      awaitsCrashOf: ({ players, hasCrashed }) => {
+        const remaining = players.filter((node) => !hasCrashed(node));
+        return remaining.length < players.length ? remaining : [];
+      },
+      check: ({ players, hasCrashed }) => players.every((node) => hasCrashed(node)) && {},
+      remark: ({ players, hasCrashed }) => ({
+        name: 'held',
+        facts: { down: players.filter((node) => hasCrashed(node)) },
+      }),
     },
-    reopen: {
-      enter: ({ stage }) => clearBreakpoints(stage),
-      mayLoseQuorum: true,
-      check: ({ stage, facts }) => checkCommitted(stage, facts.pizza),
-    },
-    stragglers: {
-      check: ({ stage, facts, elapsedMs }) =>
-        (listDown(stage).length === 0 || elapsedMs >= stragglerMs) && checkCommitted(stage, facts.pizza),
+    recover: {
+      enter: releaseAll,
+      check: ({ history, facts }) => {
+        const won = history.listElections().findLast(({ epoch }) => epoch > facts.oldTerm);
+        const applied = history
+          .list('applied')
+          .find(
+            (event) =>
+              history.listBefore('started', event).some(({ recovered }) => recovered) &&
+              history.listBefore('role', event).some(({ epoch }) => epoch > facts.oldTerm),
+          );
+        return won !== undefined && applied !== undefined && { facts: { leader: won.node, term: won.epoch } };
+      },
     },
   },
   verdicts: { survived: 'solved' },

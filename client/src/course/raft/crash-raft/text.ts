@@ -1,17 +1,24 @@
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { defineText } from '../../../ui/text/language.js';
 
-/** `command` is the one to submit next, and `tolerated` is the largest minority of the `count` nodes. */
+/** `tolerated` is the largest minority of the `count` nodes. `pizza` is committed during the set-up. */
 export type RaftFacts = NamedFacts<
-  'pizza' | 'tea' | 'bulgogi' | 'command' | 'leader' | 'oldLeader',
-  'tries' | 'count' | 'majority' | 'tolerated' | 'term' | 'oldTerm'
+  'pizza' | 'command' | 'node' | 'leader' | 'oldLeader',
+  'count' | 'majority' | 'tolerated' | 'reached' | 'index' | 'term' | 'oldTerm'
 > & { readonly down: readonly string[] };
+
+const followerRemarks = {
+  followerDown: ({ node, leader }: RaftFacts) =>
+    `${node} is down, but ${leader} still sends heartbeats to the rest.`,
+  followerCut: ({ node, majority }: RaftFacts) =>
+    `${node} is cut off and can get only its own vote. A leader needs ${majority}.`,
+};
 
 export const text = defineText('crashRaftLab', {
   title: 'Crash Raft',
   summary: 'Close tabs and cut links to find out what your Raft cluster survives.',
   conclusion:
-    'Raft commits a command once a [majority](majority) has stored it, and a leader needs a majority of the votes. Any two majorities share a node, so a committed command survives crashes, partitions and elections. Without a majority, Raft waits.',
+    'A leader commits an entry of its own term once a [majority](majority) has stored it, and an election needs a majority of the votes. Any two majorities share a node, so a committed command survives crashes, partitions and elections. Without a majority, Raft waits.',
   commit: {
     title: 'Commit a command',
     goal: 'Submit one command at the leader, and one at a follower.',
@@ -27,29 +34,21 @@ export const text = defineText('crashRaftLab', {
       },
       election: { label: 'The follower starts an election', reply: 'Only a timeout starts an election.' },
     },
-    steps: {
-      atLeader: ({ pizza }: RaftFacts) => ({
-        body: `The [leader](leader) has the crown. When its owner submits ${pizza}, watch the logs.`,
-        turns: { submit: `You are the [leader](leader). Submit ${pizza}.` },
-        hint: 'The leader sends heartbeats to all the others. Only its screen has a Submit button.',
-      }),
-      atFollower: ({ pizza, tea, leader }: RaftFacts) => ({
-        body: `${pizza} is [committed](commit). Now a [follower](follower) submits ${tea}. Watch where it goes.`,
-        turns: { submit: `You are a [follower](follower). Submit ${tea}, and watch where it goes.` },
-        hint: `Everyone except ${leader} has a Submit button now.`,
+    goals: {
+      submit: () => ({
+        body: 'Submit a command at a [follower](follower), and watch where it goes.',
       }),
     },
     verdicts: {
       committed: {
-        summary: 'Both commands committed',
-        explain: ({ majority, count }: RaftFacts) =>
-          `Wherever it was submitted, each command went to the leader at that time, which copied it to the followers. Each was committed once a [majority](majority), ${majority} of ${count} nodes, had stored it. This is log replication.`,
+        summary: 'The command committed',
+        explain: (): string => 'The leader copied the command to a [majority](majority).',
       },
     },
   },
   failover: {
     title: 'Force an election',
-    goal: 'Get a new leader by closing one tab.',
+    goal: 'Get a new leader elected.',
     question: 'Which node becomes the next leader?',
     choices: {
       deputy: {
@@ -65,38 +64,29 @@ export const text = defineText('crashRaftLab', {
         reply: 'It requests votes first, and wins if its log is up to date.',
       },
     },
-    steps: {
-      close: ({ oldLeader }: RaftFacts) => ({
-        body: 'Whose crash forces an election? Agree on one tab, and close it.',
-        hint: `Followers start an election when the heartbeats from ${oldLeader} stop.`,
+    goals: {
+      elect: ({ oldLeader, majority }: RaftFacts) => ({
+        body: 'Get a new [leader](leader) elected. Whose tab has to close?',
+        solo: 'Get a new [leader](leader) elected. Which node has to crash?',
+        hint: `A follower starts an election when its ring runs out, and each heartbeat resets the ring. Crash ${oldLeader}, and keep ${majority} nodes running.`,
       }),
-      elect: ({ majority }: RaftFacts) => ({
-        body: 'The [heartbeats](heartbeat) have stopped. Watch the rings: each is an [election timeout](electionTimeout).',
-        hint: `An election needs ${majority} running nodes. Reopen a tab.`,
-      }),
-      submit: ({ leader, term, tea }: RaftFacts) => ({
-        body: `${leader} has won [term](term) ${term}. Can the cluster still commit ${tea}?`,
-        turns: {
-          submit: `[Term](term) ${term} has a leader. Submit ${tea} to check that the cluster still works.`,
-        },
+      commit: ({ leader, term, majority }: RaftFacts) => ({
+        body: `${leader} won [term](term) ${term}. Now get another command committed.`,
+        hint: `Submit any value. It needs ${majority} nodes that are running and connected.`,
       }),
     },
+    remarks: followerRemarks,
     verdicts: {
       elected: {
         summary: 'A new leader took over',
-        explain: ({ oldLeader, leader, pizza, term, oldTerm }: RaftFacts) =>
-          `Without heartbeats from ${oldLeader}, a follower timed out, became a [candidate](candidate) and won a majority of the votes.${term > oldTerm + 1 ? ` The term rose to ${term}, because every further timeout starts another election, as after a [split vote](splitVote).` : ''} The round ended with ${leader} as the leader. The committed command ${pizza} was kept. This is leader election.`,
-      },
-      followerClosed: {
-        summary: 'A follower crashed, so no election',
-        explain: ({ down }: RaftFacts) =>
-          `You crashed ${down.join(', ')}, but not the leader. The leader’s [heartbeats](heartbeat) still arrived, so no follower timed out.`,
+        explain: ({ leader, term, pizza, command }: RaftFacts) =>
+          `${leader} timed out, became a [candidate](candidate) and won a majority of the votes in term ${term}. The log kept ${pizza}, and ${command} committed after it.`,
       },
     },
   },
   majority: {
     title: 'Find the limit',
-    goal: 'Close as many tabs as you can while commands still commit.',
+    goal: 'Find out how many nodes the cluster can lose.',
     question: 'How many nodes can be down while commands still commit?',
     choices: {
       minority: { label: 'Fewer than half', reply: 'Tolerating f crashes takes 2f + 1 nodes.' },
@@ -109,35 +99,30 @@ export const text = defineText('crashRaftLab', {
         reply: 'A leader cannot tell crashed followers from partitioned ones that have a new leader.',
       },
     },
-    steps: {
-      tryFirst: ({ count, command }: RaftFacts) => ({
-        body: `Close as many of your ${count} tabs as you think the cluster survives. Then submit ${command} to test it.`,
-        hint: 'More than half of all nodes must store a command.',
+    goals: {
+      survive: ({ majority }: RaftFacts) => ({
+        body: 'Commit a command with as many tabs closed as possible.',
+        solo: 'Commit a command with as many nodes down as possible.',
+        hint: `Keep exactly ${majority} nodes running, and submit a value.`,
       }),
-      tryMore: ({ down, count, command, majority }: RaftFacts) => ({
-        body: `That committed with ${down.length} of ${count} nodes down. Close more tabs, then submit ${command}.`,
-        hint: `Keep exactly ${majority} tabs open.`,
+      stall: ({ tolerated, count, down }: RaftFacts) => ({
+        body: `That committed without ${tolerated} of the ${count} nodes. Crash one more, and submit again.`,
+        hint: `Leave ${down.join(', ')} down, crash another node, and submit at one that is left.`,
       }),
-      oneMore: ({ tolerated, count, bulgogi }: RaftFacts) => ({
-        body: `That committed with ${tolerated} of ${count} nodes down. Close one more tab, then submit ${bulgogi}.`,
-        turns: { submit: `One more node is down. Submit ${bulgogi}.` },
-        hint: `The Submit button appears when ${tolerated + 1} tabs are closed at once.`,
+      recover: ({ node, majority }: RaftFacts) => ({
+        body: `${node} could reach no [quorum](quorum). Do the least that gets a command committed.`,
+        hint: `Restart nodes until ${majority} are running. If ${node} has crashed since, submit again.`,
       }),
-      stalled: ({ bulgogi, majority }: RaftFacts) => ({
-        body: `${bulgogi} has no [quorum](quorum). What is the least that you can do to get it committed?`,
-        hint: `Reopen tabs until ${majority} nodes are running.`,
-      }),
+    },
+    remarks: {
+      tooFew: ({ command }: RaftFacts) =>
+        `${command} committed, and the cluster can lose more nodes than this.`,
     },
     verdicts: {
       found: {
         summary: 'A majority must be up',
-        explain: ({ tolerated, count, bulgogi, majority }: RaftFacts) =>
-          `Commands committed with ${tolerated} of ${count} nodes down. With more down, ${bulgogi} had to wait until a [majority](majority) of ${majority} was back. Without a [quorum](quorum), Raft stops and stays safe.`,
-      },
-      tooMany: {
-        summary: 'Too many nodes were down',
-        explain: ({ down, count }: RaftFacts) =>
-          `With ${down.length} of ${count} nodes down, nothing can commit. A [quorum](quorum) is counted among all nodes, including those that have crashed.`,
+        explain: ({ leader, command, down, reached, count, node, majority }: RaftFacts) =>
+          `${leader} committed ${command} while it could not reach ${down.join(', ')}. With ${reached} of ${count} nodes on its side, ${node} had to wait: a [majority](majority) is ${majority}, however many are down.`,
       },
     },
   },
@@ -159,56 +144,37 @@ export const text = defineText('crashRaftLab', {
         reply: 'Only one of the leaders can reach a majority.',
       },
     },
-    steps: {
-      cut: ({ oldLeader }: RaftFacts) => ({
-        body: 'Who must cut their links to get two leaders at once? Agree on one of you.',
-        hint: `${oldLeader} stays a leader until it receives a higher term.`,
+    goals: {
+      split: () => ({
+        body: 'Get two leaders at once. Whose links have to be cut?',
+        hint: 'A leader stays one until it receives a higher term. Cut its links, and keep the others connected.',
       }),
-      elect: ({ oldLeader, majority }: RaftFacts) => ({
-        body: `${oldLeader} is alone in a [partition](partition). To the others, that looks like a crash.`,
-        hint: `An election needs ${majority} nodes that are running and connected.`,
+      conflict: () => ({
+        body: 'Submit a different command on each side of the [partition](partition).',
+        hint: 'Submit one value at the leader that is cut off, and another at any other node.',
       }),
-      submit: ({ oldLeader, oldTerm, leader, term, tea, bulgogi }: RaftFacts) => ({
-        body: `${oldLeader} leads [term](term) ${oldTerm}, and ${leader} leads term ${term}. Each side submits a command.`,
-        turns: {
-          [`submit ${oldLeader}`]: `You still lead [term](term) ${oldTerm}, but ${leader} leads term ${term}. Submit ${tea}.`,
-          submit: `Your side has a new leader in [term](term) ${term}. Submit ${bulgogi}.`,
-        },
-        hint: `${oldLeader} submits ${tea}, and anyone else submits ${bulgogi}.`,
+      heal: ({ index, node }: RaftFacts) => ({
+        body: `Index ${index} has two different entries. Restore the links, and watch ${node}’s log.`,
+        hint: 'Restart every node that is down, and restore every link.',
       }),
-      heal: ({ tea, oldLeader }: RaftFacts) => ({
-        body: `${tea} is only in ${oldLeader}’s log. Watch that entry when ${oldLeader} reconnects.`,
-        turns: {
-          [`reconnect ${oldLeader}`]: `${tea} is only in your log. Restore your links, and watch that entry.`,
-        },
-      }),
+    },
+    remarks: {
+      ...followerRemarks,
+      crashed: ({ node }: RaftFacts) =>
+        `${node} is down and will restart as a follower. Two leaders must both run.`,
+      healed: (): string => 'Without a partition, the older leader steps down. Cut off the leader again.',
     },
     verdicts: {
       overwritten: {
         summary: 'The uncommitted entry was overwritten',
-        explain: ({ oldLeader, tea }: RaftFacts) =>
-          `${oldLeader} received a higher [term](term) and stepped down. Its uncommitted entry ${tea} conflicted with the new leader’s log, and was overwritten. The client has to retry ${tea} as a new entry.`,
-      },
-      followerCut: {
-        summary: 'A lone follower cannot be elected',
-        explain: ({ majority }: RaftFacts) =>
-          `You cut a follower’s links. It can get only its own vote, and a leader needs ${majority}. The second leader has to come from the side with the [majority](majority).`,
-      },
-      steppedDown: {
-        summary: 'The first leader stepped down',
-        explain: ({ oldLeader, oldTerm }: RaftFacts) =>
-          `${oldLeader} no longer leads [term](term) ${oldTerm}. A leader becomes a follower when it restarts or receives a higher term, which one slow tab can cause.`,
-      },
-      leaderCrashed: {
-        summary: 'The first leader crashed',
-        explain: ({ oldLeader }: RaftFacts) =>
-          `${oldLeader} crashed, and a node always restarts as a [follower](follower). To get two leaders, keep the first one running.`,
+        explain: ({ node, command, index, oldTerm }: RaftFacts) =>
+          `${node} stored ${command} at index ${index} in [term](term) ${oldTerm}, but it never committed there. A later leader overwrote it. If ${command} reappears, its client has retried.`,
       },
     },
   },
   outage: {
-    title: 'Close every tab',
-    goal: 'Close every tab, reopen them, and check what survived.',
+    title: 'Crash every node',
+    goal: 'Crash every node, restart them, and check what survived.',
     question: 'What survives if every node crashes?',
     choices: {
       log: {
@@ -224,30 +190,26 @@ export const text = defineText('crashRaftLab', {
         reply: 'A node writes each entry to disk before it acknowledges the entry.',
       },
     },
-    steps: {
+    goals: {
       closeAll: ({ pizza }: RaftFacts) => ({
-        body: 'Messages are held until every node has crashed once.',
-        turns: {
-          crash: `${pizza} is committed. Close your tab, and then reopen it.`,
-          restart: 'Your node has crashed. Restart it.',
-        },
-        hint: 'Whoever still sees the crash button has not crashed yet.',
+        body: `${pizza} is committed. Everyone: close your tab and reopen it, or press Crash.`,
+        solo: `${pizza} is committed. Crash every node.`,
+        hint: 'Every node has to crash once, in any order. Select a node to crash it.',
       }),
-      reopen: ({ pizza, majority }: RaftFacts) => ({
-        body: `Every node has lost its memory. Bring them all back, and look for ${pizza}.`,
-        turns: { restart: `Restart your node, and look for ${pizza}.` },
-        hint: `An election needs ${majority} running nodes.`,
+      recover: ({ pizza, majority }: RaftFacts) => ({
+        body: `Every node has lost its memory. Bring them back, and look for ${pizza}.`,
+        hint: `An election needs ${majority} nodes that are running and connected.`,
       }),
-      stragglers: ({ leader }: RaftFacts) => ({
-        body: `A majority is back, and has elected ${leader}. Bring back the other nodes too.`,
-        turns: { restart: 'A majority is back. Restart your node too.' },
-      }),
+    },
+    remarks: {
+      held: ({ down, count }: RaftFacts) =>
+        `Messages are held until every node has crashed: ${down.length} of ${count} so far.`,
     },
     verdicts: {
       survived: {
         summary: 'The committed command survived',
         explain: ({ leader, term, pizza }: RaftFacts) =>
-          `Each node read its [persistent state](persistentState) from its own device, and restarted as a follower. ${leader} won term ${term}, and the nodes applied ${pizza} again. This is crash recovery.`,
+          `A restarted node reads its [persistent state](persistentState) from its own disk, and begins as a follower. ${leader} won term ${term}, and ${pizza} was applied again.`,
       },
     },
   },
