@@ -90,3 +90,27 @@ test('two remaining members play with a spare node, whose holder makes its move 
   await group.close(sender);
   expect(await holder.locator('.lab-verdict').innerText()).toBe('Only some nodes delivered');
 });
+
+test('a learner who plays alone keeps a result and its prediction after reloading @full', async ({
+  page,
+  server,
+}) => {
+  const url = `${server.url}/playground/?lab=get-the-message-through`;
+  await page.goto(url);
+  for (const name of [/Nothing$/, 'Start round', /^tea$/, 'Send to Ada'])
+    await page.getByRole('button', { name }).click();
+  await expect(page.locator('.lab')).toHaveAttribute('data-goal', 'crash');
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(page.locator('.lab-verdict')).toBeVisible();
+  await page.goto(url);
+  await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
+
+  await page.goto(`${url}&round=5`);
+  await page.locator('.lab .top-bar > .menu > summary').click();
+  for (const name of ['Skip round', 'Confirm']) await page.getByRole('button', { name }).click();
+  await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+  await page.reload();
+  await expect(page.locator('.lab-summary li').first()).toContainText(
+    /Only some nodes delivered.*You predicted this/,
+  );
+});

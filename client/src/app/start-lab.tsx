@@ -1,4 +1,4 @@
-import { getPredictionKey } from '../activities/lab/progress.js';
+import { findOutcome, getPredictionKey } from '../activities/lab/progress.js';
 import { effect } from '@preact/signals';
 import type { Lab } from '../activities/lab/lab.js';
 import { startSoloLab } from '../activities/lab/solo.js';
@@ -26,7 +26,9 @@ export async function startLab(id: string, lab: Lab, first: number, element: Ele
   effect(() => {
     const { progress, answers } = driver.store.read();
     const { phase, verdicts } = progress;
-    const round = phase === 'finished' ? lab.rounds.length + 1 : progress.round;
+    // The run is not saved, so a reload at a solved round's result continues with the next round.
+    const isOver = phase === 'finished' || findOutcome(lab, progress)?.isSolved === true;
+    const round = isOver ? progress.round + 1 : progress.round;
     const predictions = answers.filter(({ question }) =>
       lab.rounds.some((_, i) => question === getPredictionKey(i + 1)),
     );

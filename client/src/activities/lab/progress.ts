@@ -78,7 +78,7 @@ export function openRound(lab: Lab, progress: LabProgress, round: number): LabPr
     attempt: round === progress.round ? progress.attempt : 0,
   };
   return round > lab.rounds.length
-    ? { ...cleared, phase: 'finished' }
+    ? { ...cleared, phase: 'finished', round: lab.rounds.length }
     : { ...cleared, phase: 'predict', round };
 }
 
