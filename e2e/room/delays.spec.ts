@@ -39,19 +39,20 @@ test('a lesson keeps its question and continues in a simulation when a needed ta
   await expect(teacher.locator('.answer-count').first()).toHaveText('1');
 });
 
-test('a lab names the member that it waits for, and restarts the round without them @full', async ({
+test('the last member of a group restarts a lab’s round with spare nodes @full', async ({
   context,
   server,
 }) => {
   const { teacher, group } = await openLab(context, server.url, 'crash-raft', 3);
+  await group.chooseFromMenu('Skip round');
+  for (const each of group.openPages) await expect(each.locator('.lab')).toHaveAttribute('data-round', '2');
   await group.startRound();
-  const { players } = await group.untilGoal('atLeader');
-  const { leader } = await group.pageOf().evaluate(() => window.quorate.status());
-  await group.close(...players.filter((player) => player !== leader));
-  await group.press(leader ?? '', 'submit');
+  const { players } = await group.untilGoal('elect');
+  await group.close(...players.slice(1));
   const page = group.pageOf();
-  await expect(page.getByText(/^Still waiting for/)).toBeVisible(stepTimeout);
-  await group.chooseFromMenu(/^Restart round without/);
+  await expect(page.getByRole('heading', { name: /^No quorum/ })).toBeVisible(stepTimeout);
+  await group.chooseFromMenu('Restart round');
+  await page.getByRole('button', { name: 'Start without waiting' }).click();
   await expect(page.getByRole('rowheader')).toContainText(['Iris', 'Kofi'], stepTimeout);
   await expect(teacher.page.getByRole('alert')).toHaveCount(0);
 });

@@ -84,7 +84,7 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await press(teacher, 'Done');
 
   await press(teacher, 'Start the lab');
-  await expect(student.locator('.lab-heading')).toContainText('1/5', stepTimeout);
+  await expect(student.locator('.lab-heading')).toContainText(/1\/\d/, stepTimeout);
   await expect(teacher.getByText('The plan has no more items.')).toBeVisible();
   expect(parserRequests.map((page) => page === teacher)).toEqual([true]);
 });

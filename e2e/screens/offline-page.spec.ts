@@ -20,7 +20,6 @@ import {
   typeCommand,
 } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
-import { locateOwnRow } from '../support/screens/labs.js';
 
 /** File URL of the single-file build of the playground, which works offline. */
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
@@ -340,21 +339,13 @@ test('a lesson advances on the offline page in WebKit @full', async () => {
 test('a lab can be played alone from the offline page @full', async ({ page }) => {
   await page.goto(file);
   await page.getByRole('link', { name: /Get the message through/ }).click();
-  for (const name of [
-    /Nothing$/,
-    'Start round',
-    /^Broadcast/,
-    'Close my tab',
-    'Try again',
-    /^Broadcast/,
-    /^Jun$/,
-    'Let my copy through',
-  ])
-    await page.getByRole('button', { name }).last().click();
-  await expect(locateOwnRow(page)).toContainText('tea');
-  // A click on the node in the picture has the same effect as the button below it.
-  for (const name of [/^Ada$/, 'Close my tab', 'Next round'])
-    await page.getByRole('button', { name }).first().click();
+  for (const name of [/Nothing$/, 'Start round', /^tea$/]) await page.getByRole('button', { name }).click();
+  await expect(page.locator('.lab')).toHaveAttribute('data-goal', 'deliver');
+  await page.getByRole('button', { name: /^Crash$/ }).click();
+  await expect(page.getByText('its waiting copies went with it')).toBeVisible();
+  for (const name of [/^Restart$/, /^tea$/, 'Send to Ada']) await page.getByRole('button', { name }).click();
+  await expect(page.locator('.lab')).toHaveAttribute('data-goal', 'crash');
+  for (const name of [/^Crash$/, 'Next round']) await page.getByRole('button', { name }).click();
   await expect(page).toHaveURL(/round=2/);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Reliable broadcast' })).toBeVisible();

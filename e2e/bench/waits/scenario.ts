@@ -78,10 +78,11 @@ async function* measureLabWaits(teacher: Page, phones: readonly Page[]): Waits {
     async (groups) => {
       await window.quorate.groups.split(groups);
       await window.quorate.groups.start({ kind: 'lab', id: 'crash-raft' });
+      await window.quorate.groups.moveTo(3);
     },
     Array.from({ length: lab.groups }, (_, group) => ids.filter((_id, i) => i % lab.groups === group)),
   );
-  for (const page of phones) await page.locator('[data-phase=predict] .step-question button').first().click();
+  for (const page of phones) await page.locator('[data-round="3"] .step-question button').first().click();
   const buttons = phones
     .slice(0, lab.groups)
     .map((page) => page.getByRole('button', { name: 'Start round', exact: true }));
