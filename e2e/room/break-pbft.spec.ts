@@ -1,8 +1,9 @@
+import { splitVotes as pick } from '../../client/testing/labs/solutions/break-pbft.js';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { getSolution } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
-import { LabTabs, openLab } from '../support/screens/labs.js';
+import { decideByHand, LabTabs, openLab } from '../support/screens/labs.js';
 import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
 
 const names = ['Ada', 'Jun', 'Kim', 'Lea', 'Noor', 'Sam', 'Ana', 'Dev', 'Minji', 'Tom', 'Eve', 'Raj'];
@@ -35,17 +36,16 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   context,
   server,
 }) => {
-  // The round's phases last 90 seconds whatever the players do.
-  test.slow();
   const { teacher, group } = await openLab(context, server.url, 'break-pbft', 4);
   await teacher.page.evaluate(() => window.quorate.groups.moveTo(3));
   for (const page of group.openPages) await expect(page.getByText('3/5')).toBeVisible();
   const verdict = await group.playRound(async () => {
-    await getSolution('break-pbft', 3)(group);
+    await group.decideByHand({ until: 'accuse', pick });
     for (const page of group.openPages) {
       await expect(page.locator('.cluster-scene, .panels, .timeline')).toHaveCount(0);
       await expect(page).not.toHaveTitle(/Byzantine/);
     }
+    await group.decideByHand();
   });
   expect(verdict).toBe('Agreement held');
 });
@@ -84,9 +84,9 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
 
   await test.step('the groups drift apart, and one restarts a round', async () => {
     const restartAndSolve = restarting.playRound(async (group) => {
-      await group.untilGoal('submit');
+      await group.untilGoal('propose');
       await group.chooseFromMenu('Restart round');
-      await expect.poll(async () => (await group.untilGoal('submit')).attempt).toBe(2);
+      await expect.poll(async () => (await group.untilGoal('propose')).attempt).toBe(2);
       await getSolution('break-pbft', 1)(group);
     });
     await Promise.all([playRounds(fast, 1, 2), restartAndSolve]);
@@ -100,13 +100,11 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
 
   const finishAfterStarterLeaves = async (): Promise<void> => {
     await slow.playRound(async (group) => {
-      await group.untilGoal('submit');
+      const { players } = await group.untilGoal('propose');
       // `startRound` pressed Start on the first open page.
       await Promise.all([group.pageOf().close(), teacher.reload()]);
-      await group
-        .pageOf()
-        .getByRole('button', { name: /^Submit/ })
-        .click();
+      await group.reopen(...players);
+      await group.decideByHand();
     });
     await playRounds(slow, 2, 3, 4, 5);
   };
@@ -144,16 +142,8 @@ test('a lone learner plays both colluders in a simulation @full', async ({ page,
   await page.goto(`${server.url}/playground/?lab=break-pbft&round=4`);
   await page.locator('.step-question button').first().click();
   await page.getByRole('button', { name: 'Start round' }).click();
-  await page.getByRole('button', { name: 'I am ready' }).click();
-  await expect(page.getByText('Show a hint')).toBeVisible();
-  await expect(page.getByText('both of you send pizza')).toBeHidden();
-  for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
-    await splitVotes(page, phase);
-    await page.getByRole('button', { name: 'Send', exact: true }).click();
-  }
-  await expect(page.getByText('Committed and executed tea.')).toBeVisible();
-  for (const name of ['Not from these messages', 'Continue'])
-    await page.getByRole('button', { name }).click();
-  await expect(page.getByText('Your answer was right.')).toBeVisible();
+  await decideByHand(page, { until: 'discuss', pick });
+  await expect(page.getByText('Your node executed tea.')).toBeVisible();
+  await decideByHand(page);
   await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeVisible();
 });

@@ -123,11 +123,11 @@ test('students choose their table, and the projector follows the teacher to the 
   const latecomer = getItemOrThrow(await join(context, link, ['Lea']), 0);
   await expect(teacher.getByText('Not in a group yet: Lea')).toBeVisible();
   await press(latecomer, /^Group 5/);
-  for (const page of students) await page.getByText('It goes to the leader first').click();
+  for (const page of students) await page.getByText('The term of the last entry').click();
   await expect(projector.locator('.group-row')).toContainText('3 of 4 answered');
 
   await press(teacher, 'Group 5');
-  await expect(projector.getByText('It goes to the leader first')).toBeVisible();
+  await expect(projector.getByText('The term of the last entry')).toBeVisible();
   await press(teacher, '← All groups');
   await pressInMenu(teacher, 'Move all groups…');
   await press(teacher, /^Round 3/);
@@ -145,7 +145,7 @@ test('students choose their table, and the projector follows the teacher to the 
     teacher.waitForEvent('download'),
     press(teacher, 'Save results as CSV'),
   ]);
-  expect(await readFile(await download.path(), 'utf8')).toMatch(/5,"?It goes to the leader first"?,true,3,/);
+  expect(await readFile(await download.path(), 'utf8')).toMatch(/5,"?The term of the last entry"?,true,3,/);
   await press(teacher, 'End the activity');
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
   await press(teacher, 'Back to the whole class');

@@ -86,7 +86,7 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await expect(getNodeRows(jun).getByRole('rowheader')).toContainText(['Jun', 'Minji'], patiently);
   await press(minji, 'Labs');
   await press(minji, 'Start: Crash Raft');
-  await jun.getByText('It goes to the leader first').click();
+  await jun.getByText('The term of the last entry').click();
   await expect(jun.getByText('Waiting for a prediction from Minji.')).toBeVisible();
   await jun.locator('.top-bar summary').click();
   await press(jun, 'End the activity…');

@@ -34,9 +34,8 @@ it('shows a step without playback promptly on a student’s page', async () => {
 
 it.each([
   ['get-the-message-through', 1, 200],
-  ['break-pbft', 1, 200],
+  ['break-pbft', 2, 200],
   // Raft's first election takes three message delays in slow motion, or five with PreVote.
-  ['crash-raft', 1, 1_000],
   ['crash-raft', 2, 1_200],
   ['get-the-message-through', 5, 1_500],
 ])('sets up %s, round %i, within %i ms', async (id, round, withinMs) => {

@@ -1,5 +1,10 @@
-import type { ManualPhase } from '@quorate/shared/core';
 import type { LabProgress } from '../../src/api/labs.js';
+
+export type HandOptions = {
+  readonly until?: string | undefined;
+  /** Returns the position of the choice in one row of a task that has several. The default is the first. */
+  pick?(sentence: string, label: string, row: number): number;
+};
 
 /** The members of a group, as a script controls them. */
 export type LabPlayers = {
@@ -13,8 +18,8 @@ export type LabPlayers = {
   reconnect(player: string): Promise<void>;
   /** Waits until a player's node has delivered something. */
   untilDelivered(player: string): Promise<void>;
-  /** Makes each Byzantine player send pizza to its first recipient and tea to the others, in the current phase. */
-  equivocate(phase: ManualPhase): Promise<void>;
+  /** Makes every decision by hand, trying the choices in order. It stops at `until`, or at a goal of another kind. */
+  decideByHand(options?: HandOptions): Promise<void>;
   /** Ends the current goal. On real tabs, every member does so by pressing these buttons, each the first of its name. */
   proceed(...buttons: readonly RegExp[]): Promise<void>;
   close(...players: readonly string[]): Promise<void>;

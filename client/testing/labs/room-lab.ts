@@ -56,6 +56,20 @@ export class RoomPlayers extends VirtualPlayers {
     }
   }
 
+  /** Locks the players' phones for a while. */
+  async lockFor(ms: number, ...players: readonly string[]): Promise<void> {
+    const tabs = players.map((player) => this.tabOf(player));
+    for (const tab of tabs) {
+      tab.setHidden(true);
+      tab.freeze();
+    }
+    await this.sleep(ms);
+    for (const tab of tabs) {
+      tab.thaw();
+      tab.setHidden(false);
+    }
+  }
+
   /** Opens those of the tabs that are closed, and starts a driver in each as the lab's page does. */
   async reopen(...players: readonly string[]): Promise<void> {
     const lab = findLab(this.#labId);

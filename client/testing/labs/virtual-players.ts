@@ -1,13 +1,13 @@
+import type { Task } from '../../src/activities/lab/by-hand/task.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
-import { assert, type ManualPhase } from '@quorate/shared/core';
+import { assert } from '@quorate/shared/core';
 import { listDecided } from '../../src/activities/lab/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
-import { findOutcome, getRound } from '../../src/activities/lab/progress.js';
+import { findGoal, findOutcome, getRound } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { listKnownPlayers } from '../../src/workbench/byzantine/manual/ChoiceForm.js';
-import { listOfferedChoices } from '../../src/workbench/byzantine/manual/slot-messages.js';
-import type { LabPlayers, RoundScript } from './players.js';
+import type { HandOptions, LabPlayers, RoundScript } from './players.js';
 
 const thinkingMs = 1_000;
 const pollMs = 100;
@@ -17,6 +17,8 @@ const timeoutMs = 90_000;
 export abstract class VirtualPlayers implements LabPlayers {
   /** How long the players wait at the start of each goal. */
   discussionMs = 0;
+  /** The tasks by hand that the players have finished, with the accepted choices. */
+  readonly decisions: { goal: string | null; player: string; task: Task; chosen: readonly string[] }[] = [];
   readonly #clock: LabScheduler;
 
   constructor(clock: LabScheduler) {
@@ -104,20 +106,42 @@ export abstract class VirtualPlayers implements LabPlayers {
       .filter((node) => listKnownPlayers(this.driverOf(node).cluster).includes(node));
   }
 
-  async equivocate(phase: ManualPhase): Promise<void> {
-    await this.sleep(thinkingMs);
-    for (const player of this.listByzantine()) {
-      const { cluster } = this.driverOf(player);
-      const offered = listOfferedChoices(
-        cluster.readStatus().voters,
-        listKnownPlayers(cluster),
-        player,
-        phase,
-      );
-      for (const [i, { to }] of offered.entries())
-        await requireControl(cluster).byzantine.choose(player, { phase, to, request: i === 0 ? 0 : 1 });
+  async decideByHand({ until, pick }: HandOptions = {}): Promise<void> {
+    await this.until(() => this.progress.phase === 'play');
+    for (;;) {
+      await this.until(() => !this.driverOf().isStaging);
+      const { lab, progress, cluster, readiness } = this.driverOf();
+      if (progress.goal === until || findGoal(lab, progress)?.byHand === undefined) return;
+      await this.sleep(this.discussionMs);
+      for (const player of cluster.hasSharedClock ? progress.players.slice(0, 1) : readiness.awaited) {
+        await this.until(() => this.driverOf(player).progress.revision >= progress.revision);
+        await this.decide(player, pick);
+      }
+      await this.until(() => this.progress.revision > progress.revision);
     }
-    await this.proceed();
+  }
+
+  /** Finishes the tasks that a player's page shows. */
+  async decide(player: string, pick: HandOptions['pick'] = () => 0): Promise<void> {
+    const driver = this.driverOf(player);
+    const { lab, progress, context, cluster } = driver;
+    const step = findGoal(lab, progress)?.byHand;
+    if (step === undefined || driver.isStaging) return;
+    const self = progress.players.includes(player) ? player : null;
+    for (const task of step.listTasks(context, { self, nameOf: String })) {
+      const chosen = task.rows.flatMap(
+        ({ label, choices }, row) =>
+          Object.keys(choices).find((id, i) =>
+            label === undefined
+              ? task.getFeedback?.([id]).isCorrect !== false
+              : i === pick(task.sentence, label, row),
+          ) ?? [],
+      );
+      await task.apply?.(chosen);
+      if (task.isPublic) await driver.answer(player, chosen.join(), progress);
+      this.decisions.push({ goal: progress.goal, player, task, chosen });
+    }
+    await (cluster.hasSharedClock ? driver.proceed(progress) : driver.markReady(player, progress));
   }
 
   proceed(): Promise<void> {

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import { Stage } from '../../src/activities/stage/stage.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { listSuspects } from '../../src/course/pbft/break-pbft/suspects.js';
+import { findCorrectVote } from '../../src/course/pbft/break-pbft/correct-replica.js';
 import { startContestedSlot } from '../../src/course/pbft/contested-slot.js';
 import { listExecutedCommands, listViolatedInvariants } from '../../src/course/pbft/queries.js';
 import { releasePhase } from '../../src/workbench/byzantine/manual/phases.js';
@@ -71,7 +71,7 @@ export async function playByHand(positions: readonly number[], combination: stri
   };
 }
 
-/** Checks that one player neither violates agreement, nor prevents progress, nor incriminates a correct replica. */
+/** Checks that one player neither violates agreement nor prevents progress, and that the lab knows the correct votes. */
 export async function expectAttackToFail(position: number, combination: string, seed = 1): Promise<void> {
   const { cluster, stage, replicas, players, history, readAt } = await playByHand(
     [position],
@@ -80,7 +80,11 @@ export async function expectAttackToFail(position: number, combination: string, 
   );
   const correct = without(replicas, ...players);
   expect(violatesAgreement(history, players), combination).toBe(false);
-  for (const node of correct) expect(listSuspects(readAt(node), node, 1), combination).toContain(players[0]);
+  for (const node of correct)
+    for (const phase of manualPhases)
+      expect(findCorrectVote(readAt(node), node, phase), combination).toBe(
+        findRequest(history, phase, node, node),
+      );
   await cluster.control.breakpoints.clear();
   const listLogs = () => correct.map((node) => listExecutedCommands(stage.events(), node));
   for (let seconds = 0; seconds < 60 && listLogs().some(({ length }) => length < 2); seconds++)

@@ -1,6 +1,6 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type { LabProgress } from '../../../client/src/api/labs.js';
-import type { LabPlayers, RoundScript } from '../../../client/testing/labs/players.js';
+import type { HandOptions, LabPlayers, RoundScript } from '../../../client/testing/labs/players.js';
 import { getItemOrThrow, openRoom, type Tab, waitForJoin } from '../tabs.js';
 
 /** How long a step may take on a busy machine. */
@@ -10,6 +10,41 @@ const studentNames = ['Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Nele'];
 /** Returns the state and the log of a page's own node, as a screen reader gets them. */
 export function locateOwnRow(page: Page) {
   return page.getByRole('row', { name: /· you/ });
+}
+
+/** Finishes each task by hand that a page shows, until it shows the goal `until` or another kind of screen. */
+export async function decideByHand(
+  page: Page,
+  { until = '', pick = () => 0 }: HandOptions = {},
+): Promise<void> {
+  const end = page.locator(
+    `.lab:is([data-goal="${until}"], [data-phase="result"], [data-goal]:not(:has(.hand-actions)))`,
+  );
+  const task = page.locator('[data-task]');
+  const main = task.locator('.button.main');
+  for (;;) {
+    // The other members may have several steps to finish first.
+    await expect(task.or(end).first()).toBeVisible({ timeout: 2 * patiently.timeout });
+    if (await end.isVisible()) return;
+    const [id, sentence] = [await task.getAttribute('data-task'), await task.locator('header').innerText()];
+    const rows = await task.locator('.hand-row').all();
+    for (const [i, row] of rows.entries()) {
+      const first = rows.length > 1 ? pick(sentence, String(await row.getAttribute('aria-label')), i) : 0;
+      for (const button of (await row.getByRole('button').all()).slice(first)) {
+        await button.click();
+        await expect(button).toHaveAttribute('aria-pressed', 'true');
+        if (rows.length > 1 || (await main.isEnabled())) break;
+      }
+    }
+    const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+    expect(overflow, `the task ${id} must fit the screen`).toBe(0);
+    if (rows.length > 1) {
+      await main.click();
+      await expect(task.locator('.hand-row')).toHaveCount(0);
+    }
+    await main.click();
+    await expect(page.locator(`[data-task="${id}"]`)).toHaveCount(0, patiently);
+  }
 }
 
 /** The members of one group on real tabs. They play by pressing buttons, and by closing and reopening their tabs. */
@@ -72,15 +107,8 @@ export class LabTabs implements LabPlayers {
     await expect(locateOwnRow(this.pageOf(player))).toContainText(/(pizza|tea)(;|$)/, patiently);
   }
 
-  async equivocate(): Promise<void> {
-    const choose = async (page: Page): Promise<void> => {
-      for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries()) {
-        const button = row.getByRole('button', { name: i === 0 ? 'pizza' : 'tea' });
-        await button.click();
-        await expect(button).toHaveAttribute('aria-pressed', 'true');
-      }
-    };
-    await Promise.all(this.openPages.map(choose));
+  async decideByHand(options: HandOptions = {}): Promise<void> {
+    await Promise.all(this.openPages.map((page) => decideByHand(page, options)));
   }
 
   async proceed(...buttons: readonly RegExp[]): Promise<void> {

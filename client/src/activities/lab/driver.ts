@@ -146,7 +146,16 @@ export class LabDriver {
   get readiness(): { readonly ready: readonly NodeId[]; readonly awaited: readonly NodeId[] } {
     const { progress, answers } = this.store.read();
     const ready = listReady(progress, answers);
-    return { ready, awaited: without(this.#listExpected(progress), ...ready) };
+    const expected = this.#listExpected(progress);
+    const deciders = this.isStaging ? [] : findGoal(this.lab, progress)?.byHand?.listDeciders(this.context);
+    const deciding = expected.filter((node) => deciders?.includes(node));
+    // If only spares decide, the members read what happens.
+    return { ready, awaited: without(deciding.length > 0 ? deciding : expected, ...ready) };
+  }
+
+  /** Whether the nodes have yet to reach the current step of a round by hand. */
+  get isStaging(): boolean {
+    return findGoal(this.lab, this.progress)?.byHand?.staging?.isDue(this.context) === true;
   }
 
   /** Returns the members whose tabs are open and responding. */
@@ -208,7 +217,8 @@ export class LabDriver {
   /** Leaves a goal or a result without waiting for the other players. */
   async proceed(seen = this.progress): Promise<void> {
     if (seen.revision !== this.progress.revision) return;
-    await this.#record(await this.#getSuccessor(this.#createStage(), this.#noteAbsent(seen)));
+    const noted = this.#noteAbsent(seen);
+    await this.#record(this.isStaging ? noted : await this.#getSuccessor(this.#createStage(), noted));
   }
 
   async complete(result: GoalResult = {}, seen = this.progress): Promise<void> {
@@ -239,7 +249,7 @@ export class LabDriver {
     try {
       const override = this.#findOverride(state);
       // Two pages must not start a run each.
-      const mayWork = !isPausedByTeacher && (progress.phase !== 'setUp' || rank === 0);
+      const mayWork = !isPausedByTeacher && (rank === 0 || (progress.phase !== 'setUp' && !this.isStaging));
       if (override !== null || !mayWork) this.#cancelTask();
       if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
       const task = override === null ? mayWork && this.#findTask(progress) : async () => override;
@@ -273,12 +283,25 @@ export class LabDriver {
     if (phase === 'predict' || phase === 'finished')
       return this.cluster.readStatus().run !== null && ((stage) => stage.stop().then(() => null));
     if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
-    if (isAwaitingPlayers(this.lab, progress)) {
-      const { ready, awaited } = this.readiness;
-      return ready.length > 0 && awaited.length === 0 && ((stage) => this.#getSuccessor(stage, progress));
-    }
+    if (this.isStaging)
+      return (
+        without(this.#listExpected(progress), ...this.listPresent()).length === 0 &&
+        ((stage) => this.#stageStep(stage, progress))
+      );
     const result = this.goal?.check?.(this.context) ?? false;
-    return result !== false && ((stage) => this.#advance(stage, progress, result));
+    if (result !== false) return (stage) => this.#advance(stage, progress, result);
+    const { ready, awaited } = this.readiness;
+    const isEveryoneReady = isAwaitingPlayers(this.lab, progress) && ready.length > 0 && awaited.length === 0;
+    return isEveryoneReady && ((stage) => this.#getSuccessor(stage, progress));
+  }
+
+  /** Stages a step by hand, with spares in place of the players that the group has gone on without. */
+  async #stageStep(stage: Stage, progress: LabProgress): Promise<LabProgress> {
+    const expected = this.#listExpected(progress);
+    const players = expected.length > 0 ? expected : this.listPresent();
+    const next = { ...progress, players, spares: await this.#provideSpares(stage, { ...progress, players }) };
+    const facts = await findGoal(this.lab, next)?.byHand?.staging?.run({ ...this.#getContext(next), stage });
+    return { ...next, facts: { ...next.facts, ...facts }, run: stage.status.run };
   }
 
   /** Ends the set-up or a goal, and prepares the cluster for what follows. */
@@ -306,11 +329,22 @@ export class LabDriver {
     await stage.stop();
     const { players } = progress;
     const round = getRound(this.lab, progress);
-    const missing = round.setUp === undefined ? 0 : this.lab.minPlayers - players.length;
-    const spares = missing > 0 ? await this.store.provideSpares(missing, players.at(-1) ?? '') : [];
-    await stage.untilEach(spares, (node) => listAvailableTabs(this.cluster).some(({ id }) => id === node));
+    const spares = round.setUp === undefined ? [] : await this.#provideSpares(stage, progress);
     const facts = (await round.setUp?.(stage, [...players, ...spares], progress.facts)) ?? {};
     return this.#advance(stage, { ...progress, spares, run: stage.status.run }, { facts });
+  }
+
+  async #provideSpares(stage: Stage, progress: LabProgress): Promise<readonly NodeId[]> {
+    const { players } = progress;
+    const missing = Math.max(
+      0,
+      (getRound(this.lab, progress).minPlayers ?? this.lab.minPlayers) - players.length,
+    );
+    const isAvailable = (node: NodeId) => listAvailableTabs(this.cluster).some(({ id }) => id === node);
+    if (progress.spares.length === missing && progress.spares.every(isAvailable)) return progress.spares;
+    const spares = await this.store.provideSpares(missing, players.at(-1) ?? '');
+    await stage.untilEach(spares, isAvailable);
+    return spares;
   }
 
   async #perform(task: Task): Promise<void> {
@@ -320,7 +354,10 @@ export class LabDriver {
       const work = task(stage);
       const next = await (this.cluster.hasSharedClock
         ? work
-        : watchScript(stage, this.#clock, work, throwIfStalled));
+        : watchScript(stage, this.#clock, work, (wait) =>
+            // A replay of many steps may take long on a slow network, so only a lack of progress ends it.
+            throwIfStalled(this.isStaging ? { ...wait, elapsedMs: 0 } : wait),
+          ));
       if (next !== null && this.#task === stage) await this.#record(next);
       this.error.value = null;
     } catch (error) {

@@ -1,3 +1,4 @@
+import type { StepByHand } from './by-hand/task.js';
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { FunctionComponent } from 'preact';
@@ -101,6 +102,8 @@ export type Goal<RoundFacts = Facts> = {
   readonly answer?: string;
   /** True if the page must not name the players who have yet to press Continue. */
   readonly isAnonymous?: boolean;
+  /** Replaces the goal's text and screen with the players' tasks. `check` can then only end it early. */
+  readonly byHand?: StepByHand<RoundContext<RoundFacts>>;
   /** Replaces the cluster's picture and actions. */
   readonly View?: FunctionComponent<RoundViewProps<RoundFacts>>;
 };
@@ -112,6 +115,8 @@ export type Round<RoundFacts = Facts> = {
   readonly answer: string;
   /** Starts a new run and returns the first facts. No run is active before. Omit it if the round needs none. */
   setUp?(stage: Stage, players: readonly NodeId[], kept: Facts): Promise<Partial<RoundFacts>>;
+  /** Replaces the lab's `minPlayers`. */
+  readonly minPlayers?: number;
   /** Number of roles that a spare node cannot play. The default is 1. */
   readonly minPeople?: number;
   /** True for an extra round, whose first page offers to skip it. */

@@ -50,7 +50,7 @@ export function getOpenPrediction({ phase, round, attempt }: LabProgress): strin
 export function isAwaitingPlayers(lab: Lab, progress: LabProgress): boolean {
   if (progress.phase === 'result') return true;
   const goal = findGoal(lab, progress);
-  return goal !== undefined && goal.check === undefined;
+  return goal !== undefined && (goal.check === undefined || goal.byHand !== undefined);
 }
 
 /** Returns the answer which records that a member has finished with the current goal or result. */
@@ -94,10 +94,10 @@ export function abandonAttempt(
 
 /** Starts an attempt at the current round with the members that are present. */
 export function startAttempt(lab: Lab, progress: LabProgress, present: readonly NodeId[]): LabProgress {
-  const { minPeople = 1 } = getRound(lab, progress);
+  const { minPeople = 1, minPlayers = lab.minPlayers } = getRound(lab, progress);
   if (present.length < minPeople) return openRound(lab, progress, progress.round);
   // The first player often has to close their tab, so the member who holds the spares always comes last.
-  const holder = present.slice(0, present.length < lab.minPlayers ? 1 : 0);
+  const holder = present.slice(0, present.length < minPlayers ? 1 : 0);
   const rotating = without(present, ...holder);
   const first = (progress.round - 1 + progress.attempt) % Math.max(1, rotating.length);
   return {

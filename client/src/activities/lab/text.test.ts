@@ -19,7 +19,9 @@ describe.each(Object.entries(labs))('the lab %s', (_, { rounds, text }) => {
         expect(choices).toHaveProperty(round.answer);
         const bodies = [
           text.value.conclusion,
-          ...Object.keys(round.goals).map((name) => goals[name]?.(facts).body),
+          ...Object.entries(round.goals).flatMap(([name, { byHand }]) =>
+            byHand ? [] : goals[name]?.(facts).body,
+          ),
           ...Object.values(goals).flatMap((goal) => Object.values(goal(facts).turns ?? {})),
           ...Object.keys(round.verdicts).map((name) => verdicts[name]?.explain(facts)),
         ];

@@ -1,3 +1,4 @@
+import { predictHistory } from './break-pbft/correct-replica.js';
 import { expect, test } from 'vitest';
 import { expectAttackToFail, listCombinations, playByHand } from '../../../testing/lessons/manual-play.js';
 import {
@@ -5,7 +6,6 @@ import {
   readSlotHistory,
   violatesAgreement,
 } from '../../workbench/byzantine/manual/slot-messages.js';
-import { listSuspects } from './break-pbft/suspects.js';
 import { listViolatedInvariants } from './queries.js';
 
 /* In a combination, 0 is pizza, 1 is tea and 2 is nothing. */
@@ -24,11 +24,13 @@ test('two players violate agreement by sending pizza to one replica and tea to t
   const { cluster, history, players } = await playByHand([0, 1], '01010101');
   expect(history.executed.slice(2)).toEqual([0, 1]);
   expect(violatesAgreement(history, players)).toBe(true);
+  expect(violatesAgreement(predictHistory(history, players), players)).toBe(true);
   expect(listViolatedInvariants(cluster.safety())).toContain('agreement');
 });
 
 test('two players fail if they omit one COMMIT', async () => {
-  const { history } = await playByHand([0, 1], '01010102');
+  const { history, players } = await playByHand([0, 1], '01010102');
+  expect(predictHistory(history, players).executed.slice(2)).toEqual([0, null]);
   expect(history.executed.slice(2)).toEqual([0, null]);
 });
 
@@ -42,19 +44,4 @@ test('a player retransmits its choice to a replica that restarts', async () => {
   cluster.advance(1_000);
   const history = readSlotHistory(stage.events(since), replicas, slot);
   expect(replicas.slice(1).map((to) => findRequest(history, 'Commit', primary, to))).toEqual([null, null, 1]);
-});
-
-test.each([
-  { name: 'the victim of an equivocating primary', combination: '001001', observer: 3, suspects: [0] },
-  {
-    name: 'a backup that sees one conflicting PREPARE',
-    combination: '001001',
-    observer: 1,
-    suspects: [0, 3],
-  },
-  { name: 'a backup that receives nothing', combination: '222222', observer: 1, suspects: [0, 2, 3] },
-])('$name suspects the replicas $suspects', async ({ combination, observer, suspects }) => {
-  const { replicas, readAt } = await playByHand([0], combination);
-  const node = replicas[observer] ?? '';
-  expect(listSuspects(readAt(node), node, 1)).toEqual(suspects.map((i) => replicas[i]));
 });

@@ -1,34 +1,18 @@
-import type { LabProgress } from '../../../src/api/labs.js';
+import { findRoles, type RoundScript } from '../players.js';
 
-import { findRoles, type LabPlayers, type RoundScript } from '../players.js';
-
-/** Makes every player ready for a secret round, and waits for its first phase. */
-export async function passBriefing(group: LabPlayers): Promise<LabProgress> {
-  await group.untilGoal('briefing');
-  await group.proceed(/I am ready/);
-  return group.untilGoal('prePrepare');
+/** Picks pizza for the replica that colluders must make execute it, or else for the first, and tea for the others. */
+export function splitVotes(sentence: string, label: string, row: number): number {
+  const victim = /make (.+) execute pizza/.exec(sentence)?.[1];
+  return (victim === undefined ? row === 0 : label === `To ${victim}`) ? 0 : 1;
 }
 
-const equivocate: RoundScript = async (group) => {
-  await passBriefing(group);
-  await group.equivocate('PrePrepare');
-  await group.untilGoal('prepare');
-  await group.equivocate('Prepare');
-  await group.untilGoal('commit');
-  await group.equivocate('Commit');
-  await group.untilGoal('accuse');
-  await group.proceed(/^Continue$/);
-};
+const equivocate: RoundScript = (group) => group.decideByHand({ pick: splitVotes });
 
 export const breakPbft: readonly RoundScript[] = [
+  (group) => group.decideByHand(),
   async (group) => {
-    const { players } = await group.untilGoal('submit');
-    await group.submit(String(players.at(-1)), 'pizza');
-  },
-  async (group) => {
-    const [primary, backup] = await findRoles(group, 'close', 'primary');
+    const [primary, backup] = await findRoles(group, 'replace', 'oldPrimary');
     await group.close(primary);
-    await group.untilGoal('submit');
     await group.submit(backup, 'pizza');
   },
   equivocate,

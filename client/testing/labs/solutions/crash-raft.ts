@@ -1,10 +1,7 @@
 import { findRoles, type RoundScript } from '../players.js';
 
 export const crashRaft: readonly RoundScript[] = [
-  async (group) => {
-    const [, follower] = await findRoles(group, 'submit', 'leader');
-    await group.submit(follower, 'tea');
-  },
+  (group) => group.decideByHand(),
   async (group) => {
     const [leader, follower] = await findRoles(group, 'elect', 'leader');
     await group.close(leader);

@@ -23,7 +23,8 @@ export function LabBar({ view, group }: LabViewProps & { readonly group: number 
   );
   if (view.isProjector) return title;
   const canAct = view.hasControls && !isFinished;
-  const View = progress.phase === 'result' ? round.Result : findGoal(driver.lab, progress)?.View;
+  const goal = findGoal(driver.lab, progress);
+  const View = progress.phase === 'result' ? round.Result : (goal?.View ?? goal?.byHand);
   const showsCluster = progress.run !== null && View === undefined;
   // The key withdraws an open confirmation once another member has moved the group on.
   const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;

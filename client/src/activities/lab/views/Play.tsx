@@ -1,3 +1,4 @@
+import { ByHand } from '../by-hand/ByHand.js';
 import { RestartRound } from './Confirmation.js';
 import { getOwn } from '@quorate/shared/core';
 import { Button } from '../../../ui/Button.js';
@@ -23,6 +24,15 @@ export function Play({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, round } = view;
   const goal = findGoal(driver.lab, progress);
+  if (goal?.byHand !== undefined)
+    return (
+      <ByHand
+        key={`${progress.attemptId} ${progress.goal}`}
+        view={view}
+        step={goal.byHand}
+        isAnonymous={goal.isAnonymous === true}
+      />
+    );
   const goalText = getOwn(round.text().goals, progress.goal ?? '')?.(view.markUp());
   if (goal === undefined || goalText === undefined)
     return (

@@ -55,8 +55,8 @@ export function Prediction({ view }: LabViewProps) {
         {lacksPeople
           ? text.needsPartner
           : round.setUp !== undefined &&
-            present.length < driver.lab.minPlayers &&
-            text.tooFew(driver.lab.minPlayers)}
+            present.length < (round.minPlayers ?? driver.lab.minPlayers) &&
+            text.tooFew(round.minPlayers ?? driver.lab.minPlayers)}
       </p>
       <AbsentMembers view={view} nodes={absent} />
       {view.hasControls && !mustPredict && !lacksPeople && (

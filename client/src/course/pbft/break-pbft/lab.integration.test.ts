@@ -1,3 +1,4 @@
+import { splitVotes } from '../../../../testing/labs/solutions/break-pbft.js';
 import { assert } from '@quorate/shared/core';
 import { isSecrecyHold } from '@quorate/shared/runtime';
 import { isFull } from '@quorate/shared/testing/suite';
@@ -10,10 +11,9 @@ import {
 } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
-import { passBriefing } from '../../../../testing/labs/solutions/break-pbft.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { breakPbft } from './lab.js';
-import { findPlayedRoles } from './roles.js';
+import { dealRoles, findPlayedRoles } from './roles.js';
 
 const solve = (round: number) => getSolution('break-pbft', round);
 /** Fixes the deal of the roles. Below 0.5, a single Byzantine replica is the primary. */
@@ -29,17 +29,13 @@ afterEach(() => {
 });
 
 it.each([
-  { round: 1, verdict: 'committed', logs: Array(4).fill(['pizza']) },
   { round: 2, verdict: 'replaced', facts: { view: 1 } },
   { round: 3, verdict: 'held', facts: { executed: expect.stringMatching(/^.-11$/), loneTeaVotes: 2 } },
   { round: 4, verdict: 'violated', facts: { executed: expect.stringMatching(/01$/) } },
   { round: 5, verdict: 'explained', facts: {} },
 ])('a learner who plays alone ends round $round with $verdict', async (expected) => {
   fixRoles(0.1);
-  const result = await playSoloRound(breakPbft, { round: expected.round }, async (group) => {
-    await solve(expected.round)(group);
-    if (group.progress.goal === 'accuse') await group.proceed();
-  });
+  const result = await playSoloRound(breakPbft, { round: expected.round }, solve(expected.round));
   expect(result).toMatchObject({ ...expected, isSolved: true });
   expect(result.explanation).not.toMatch(/undefined|NaN/);
 });
@@ -56,31 +52,60 @@ describe('a round with secret roles', () => {
     await sim.waitFor(script(group), labTimeoutMs);
   }
 
-  it('starts its clock only when every player is ready', () =>
-    withRound(3, async (group) => {
-      const [slow = '', ...others] = (await group.untilGoal('briefing')).players;
-      await group.markReady(others);
-      await group.sleep(60_000);
-      expect(group.progress.goal).toBe('briefing');
-      expect(group.listByzantine()).toHaveLength(1);
-      await group.markReady([slow]);
-      await group.untilGoal('prePrepare');
+  const attack = (group: RoomPlayers, until: string) => group.decideByHand({ until, pick: splitVotes });
+
+  it.each([3, 4])('gives every role the same buttons in round %i, and rejects no choice', (round) =>
+    withRound(round, async (group) => {
+      await solve(round)(group);
+      const listShapes = (node: string) =>
+        group.decisions
+          .filter(({ player }) => player === node)
+          .map(({ task }) => task.rows.map(({ choices }) => Object.keys(choices).length));
+      const phase = [3, 3, 3];
+      for (const player of group.progress.players)
+        expect(listShapes(player)).toEqual([[1], phase, phase, phase, [], [round === 3 ? 5 : 4]]);
+      for (const { task, chosen } of group.decisions)
+        expect(task.getFeedback?.(chosen).isCorrect).toBeUndefined();
+    }),
+  );
+
+  it('waits for the last confirmation, and keeps its evidence through a long discussion', () =>
+    withRound(4, async (group) => {
+      await attack(group, 'discuss');
+      await group.markReady(group.progress.players.slice(1));
+      await group.sleep(300_000);
+      expect(group.progress.goal).toBe('discuss');
+      expect(group.progress.facts).not.toHaveProperty('byzantine');
+      await solve(4)(group);
+      const { verdict, facts } = await group.untilResult();
+      expect(verdict).toBe('violated');
+      expect(facts['messages']).toMatch(/[01]{16}$/);
+    }));
+
+  it('can be won after every phone has been locked for five minutes', () =>
+    withRound(4, async (group) => {
+      await attack(group, 'prepare');
+      await group.lockFor(300_000, ...group.progress.players);
+      await group.gather();
+      await solve(4)(group);
+      expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
     }));
 
   it('is not solved if the player sends nothing', () =>
     withRound(3, async (group) => {
-      await passBriefing(group);
-      await group.untilGoal('commit');
+      await group.decideByHand({ pick: () => 2 });
       expect(await group.untilResult()).toMatchObject({ verdict: 'silent', isSolved: false });
     }));
 
-  it('makes a victim the primary of a replay, and keeps the latest roles for the last round', () =>
+  it('lets other colluders try after a failed attack, and keeps their roles for the last round', () =>
     withRound(4, async (group) => {
-      await solve(4)(group);
+      await group.decideByHand();
       const first = await group.untilResult();
+      expect(first).toMatchObject({ verdict: 'held', isSolved: false });
       await group.driverOf().restart();
       await solve(4)(group);
-      const { facts } = await group.untilResult();
+      const { facts, verdict } = await group.untilResult();
+      expect(verdict).toBe('violated');
       expect(first.facts['byzantine']).not.toContain(facts['primary']);
       await group.driverOf().open(5);
       await group.driverOf().start();
@@ -88,72 +113,70 @@ describe('a round with secret roles', () => {
       expect(findPlayedRoles(last.facts, 2)?.slice(0, 2)).toEqual(facts['byzantine']);
     }));
 
-  it('ends if the colluders stall, and lets them try again', () =>
-    withRound(4, async (group) => {
-      await passBriefing(group);
-      await group.equivocate('PrePrepare');
-      await group.untilGoal('commit');
-      expect(group.progress.facts).not.toHaveProperty('byzantine');
-      expect(await group.untilResult()).toMatchObject({ verdict: 'held', isSolved: false });
-      await group.driverOf().restart();
-      await solve(4)(group);
-      expect(await group.untilResult()).toMatchObject({ verdict: 'violated', attempt: 2 });
-    }));
-
-  it('ends if the player leaves', () =>
-    withRound(3, async (group) => {
-      await passBriefing(group);
-      await group.untilGoal('prepare');
-      await group.close(...group.listByzantine());
-      expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
-    }));
+  it.each(['victim', 'colluder'])(
+    'reports a violation although a %s’s phone is locked at the reveal',
+    (role) =>
+      withRound(4, async (group) => {
+        await attack(group, 'accuse');
+        const colluders = group.listByzantine();
+        const { players } = group.progress;
+        const sleeper = String(
+          players.findLast((node) => colluders.includes(node) === (role === 'colluder')),
+        );
+        const driver = group.driverOf(players.find((node) => node !== sleeper));
+        const locked = group.lockFor(60_000, sleeper);
+        await group.sleep(15_000);
+        await driver.proceed();
+        await locked;
+        expect(driver.progress.goal).toBe('reveal');
+        expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
+      }),
+  );
 
   it('can be won although every member reloads in turn', () =>
     withRound(4, async (group) => {
-      const { players } = await passBriefing(group);
-      await group.equivocate('PrePrepare');
-      await group.untilGoal('prepare');
-      await group.equivocate('Prepare');
-      await group.untilGoal('commit');
-      await group.equivocate('Commit');
-      for (const player of players) {
+      await attack(group, 'commit');
+      for (const player of group.progress.players) {
         await group.close(player);
         await group.gather();
       }
+      await solve(4)(group);
       expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
     }));
 
   it('reveals players whose tabs are hidden', () =>
     withRound(4, async (group) => {
-      await solve(4)(group);
+      await attack(group, 'accuse');
       const byzantine = group.listByzantine();
       const { players } = group.progress;
       const visible = players.find((node) => !byzantine.includes(node));
       for (const node of players) group.tabOf(node).setHidden(node !== visible);
+      await group.markReady(players);
       expect(await group.until(() => group.driverOf(visible).progress.verdicts[3] ?? false)).toBe('violated');
     }));
 
-  it('ends if a member lifts the secrecy during a pause and then restores it', () =>
+  it.each([false, true])('ends if a member lifts the secrecy (restored: %s)', (isRestored) =>
     withRound(3, async (group) => {
-      const { players } = await passBriefing(group);
+      await attack(group, 'prePrepare');
+      const { players } = group.progress;
       const { quorate } = group.tabOf(String(players[0]));
-      await group.driverOf().context.stage.pause();
-      await group.until(() => quorate.status().paused);
+      // A hidden page checks no goal.
+      for (const node of players) group.tabOf(node).setHidden(true);
       await quorate.breakpoints.remove(String(quorate.breakpoints.list().find(isSecrecyHold)?.id));
       await group.until(() => quorate.room().byzantineNodes.some(({ revealed }) => revealed));
-      await quorate.breakpoints.add({ action: 'hold', on: { event: 'report' } });
-      await group.sleep(1_000);
-      await group.driverOf().context.stage.resume();
+      if (isRestored) await quorate.breakpoints.add({ action: 'hold', on: { event: 'report' } });
+      for (const node of players) group.tabOf(node).setHidden(false);
       expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
-    }));
+    }),
+  );
+});
 
-  it('ends for everyone if a member lifts the secrecy', () =>
-    withRound(3, async (group) => {
-      const { players } = await passBriefing(group);
-      const { breakpoints } = group.tabOf(String(players[0])).quorate;
-      await breakpoints.remove(String(breakpoints.list().find(isSecrecyHold)?.id));
-      expect(await group.untilResult()).toMatchObject({ verdict: 'abandoned' });
-    }));
+it.each([2, 3, 4, 6])('gives each of %i members a turn at colluding within as many deals', (size) => {
+  fixRoles(0.9);
+  const members = [...'abcdef'].slice(0, size);
+  const turns: string[] = [];
+  for (const _ of members) turns.push(...dealRoles(members, 2, { turns }, ['x', 'y']).players);
+  expect(new Set(turns)).toEqual(new Set(members));
 });
 
 it.each(isFull ? [4, 5, 6] : [6])('a group of %i finishes the lab', async (size) => {

@@ -1,14 +1,15 @@
-import type { NodeId } from '@quorate/shared/core';
-import { findSummary, haveAllDecided, labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
+import { isKnownToBeDown } from '../../../api/availability.js';
+import { threePhases } from './three-phases.js';
+import { hasPendingRequest, type NodeId } from '@quorate/shared/core';
+import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
 import type { SecretFacts } from './facts.js';
 import { QuorumComparison, QuorumPicker } from './Quorums.js';
 import { roleFacts } from './roles.js';
 import { createSecretRound } from './secret-round.js';
-import { type CommitFacts, text, type ViewChangeFacts } from './text.js';
+import { text, type ViewChangeFacts } from './text.js';
 
 /** At `labSpeed`, clients retransmit every four seconds and a view change starts after six. */
 const options = { viewTimeoutMs: 300, retryMinMs: 200, retryMaxMs: 200 };
@@ -18,57 +19,67 @@ async function setUp(stage: Stage, players: readonly NodeId[]) {
   const voters = takeNodes(4, players);
   await stage.setSpeed(labSpeed);
   await stage.start({ protocol: 'pbft', voters, options });
-  await stage.until(() => voters.every((node) => findSummary(stage, node)));
-  return { primary: voters[0], oldPrimary: voters[0], pizza: exampleValues.value.pizza };
+  await stage.until(() => voters.every((node) => stage.observe(node)));
+  return { oldPrimary: voters[0] };
 }
-
-const commit = defineRound<CommitFacts>({
-  text: () => text.value.commit,
-  answer: 'three',
-  setUp,
-  goals: {
-    submit: {
-      check: ({ stage, facts }) => haveAllDecided(stage, facts.pizza) && {},
-    },
-  },
-  verdicts: { committed: 'solved' },
-});
 
 const viewChange = defineRound<ViewChangeFacts>({
   text: () => text.value.viewChange,
   answer: 'request',
   setUp,
   goals: {
-    close: {
-      check: ({ stage, facts }) => !stage.isUp(facts.oldPrimary) && {},
-    },
-    submit: {
-      check: ({ stage, facts }) => {
-        const { epoch: view = 0, leader: primary = null } =
-          findSummary(stage, listUp(stage).at(-1) ?? '')?.observation ?? {};
-        if (primary === null || !haveAllDecided(stage, facts.pizza)) return false;
-        return {
-          verdict: view > 0 ? 'replaced' : 'returned',
-          facts: { primary, view },
-        };
+    replace: {
+      check({ stage, history, facts }) {
+        const { voters } = stage.status;
+        const slots = [...history.list('state'), ...history.list('keyframe')].flatMap(
+          ({ observation }) => observation?.slots?.shown ?? [],
+        );
+        const getPrimary = (view: number) => voters[view % voters.length] ?? '';
+        const view = slots.find(
+          ({ phase, epoch, isNull }) =>
+            phase === 'executed' && !isNull && getPrimary(epoch) !== facts.oldPrimary,
+        )?.epoch;
+        return view !== undefined && { facts: { view, primary: getPrimary(view) } };
+      },
+      remark({ stage, facts }) {
+        const isDown = stage.cluster.nodes.value.some(
+          (tab) => tab.id === facts.oldPrimary && isKnownToBeDown(tab),
+        );
+        const states = stage.status.voters.flatMap((node) => stage.observe(node) ?? []);
+        return (
+          isDown &&
+          states.every((state) => state.epoch === 0 && !hasPendingRequest(state)) && { name: 'idle' }
+        );
       },
     },
   },
-  verdicts: { replaced: 'solved', returned: 'unreachable' },
+  verdicts: { replaced: 'solved' },
 });
 
 const oneByzantine = defineRound<SecretFacts>({
   ...createSecretRound(1),
   text: () => text.value.oneByzantine,
   answer: 'never',
-  verdicts: { held: 'solved', violated: 'unreachable', silent: 'unreachable', abandoned: 'unreachable' },
+  verdicts: {
+    held: 'solved',
+    violated: 'unreachable',
+    silent: 'unreachable',
+    abandoned: 'unreachable',
+    unknown: 'unreachable',
+  },
 });
 
 const collusion = defineRound<SecretFacts>({
   ...createSecretRound(2),
   text: () => text.value.collusion,
   answer: 'violate',
-  verdicts: { violated: 'solved', held: 'unreachable', silent: 'unreachable', abandoned: 'unreachable' },
+  verdicts: {
+    violated: 'solved',
+    held: 'unreachable',
+    silent: 'unreachable',
+    abandoned: 'unreachable',
+    unknown: 'unreachable',
+  },
 });
 
 const quorums = defineRound({
@@ -89,5 +100,5 @@ export const breakPbft: Lab = {
   minPlayers: 4,
   simulatedPlayers: 4,
   keptFacts: Object.values(roleFacts),
-  rounds: [commit, viewChange, oneByzantine, collusion, quorums],
+  rounds: [threePhases, viewChange, oneByzantine, collusion, quorums],
 };

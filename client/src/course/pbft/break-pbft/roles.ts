@@ -7,17 +7,30 @@ export type PlayerCount = 1 | 2;
 
 /**
  * The names of the facts that keep the roles of the latest attack by one replica and by two, and the number of
- * correct replicas that voted for tea in the former.
+ * correct replicas that voted for tea in the former. `turns` lists the Byzantine players of recent attacks.
  */
-export const roleFacts = { 1: 'loneRoles', 2: 'collusionRoles', loneTeaVotes: 'loneTeaVotes' } as const;
+export const roleFacts = {
+  1: 'loneRoles',
+  2: 'collusionRoles',
+  loneTeaVotes: 'loneTeaVotes',
+  turns: 'turns',
+} as const;
+
+const maxTurns = 12;
 
 /** Returns the facts that list an attack's replicas: the Byzantine ones first, and any that voted for tea last. */
-export function recordRoles(history: SlotHistory, players: readonly NodeId[], count: PlayerCount) {
+export function recordRoles(
+  history: SlotHistory,
+  players: readonly NodeId[],
+  count: PlayerCount,
+  kept: Facts,
+) {
   const [primary = ''] = history.replicas;
   const correct = without(history.replicas, ...players);
   const withTea = correct.filter((node) => findRequest(history, 'PrePrepare', primary, node) === 1);
   return {
     [roleFacts[count]]: [...players, ...without(correct, ...withTea), ...withTea],
+    [roleFacts.turns]: [...listTurns(kept), ...players].slice(-maxTurns),
     ...(count === 1 && { [roleFacts.loneTeaVotes]: withTea.length }),
   };
 }
@@ -28,10 +41,15 @@ export function findPlayedRoles(facts: Facts, count: PlayerCount): Nodes<4> | un
   return typeof roles === 'object' && roles.length === 4 ? takeNodes(4, roles) : undefined;
 }
 
+export function listTurns(facts: Facts): readonly NodeId[] {
+  const turns = facts[roleFacts.turns];
+  return typeof turns === 'object' ? turns : [];
+}
+
 /**
- * Chooses the replicas and the Byzantine players. The primary is a member who did not attack last time. A single
- * player is the primary half of the time, because the primary can do the most. A Byzantine backup is sampled
- * from all members, so that earlier attempts rule out nobody. A spare node is always correct.
+ * Chooses the replicas and the Byzantine players, and prefers the members who have had the fewest turns. A single
+ * player is the primary half of the time, because the primary can do the most. At least two members could have the
+ * secret role, so that earlier attempts do not reveal it. A spare node is always correct.
  */
 export function dealRoles(
   members: readonly NodeId[],
@@ -39,15 +57,11 @@ export function dealRoles(
   kept: Facts,
   spares: readonly NodeId[] = [],
 ) {
-  const previous =
-    findPlayedRoles(kept, count)?.slice(0, count) ?? findPlayedRoles(kept, 1)?.slice(0, 1) ?? [];
-  const replicas = takeNodes(4, [
-    ...without(members, ...previous),
-    ...members.filter((node) => previous.includes(node)),
-    ...spares,
-  ]);
+  const countTurns = (member?: NodeId) => listTurns(kept).filter((node) => node === member).length;
+  const replicas = takeNodes(4, [...members.toSorted((a, b) => countTurns(a) - countTurns(b)), ...spares]);
   const [primary = '', ...backups] = without(replicas, ...spares);
-  const backup = backups[sampleIndex(backups.length)] ?? primary;
+  const candidates = backups.filter((node, i) => i < count || countTurns(node) === countTurns(backups[0]));
+  const backup = candidates[sampleIndex(candidates.length)] ?? primary;
   return { replicas, players: count === 2 ? [primary, backup] : [sampleIndex(2) === 0 ? primary : backup] };
 }
 

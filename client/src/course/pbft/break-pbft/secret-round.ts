@@ -1,22 +1,27 @@
-import { manualPhases, type NodeId } from '@quorate/shared/core';
+import type { ManualPhase } from '@quorate/shared/core';
+import { anyNodeWildcard } from '@quorate/shared/faults';
 import { isSecrecyHold } from '@quorate/shared/runtime';
-import { labSpeed, listUp } from '../../../activities/lab/common/cluster.js';
-import type { Goal, Round } from '../../../activities/lab/lab.js';
+import { labSpeed } from '../../../activities/lab/common/cluster.js';
+import type { Goal, Round, RoundContext } from '../../../activities/lab/lab.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { requireControl } from '../../../cluster/cluster.js';
-import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
 import { releasePhase } from '../../../workbench/byzantine/manual/phases.js';
-import { readSlotHistory, violatesAgreement } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { startContestedSlot } from '../contested-slot.js';
-import { encodeHistory, getSlot, type SecretFacts } from './facts.js';
-import { dealRoles, type PlayerCount, recordRoles } from './roles.js';
-import { Briefing, createPhaseView, EmptyView, Reveal } from './SecretViews.js';
+import type { SecretFacts } from './facts.js';
+import { dealRoles, type PlayerCount } from './roles.js';
+import { AwaitedTraces, Reveal } from './SecretViews.js';
+import { accusation, briefing, createPhaseStep, discussion } from './secret-tasks.js';
+import { findVerdict } from './verdict.js';
+
+/** Time for a phase's messages to arrive before the next task is shown. Later ones appear when they arrive. */
+const transitMs = 1_000;
 
 /** Returns the parts of a round in which one member plays a Byzantine replica, or two collude. */
 export function createSecretRound(
   playerCount: PlayerCount,
 ): Pick<Round<SecretFacts>, 'minPeople' | 'setUp' | 'goals' | 'Result'> {
+  const secret = { isAnonymous: true, check: checkSecrecy };
   return {
     minPeople: playerCount,
     async setUp(stage, nodes, kept) {
@@ -28,56 +33,42 @@ export function createSecretRound(
       return { replicas, primary: replicas[0], playerCount, digests };
     },
     goals: {
-      briefing: { View: Briefing, isAnonymous: true },
-      prePrepare: createPhase(0, 30_000),
-      prepare: createPhase(1, 20_000),
-      commit: createPhase(2, 20_000),
-      accuse: createPhase(3, 20_000),
+      briefing: { ...secret, byHand: briefing },
+      prePrepare: { ...secret, byHand: createPhaseStep('PrePrepare') },
+      prepare: { ...secret, enter: send('PrePrepare'), byHand: createPhaseStep('Prepare') },
+      commit: { ...secret, enter: send('Prepare'), byHand: createPhaseStep('Commit') },
+      discuss: { ...secret, enter: send('Commit'), byHand: discussion },
+      accuse: { isAnonymous: true, byHand: accusation },
       reveal,
     },
     Result: Reveal,
   };
 }
 
-/**
- * Returns the step in which the messages of `sentCount` phases have been sent. In a group it lasts for
- * `durationMs` whatever the players do, so that its length reveals nobody.
- */
-function createPhase(sentCount: number, durationMs: number): Goal<SecretFacts> {
-  return {
-    async enter({ stage }) {
-      for (const phase of manualPhases.slice(0, sentCount))
-        await stage.control(({ breakpoints }, run) => releasePhase(breakpoints, phase, run));
-    },
-    isAnonymous: true,
-    View: createPhaseView(sentCount, durationMs),
+function send(phase: ManualPhase) {
+  return async ({ stage }: RoundContext<SecretFacts>): Promise<void> => {
+    await stage.control(({ breakpoints }, run) => releasePhase(breakpoints, phase, run));
+    await stage.sleep(transitMs);
   };
+}
+
+/** Ends the attempt if a member has lifted the secrecy from the console, even if it has been restored since. */
+function checkSecrecy({ stage }: RoundContext<SecretFacts>) {
+  const { hasSharedClock, byzantineNodes } = stage.cluster;
+  const isRevealed = !hasSharedClock && byzantineNodes.value.some(({ revealed }) => revealed);
+  return (isRevealed || listSecrecyHolds(stage).length === 0) && { verdict: 'abandoned' };
 }
 
 const reveal: Goal<SecretFacts> = {
   async enter({ stage }) {
+    // Otherwise a replica that returns could send its messages after the verdict.
+    await stage.addFaults([{ kind: 'cut', from: anyNodeWildcard, to: anyNodeWildcard }]);
     for (const { id } of listSecrecyHolds(stage))
       await stage.control(({ breakpoints }) => breakpoints.remove(id));
-    // Each replica traces the new speed. Once that event has arrived, so has everything that was withheld.
     await stage.setSpeed(labSpeed);
   },
-  check({ stage, facts }) {
-    const events = stage.events();
-    const hasReported = (node: NodeId): boolean =>
-      events.some((event) => event.node === node && 'speed' in event && event.speed === labSpeed);
-    const players = facts.replicas.filter((node) => listKnownPlayers(stage.cluster).includes(node));
-    const arePlayersKnown = players.length === facts.playerCount;
-    if (!(arePlayersKnown && listUp(stage).every(hasReported))) return false;
-    if (!arePlayersKnown) return { verdict: 'abandoned' };
-    const history = readSlotHistory(events, facts.replicas, getSlot(facts));
-    const hasSent = history.messages.some(({ from, to }) => players.includes(from) && !players.includes(to));
-    if (!hasSent) return { verdict: 'silent', facts: encodeHistory(history, players) };
-    return {
-      verdict: violatesAgreement(history, players) ? 'violated' : 'held',
-      facts: { ...encodeHistory(history, players), ...recordRoles(history, players, facts.playerCount) },
-    };
-  },
-  View: EmptyView,
+  check: findVerdict,
+  View: AwaitedTraces,
 };
 
 function listSecrecyHolds({ cluster }: Stage) {

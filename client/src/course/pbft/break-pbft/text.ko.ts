@@ -10,14 +10,7 @@ function formatSubject([first = '', second]: readonly string[]): string {
     : `${appendKoreanParticle(first, '과/와')} ${appendKoreanParticle(second, '이/가')}`;
 }
 
-const secretSteps: SecretRoundText['goals'] = {
-  briefing: () => ({ body: '새 클러스터를 시작하고 역할을 나눴습니다.', continueLabel: '준비 완료' }),
-  prePrepare: ({ primary }) => ({
-    body: `피자와 녹차 요청이 들어왔습니다. 무엇을 먼저 실행할지 [프라이머리](primary)인 ${appendKoreanParticle(primary, '이/가')} 제안합니다.`,
-  }),
-  prepare: () => ({ body: '정상 [백업](backup)은 받은 제안 그대로 PREPARE를 보냅니다.' }),
-  commit: () => ({ body: '정상 레플리카는 [준비된](prepared) 뒤에만 COMMIT을 보냅니다.' }),
-  accuse: () => ({ body: '메시지를 모두 보냈습니다. 무엇을 알 수 있을까요?' }),
+const secretGoals: SecretRoundText['goals'] = {
   reveal: () => ({ body: '모든 레플리카의 메시지를 모으는 중…' }),
 };
 
@@ -30,7 +23,7 @@ const violated: SecretRoundText['verdicts']['violated'] = {
 const silent: SecretRoundText['verdicts']['silent'] = {
   summary: '공격이 없었음',
   explain: ({ byzantine }) =>
-    `${formatSubject(byzantine)} [비잔틴](byzantine)이었지만 아무것도 보내지 않았습니다. 다운된 것과 다를 바 없어 [일치성](agreement)을 시험하지 못했습니다. 공격하려면 매 단계 받는 사람마다 피자나 녹차를 고르세요.`,
+    `${formatSubject(byzantine)} [비잔틴](byzantine)이었지만 도착한 메시지가 없습니다. 다운된 것과 다를 바 없어 [일치성](agreement)을 시험하지 못했습니다. 공격하려면 매 단계 받는 사람마다 피자나 녹차를 고르세요.`,
 };
 
 const conclusion =
@@ -38,58 +31,62 @@ const conclusion =
 
 const abandoned = {
   summary: '시도가 중단됨',
-  explain: () =>
-    '비잔틴 역할을 맡은 사람이 나갔거나 역할이 너무 일찍 공개되었습니다. 역할을 새로 뽑아 다시 해 보세요.',
+  explain: () => '역할이 너무 일찍 공개되었습니다. 역할을 새로 뽑아 다시 해 보세요.',
+};
+
+const unknown = {
+  summary: '결과를 알 수 없음',
+  explain: () => '일부 레플리카의 기록이 없어 판정하지 않습니다. 역할을 새로 뽑아 다시 해 보세요.',
 };
 
 export const breakPbftLab: typeof text.value = {
   title: 'PBFT 깨뜨리기',
   summary: '몰래 비잔틴 레플리카가 되어, 몇 명이면 일치성을 깰 수 있는지 알아봅니다.',
   conclusion,
-  briefing: {
-    role: '역할 확인',
-    hideScreen: '화면을 가린 뒤 눌러서 역할 확인',
-    byzantine:
-      '비잔틴 레플리카의 목표는 정상 레플리카 둘이 서로 다른 요청을 실행하게 하는 것입니다. 매 단계 받는 사람마다 피자, 녹차, 없음 중 하나를 고릅니다.',
-    correct:
-      '정상 레플리카는 자동으로 투표합니다. 받은 메시지를 보고 그 투표를 예측하고, 누가 비잔틴인지 추리하세요.',
-    clock: '모두 준비되면 시작합니다. 한 단계는 20~30초이고, 그 안에 고르지 않은 메시지는 전송되지 않습니다.',
-  },
-  play: {
-    sentIn: (phase, seconds) => `${seconds}초 뒤 ${phase} 전송`,
-    revealIn: (seconds) => `${seconds}초 뒤 역할 공개`,
-    among: (count, names) => `${names} 중 ${count}명이 비잔틴입니다`,
+  secret: {
+    primary: '프라이머리',
+    backup: '백업',
+    briefing: (count, primary) =>
+      `피자와 녹차가 1번을 다툽니다. ${count === 1 ? '레플리카' : `${appendKoreanParticle(primary, '과/와')} 백업`} 하나는 [비잔틴](byzantine)이라 무엇이든 보낼 수 있습니다.`,
+    hideScreen: '공개할 때까지 화면을 가리세요. 누르는 횟수는 어느 역할이나 같습니다.',
+    soloRole: '비잔틴 쪽을 맡습니다. 정상 레플리카는 스스로 응답합니다.',
+    showRole: '내 역할 보기',
+    correct: (role) => `나는 정상 ${role}입니다. 각 레플리카에 프로토콜대로 메시지를 보내세요.`,
+    byzantine: (role) => `나는 비잔틴 ${role}입니다. 둘이 서로 다른 요청을 실행하게 하세요.`,
+    colluding: (role, partner, first, second) =>
+      `나는 비잔틴 ${role}입니다. ${appendKoreanParticle(partner, '과/와')} 함께 ${appendKoreanParticle(first, '은/는')} 피자, ${appendKoreanParticle(second, '은/는')} 녹차를 실행하게 하세요.`,
+    first: (request) => `먼저 온 요청은 ${request}입니다.`,
     spectator: '공개 전까지 각 레플리카의 메시지는 본인 화면에만 보입니다.',
-    client:
-      '이번 라운드에는 클라이언트라서 투표 메시지를 받지 않습니다. 옆 사람 한 명의 화면을 함께 보되 티는 내지 마세요.',
-    byzantinePrimary: '내 역할: 비잔틴 프라이머리',
-    byzantineBackup: '내 역할: 비잔틴 백업',
-    correctPrimary: '내 역할: 정상 프라이머리',
-    correctBackup: '내 역할: 정상 백업',
-    nowYouAre: (name) => `이번에는 정상 레플리카 ${name}의 입장입니다`,
-    aim: '두 레플리카가 서로 다른 요청을 실행하게 만들어 보세요.',
-    collude: (partner, first, second) =>
-      `공모자는 ${partner}입니다. 함께 ${appendKoreanParticle(first, '은/는')} 피자를, ${appendKoreanParticle(second, '은/는')} 녹차를 실행하게 만드세요.`,
-    showHint: '힌트 보기',
-    hint: (first, second) =>
-      `본인의 투표를 포함해 3표씩 필요합니다. 매 단계 둘 다 ${first}에게는 피자를, ${second}에게는 녹차를 보내세요.`,
-    idle: '이 단계에는 보낼 메시지가 없습니다.',
-    ownMessagesOnly: '내 노드는 프로토콜을 따르며, 내 노드가 받은 메시지만 볼 수 있습니다.',
-    predictVote: (phase) => `예측: 내 노드가 보낼 ${phase} 메시지는?`,
-    ownVote: (phase, predicted, sent) => `${phase} 예측: ${predicted}, 실제: ${sent}`,
-    who: '누가 비잔틴인지 알 수 있나요?',
-    whoColludes: (primary) => `${primary}의 공모자가 누구인지 알 수 있나요?`,
-    cannotKnow: '이 메시지만으로는 알 수 없다',
+    client: '이번에는 클라이언트입니다. 세 단계가 끝나면 레플리카들에게 질문하고 한 명을 지목합니다.',
+    from: '보낸 쪽',
+    inbox: '내 레플리카에 있는 메시지',
+    question: (phase) => `어떤 ${phase} 메시지를 보낼까요?`,
+    right: (request) => `고른 그대로입니다. 내 노드가 모두에게 보내는 것: ${request}.`,
+    corrected: (request) => `규칙과 다릅니다. 정상인 내 노드가 실제로 보내는 것: ${request}.`,
+    asChosen: '내 노드는 각 레플리카에 내가 고른 그대로 보냅니다.',
+    ignored: '보내도 무시되므로 내 노드는 아무것도 보내지 않습니다.',
+    rules: {
+      PrePrepare: 'PRE-PREPARE는 프라이머리만 보냅니다. 정상이라면 먼저 온 요청을 모두에게 제안합니다.',
+      Prepare: 'PREPARE는 백업만 보냅니다. 정상이라면 PRE-PREPARE를 받았을 때만 그 내용대로 보냅니다.',
+      Commit: '정상 레플리카는 PRE-PREPARE와 일치하는 PREPARE가 자기 것까지 2개 있어야 COMMIT을 보냅니다.',
+    },
+    discuss: '누구에게 무엇을 받았는지 돌아가며 말하세요. 비잔틴은 거짓말해도 됩니다. 시간제한은 없습니다.',
+    nowYouAre: (name) => `이번에는 정상 레플리카 ${name}의 입장입니다. 이 메시지로 무엇을 알 수 있을까요?`,
+    executed: (request) => `내 노드가 실행한 것: ${request}.`,
+    listen: '다른 사람의 주장을 들어 보세요.',
+    clue: '정상 레플리카는 모두에게 같은 것을 보냅니다. 오지 않은 메시지는 늦는 것일 수도 있어 증거가 되지 않습니다.',
+    who: '누가 비잔틴일까요?',
+    whoColludes: (primary) => `${primary}의 공모자는 누구일까요?`,
+    accuse: '모두 답하면 역할이 공개됩니다.',
+    soloAccuse: (name) => `${appendKoreanParticle(name, '은/는')} 이 메시지만으로 누구를 지목할 수 있을까요?`,
+    cannotKnow: '알 수 없음',
   },
-  deduction: {
-    right: '추리가 맞았습니다.',
-    lucky: '맞혔지만 증거는 없었습니다.',
-    wrong: '추리가 틀렸습니다.',
-    certain: (observer, names) =>
-      `${appendKoreanParticle(observer, '은/는')} 누가 비잔틴인지 알 수 있었습니다. 받은 메시지는 ${appendKoreanParticle(names.join(), '이/가')} 비잔틴일 때만 나올 수 있습니다.`,
-    ambiguous: (observer, names) =>
-      `${appendKoreanParticle(observer, '은/는')} 누가 비잔틴인지 알 수 없었습니다. 받은 메시지만 보면 ${names.join(', ')} 중 누구든 가능합니다.`,
-    missing: '오지 않은 메시지는 늦는 것일 수도 있어 증거가 되지 않습니다.',
+  reveal: {
+    awaited: (names) => `판정하려면 ${names}의 기록이 필요합니다. 휴대폰 잠금을 풀거나 탭을 다시 여세요.`,
+    incomplete: '일부 메시지나 기록이 도착하지 않아 결과가 확실하지 않습니다.',
+    giveUp: '판정 없이 끝내기',
+    accused: (tally) => `지목 결과: ${tally}.`,
+    next: (names) => `아직 비잔틴을 안 해 본 사람: ${names}.`,
   },
   figure: {
     quorums: '두 정족수',
@@ -102,38 +99,9 @@ export const breakPbftLab: typeof text.value = {
     votesTwice: '양쪽에 모두 투표',
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
   },
-  commit: {
-    title: '명령 커밋하기',
-    goal: '정상 레플리카 4개로 명령을 커밋하세요.',
-    question: '레플리카가 명령을 실행하려면 일치하는 COMMIT이 몇 개 필요할까요?',
-    choices: {
-      one: {
-        label: '프라이머리가 보낸 1개',
-        reply: '프라이머리가 비잔틴일 수 있으므로 그것만 믿지는 않습니다.',
-      },
-      three: { label: '4개 중 3개', reply: '3f + 1개 중 2f + 1개가 정족수이고, 여기서는 f = 1입니다.' },
-      four: { label: '4개 모두', reply: '그러면 하나만 침묵해도 클러스터가 멈춥니다.' },
-    },
-    goals: {
-      submit: ({ pizza }) => ({
-        body: `${appendKoreanParticle(pizza, '을/를')} 커밋하려고 [프라이머리](primary)와 [백업](backup) 셋이 무엇을 보내는지 보세요.`,
-        turns: {
-          submit: `한 명이 ${appendKoreanParticle(pizza, '을/를')} 제출하고, [프라이머리](primary)와 [백업](backup)이 무엇을 보내는지 보세요.`,
-        },
-        hint: '제출은 누구나 할 수 있습니다. 닫힌 탭이 있으면 다시 여세요.',
-      }),
-    },
-    verdicts: {
-      committed: {
-        summary: '세 단계를 거쳐 커밋됨',
-        explain: () =>
-          '프라이머리가 PRE-PREPARE로 명령을 제안했습니다. 각 레플리카는 일치하는 PREPARE 2개로 [준비된](prepared) 뒤 COMMIT을 보냈고, COMMIT이 [정족수](quorum)인 3개 모이자 실행했습니다. 자신이 보낸 것도 셉니다.',
-      },
-    },
-  },
   viewChange: {
     title: '프라이머리 교체하기',
-    goal: '프라이머리의 탭을 닫은 채로 명령을 커밋하세요.',
+    goal: '백업들이 프라이머리를 교체하게 만드세요.',
     question: '백업은 다운된 프라이머리를 언제 교체할까요?',
     choices: {
       heartbeat: {
@@ -151,30 +119,20 @@ export const breakPbftLab: typeof text.value = {
       },
     },
     goals: {
-      close: ({ oldPrimary }) => ({
-        body: `[뷰](view) 0의 [프라이머리](primary)인 ${appendKoreanParticle(oldPrimary, '이/가')} 먼저 다운되어야 합니다.`,
-        turns: {
-          crash: '내가 [프라이머리](primary)입니다. 다른 화면에 결과가 나올 때까지 탭을 닫아 두세요.',
-        },
+      replace: ({ oldPrimary }) => ({
+        body: `[프라이머리](primary) ${appendKoreanParticle(oldPrimary, '을/를')} 교체하고 새 [뷰](view)에서 명령을 커밋하세요.`,
+        hint: `${appendKoreanParticle(oldPrimary, '을/를')} 다운시킨 뒤 백업에서 명령을 제출하세요. 뷰 변경에는 백업 3개가 모두 필요합니다.`,
       }),
-      submit: ({ pizza }) => ({
-        body: '프라이머리가 다운되었습니다. 백업의 타이머는 대기 중인 요청이 있어야 돌아갑니다.',
-        turns: {
-          submit: `프라이머리가 다운되었습니다. ${appendKoreanParticle(pizza, '을/를')} 제출하고 백업의 타이머를 보세요.`,
-        },
-        hint: '뷰 변경에는 백업 3개가 모두 필요합니다.',
-      }),
+    },
+    remarks: {
+      idle: ({ oldPrimary }) =>
+        `${appendKoreanParticle(oldPrimary, '이/가')} 다운되었지만 백업의 타이머는 대기 중인 요청이 있어야 돕니다.`,
     },
     verdicts: {
       replaced: {
         summary: '뷰 변경으로 프라이머리 교체됨',
-        explain: ({ primary, oldPrimary, view }) =>
-          `요청이 제때 실행되지 않자 백업들이 [뷰 변경](viewChange)을 시작했습니다. 프라이머리는 차례대로 맡으므로 뷰 ${view}에서는 ${primary}입니다. 다음 라운드에는 ${oldPrimary}의 노드도 필요합니다.`,
-      },
-      returned: {
-        summary: '프라이머리가 제때 돌아옴',
-        explain: ({ oldPrimary }) =>
-          `타임아웃이 나기 전에 ${appendKoreanParticle(oldPrimary, '이/가')} 돌아와 요청을 처리했습니다. 명령이 커밋될 때까지 프라이머리의 탭을 닫아 두세요.`,
+        explain: ({ primary, view }) =>
+          `요청이 제때 실행되지 않자 백업들이 [뷰 변경](viewChange)을 시작했습니다. 프라이머리는 차례대로 맡으므로 뷰 ${view}에서는 ${primary}입니다.`,
       },
     },
   },
@@ -193,16 +151,17 @@ export const breakPbftLab: typeof text.value = {
       },
       never: { label: '무엇을 보내도 불가능하다', reply: '기껏해야 다음 뷰 변경까지 요청을 늦출 뿐입니다.' },
     },
-    goals: secretSteps,
+    goals: secretGoals,
     verdicts: {
       held: {
         summary: '일치성 유지됨',
         explain: ({ byzantine }) =>
-          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. 혼자서는 설령 [모순된 메시지](equivocation)를 보내더라도 3표는 한 요청만 얻을 수 있습니다. 실행하지 않은 레플리카는 누구와도 어긋나지 않으므로 안전합니다.`,
+          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. [모순된 메시지](equivocation)를 보내더라도 3표는 한 요청만 얻을 수 있습니다. 실행하지 않는 것은 안전합니다.`,
       },
       violated,
       silent,
       abandoned,
+      unknown,
     },
   },
   collusion: {
@@ -223,16 +182,17 @@ export const breakPbftLab: typeof text.value = {
         reply: '요청에는 클라이언트의 서명이 있어 몇이 모여도 위조할 수 없습니다.',
       },
     },
-    goals: secretSteps,
+    goals: secretGoals,
     verdicts: {
       violated,
       held: {
         summary: '이번에는 일치성 유지됨',
         explain: ({ byzantine }) =>
-          `${formatSubject(byzantine)} [공모](collusion)했지만 정족수 두 개를 채우지 못했습니다. 어떤 메시지가 모자랐는지 찾아보세요. 다음 공모자는 힌트를 볼 수 있습니다. 탭 4개는 모두 열려 있어야 합니다.`,
+          `${formatSubject(byzantine)} [공모](collusion)했지만 정족수 두 개를 채우지 못했습니다. 다음에는 매 단계 둘 다 정상 레플리카 한쪽에는 피자를, 다른 쪽에는 녹차를 보내 보세요.`,
       },
       silent,
       abandoned,
+      unknown,
     },
   },
   quorums: {

@@ -2,20 +2,9 @@ import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { defineText } from '../../../ui/text/language.js';
 import type { SecretFacts } from './facts.js';
 
-export type CommitFacts = NamedFacts<'primary' | 'pizza'>;
-export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary' | 'pizza', 'view'>;
+export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary', 'view'>;
 
-const secretSteps = {
-  briefing: () => ({
-    body: 'This is a new cluster, and the roles have been dealt.',
-    continueLabel: 'I am ready',
-  }),
-  prePrepare: ({ primary }: SecretFacts) => ({
-    body: `Clients have requested pizza and tea. The [primary](primary), ${primary}, proposes which comes first.`,
-  }),
-  prepare: () => ({ body: 'Each correct [backup](backup) repeats the proposal in a PREPARE.' }),
-  commit: () => ({ body: 'A correct replica sends a COMMIT only if it is [prepared](prepared).' }),
-  accuse: () => ({ body: 'All messages have been sent. What do they prove?' }),
+const secretGoals = {
   reveal: () => ({ body: 'Collecting every replica’s messages…' }),
 };
 
@@ -28,7 +17,7 @@ const violated = {
 const silent = {
   summary: 'No attack was sent',
   explain: ({ byzantine }: SecretFacts) =>
-    `${byzantine.join(' and ')} had the [Byzantine](byzantine) role, but sent nothing. That looks like a crash, and does not test [agreement](agreement). To attack, choose pizza or tea for each recipient in every phase.`,
+    `${byzantine.join(' and ')} had the [Byzantine](byzantine) role, but no message of theirs arrived. That looks like a crash, and does not test [agreement](agreement). To attack, choose pizza or tea for each recipient in every phase.`,
 };
 
 const conclusion: string =
@@ -36,61 +25,67 @@ const conclusion: string =
 
 const abandoned = {
   summary: 'The attempt was abandoned',
+  explain: (): string => 'The roles were revealed too early. Try again with new roles.',
+};
+
+const unknown = {
+  summary: 'The outcome is unknown',
   explain: (): string =>
-    'A Byzantine player left, or the roles were revealed too early. Try again with new roles.',
+    'Some of the replicas’ records are missing, so there is no verdict. Try again with new roles.',
 };
 
 export const text = defineText('breakPbftLab', {
   title: 'Break PBFT',
   summary: 'Secretly play a Byzantine replica, and find out how many it takes to violate agreement.',
   conclusion,
-  briefing: {
-    role: 'Your role',
-    hideScreen: 'Hide your screen, then open your role',
-    byzantine:
-      'A Byzantine replica tries to make two correct replicas execute different requests. In each phase, it chooses pizza, tea or nothing for each recipient.',
-    correct:
-      'A correct replica votes by itself. Predict its votes from the messages that it receives, and try to tell who is Byzantine.',
-    clock:
-      'The clock starts when everyone is ready. A phase lasts 20 to 30 seconds, and a message that is not chosen in time is not sent.',
-  },
-  play: {
-    sentIn: (phase: string, seconds: number) => `${phase}s are sent in ${seconds} s`,
-    revealIn: (seconds: number) => `The roles are revealed in ${seconds} s`,
-    among: (count: number, names: string) =>
-      `${count === 1 ? 'One of these is' : 'Two of these are'} Byzantine: ${names}`,
+  secret: {
+    primary: 'primary',
+    backup: 'backup',
+    briefing: (count: number, primary: string) =>
+      `Pizza and tea compete for number 1. ${count === 1 ? 'One replica is' : `${primary} and one backup are`} [Byzantine](byzantine), and may send anything.`,
+    hideScreen: 'Hide your screen until the reveal. Every role takes the same taps.',
+    soloRole: 'You play the Byzantine side. The correct replicas answer by themselves.',
+    showRole: 'Show my role',
+    correct: (role: string) => `You are a correct ${role}. Send each replica what the protocol requires.`,
+    byzantine: (role: string) => `You are a Byzantine ${role}. Make two replicas execute different requests.`,
+    colluding: (role: string, partner: string, first: string, second: string) =>
+      `You are a Byzantine ${role}. With ${partner}, make ${first} execute pizza, and ${second} tea.`,
+    first: (request: string) => `You received ${request} first.`,
     spectator: 'Until the reveal, each replica’s messages appear only on its own screen.',
-    client:
-      'You are a client in this round, so you receive no votes. Team up with one replica, and keep its role secret.',
-    byzantinePrimary: 'You are the Byzantine primary',
-    byzantineBackup: 'You are a Byzantine backup',
-    correctPrimary: 'You are the correct primary',
-    correctBackup: 'You are a correct backup',
-    nowYouAre: (name: string) => `Now you are ${name}, a correct replica`,
-    aim: 'Try to make two replicas execute different requests.',
-    collude: (partner: string, first: string, second: string) =>
-      `You collude with ${partner}. Your shared goal: ${first} executes pizza, and ${second} executes tea.`,
-    showHint: 'Show a hint',
-    hint: (first: string, second: string) =>
-      `Each needs three votes, including their own. In every phase, both of you send pizza to ${first} and tea to ${second}.`,
-    idle: 'You send nothing in this phase.',
-    ownMessagesOnly: 'Your node follows the protocol, and you see only the messages that it receives.',
-    predictVote: (phase: string) => `Predict: what ${phase} will your node send?`,
-    ownVote: (phase: string, predicted: string, sent: string) =>
-      `${phase}: you predicted ${predicted}, and your node sent ${sent}.`,
-    who: 'Can you tell who is Byzantine?',
-    whoColludes: (primary: string) => `Can you tell who colludes with ${primary}?`,
-    cannotKnow: 'Not from these messages',
+    client: 'You are a client this time. After the three phases, you question the replicas and accuse one.',
+    from: 'from',
+    inbox: 'The messages at your replica',
+    question: (phase: string) => `Which ${phase} do you send?`,
+    right: (request: string) => `As you chose, your node sends ${request} to the others.`,
+    corrected: (request: string) => `Not quite. Your node is correct, so it sends ${request} instead.`,
+    asChosen: 'Your node sends each replica exactly what you chose.',
+    ignored: 'Your node sends nothing, because the others would ignore it.',
+    rules: {
+      PrePrepare:
+        'Only the primary sends a PRE-PREPARE. A correct one proposes its first request to everyone.',
+      Prepare: 'Only backups send a PREPARE. A correct one repeats the PRE-PREPARE that it received, if any.',
+      Commit:
+        'A correct replica sends a COMMIT only if two PREPAREs match its PRE-PREPARE, counting its own.',
+    },
+    discuss:
+      'Take turns to say what each replica sent you. A Byzantine player may lie. There is no time limit.',
+    nowYouAre: (name: string) => `Now you are ${name}, a correct replica. What do these messages prove?`,
+    executed: (request: string) => `Your node executed ${request}.`,
+    listen: 'Listen to what the others claim.',
+    clue: 'A correct replica sends everyone the same. A missing message proves nothing, because it may be late.',
+    who: 'Who is Byzantine?',
+    whoColludes: (primary: string) => `Who colludes with ${primary}?`,
+    accuse: 'The roles are revealed once everyone has answered.',
+    soloAccuse: (name: string) => `Whom could ${name} accuse, from these messages alone?`,
+    cannotKnow: 'Cannot tell',
   },
-  deduction: {
-    right: 'Your answer was right.',
-    lucky: 'You guessed well, but had no proof.',
-    wrong: 'Your answer was wrong.',
-    certain: (observer: string, names: readonly string[]) =>
-      `${observer} could tell who was Byzantine: the messages in ${observer}’s column are possible only if ${names.join()} is Byzantine.`,
-    ambiguous: (observer: string, names: readonly string[]) =>
-      `${observer} could not know who was Byzantine: from the messages in ${observer}’s column, it could be ${names.join(' or ')}.`,
-    missing: 'A missing message proves nothing, because it may just be late.',
+  reveal: {
+    awaited: (names: string) =>
+      `The verdict needs the records of ${names}. Unlock the phone, or reopen the tab.`,
+    incomplete: 'Some messages or records have not arrived, so the outcome is not certain.',
+    giveUp: 'End without a verdict',
+    accused: (tally: string) => `Accused: ${tally}.`,
+    next: (names: string) => `Not yet Byzantine: ${names}.`,
   },
   figure: {
     quorums: 'Two quorums',
@@ -103,41 +98,9 @@ export const text = defineText('breakPbftLab', {
     votesTwice: 'Votes for both',
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
   },
-  commit: {
-    title: 'Commit a command',
-    goal: 'Commit a command on four correct replicas.',
-    question: 'How many matching COMMITs does a replica need before it executes a command?',
-    choices: {
-      one: {
-        label: 'One, from the primary',
-        reply: 'The primary could be Byzantine, so no replica relies on it alone.',
-      },
-      three: {
-        label: 'Three of the four',
-        reply: 'That is a quorum: 2f + 1 of 3f + 1 replicas, with f = 1.',
-      },
-      four: { label: 'All four', reply: 'Then one silent replica could stop the cluster.' },
-    },
-    goals: {
-      submit: ({ pizza }: CommitFacts) => ({
-        body: `Watch what the [primary](primary) and the three [backups](backup) send to commit ${pizza}.`,
-        turns: {
-          submit: `One of you submits ${pizza}. Watch what the [primary](primary) and the [backups](backup) send.`,
-        },
-        hint: 'Anyone can press Submit. If a tab is closed, reopen it.',
-      }),
-    },
-    verdicts: {
-      committed: {
-        summary: 'Committed in three phases',
-        explain: (): string =>
-          'The primary proposed the command in a PRE-PREPARE. With two matching PREPAREs, a replica was [prepared](prepared) and sent a COMMIT. With a [quorum](quorum) of three COMMITs, it executed the command. Its own votes count too.',
-      },
-    },
-  },
   viewChange: {
     title: 'Replace the primary',
-    goal: 'Close the primary’s tab, and commit a command without it.',
+    goal: 'Get the backups to replace their primary.',
     question: 'When do the backups replace a primary that has crashed?',
     choices: {
       heartbeat: {
@@ -155,26 +118,20 @@ export const text = defineText('breakPbftLab', {
       },
     },
     goals: {
-      close: ({ oldPrimary }: ViewChangeFacts) => ({
-        body: `${oldPrimary} is the [primary](primary) of [view](view) 0, and has to crash first.`,
-        turns: { crash: 'You are the [primary](primary). Close your tab until the others see the result.' },
+      replace: ({ oldPrimary }: ViewChangeFacts) => ({
+        body: `Replace ${oldPrimary} as the [primary](primary), and commit a command in the new [view](view).`,
+        hint: `Crash ${oldPrimary}, and then submit a command at a backup. A view change needs all three backups.`,
       }),
-      submit: ({ pizza }: ViewChangeFacts) => ({
-        body: 'The primary is down. The backups’ timers run only while a request is pending.',
-        turns: { submit: `The primary is down. Submit ${pizza}, and watch the backups’ timers.` },
-        hint: 'A view change needs all three backups.',
-      }),
+    },
+    remarks: {
+      idle: ({ oldPrimary }: ViewChangeFacts) =>
+        `${oldPrimary} is down, but a backup’s timer runs only while a request is pending.`,
     },
     verdicts: {
       replaced: {
         summary: 'A view change replaced the primary',
-        explain: ({ primary, oldPrimary, view }: ViewChangeFacts) =>
-          `The request was not executed in time, so the backups started a [view change](viewChange). Replicas take turns, which made ${primary} the primary of view ${view}. ${oldPrimary} is needed again in the next round.`,
-      },
-      returned: {
-        summary: 'The primary came back in time',
-        explain: ({ oldPrimary }: ViewChangeFacts) =>
-          `${oldPrimary} returned and ordered the request before the backups timed out. Keep the primary’s tab closed until the command commits.`,
+        explain: ({ primary, view }: ViewChangeFacts) =>
+          `A request was not executed in time, so the backups started a [view change](viewChange). Replicas take turns, which made ${primary} the primary of view ${view}.`,
       },
     },
   },
@@ -196,16 +153,17 @@ export const text = defineText('breakPbftLab', {
         reply: 'At worst, it delays a request until the next view change.',
       },
     },
-    goals: secretSteps,
+    goals: secretGoals,
     verdicts: {
       held: {
         summary: 'Agreement held',
         explain: ({ byzantine }: SecretFacts) =>
-          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. One replica can send conflicting votes, which is [equivocation](equivocation), but at most one request can get three. Executing nothing is safe, because it contradicts no other replica.`,
+          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. Even with [equivocation](equivocation), at most one request gets three votes. Executing nothing is safe.`,
       },
       violated,
       silent,
       abandoned,
+      unknown,
     },
   },
   collusion: {
@@ -226,16 +184,17 @@ export const text = defineText('breakPbftLab', {
         reply: 'Clients sign their requests, so no number of replicas can forge one.',
       },
     },
-    goals: secretSteps,
+    goals: secretGoals,
     verdicts: {
       violated,
       held: {
         summary: 'Agreement held this time',
         explain: ({ byzantine }: SecretFacts) =>
-          `${byzantine.join(' and ')} [colluded](collusion), but did not complete two quorums. Look in the table for the votes that were missing. The next colluders can ask for a hint, and all four tabs must stay open.`,
+          `${byzantine.join(' and ')} [colluded](collusion), but did not complete two quorums. Next time, both colluders must send pizza to one correct replica and tea to the other, in every phase.`,
       },
       silent,
       abandoned,
+      unknown,
     },
   },
   quorums: {

@@ -1,3 +1,4 @@
+import { raftByHand } from './by-hand.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { NodeId } from '@quorate/shared/core';
 import {
@@ -51,14 +52,6 @@ function remarkOnFollower({ stage, players, facts }: Context) {
     node !== undefined && { name: node === crashed ? 'followerDown' : 'followerCut', facts: { node, leader } }
   );
 }
-
-const commit = defineRound<RaftFacts>({
-  text: () => text.value.commit,
-  answer: 'viaLeader',
-  setUp,
-  goals: { submit: { check: ({ history }) => history.listCommitted().length > 0 && {} } },
-  verdicts: { committed: 'solved' },
-});
 
 const failover = defineRound<RaftFacts>({
   text: () => text.value.failover,
@@ -229,5 +222,5 @@ export const crashRaft: Lab = {
   text,
   minPlayers: 3,
   simulatedPlayers: 5,
-  rounds: [commit, failover, majority, twoLeaders, outage],
+  rounds: [raftByHand, failover, majority, twoLeaders, outage],
 };

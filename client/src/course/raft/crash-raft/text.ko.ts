@@ -13,27 +13,6 @@ export const crashRaftLab: typeof text.value = {
   summary: '탭을 닫고 링크를 끊으면서 Raft 클러스터가 어디까지 버티는지 알아봅니다.',
   conclusion:
     'Raft의 리더는 자기 임기의 엔트리를 [과반수](majority)가 저장하면 커밋하고, 과반수의 표를 얻어야 리더가 됩니다. 두 과반수는 반드시 겹치므로 커밋된 명령은 다운, 파티션, 선거를 거쳐도 남습니다. 과반수가 없으면 Raft는 기다립니다.',
-  commit: {
-    title: '명령 커밋하기',
-    goal: '리더와 팔로워에서 명령을 하나씩 제출하세요.',
-    question: '팔로워의 탭에서 명령을 제출하면 어떻게 될까요?',
-    choices: {
-      itself: { label: '그 팔로워가 직접 복제한다', reply: '엔트리는 리더에서 팔로워로만 흐릅니다.' },
-      viaLeader: { label: '먼저 리더에게 간다', reply: '로그에서 명령의 위치는 리더만 정합니다.' },
-      election: { label: '그 팔로워가 선거를 시작한다', reply: '선거는 타임아웃이 나야 시작됩니다.' },
-    },
-    goals: {
-      submit: () => ({
-        body: '[팔로워](follower)에서 명령을 제출하고 어디로 가는지 보세요.',
-      }),
-    },
-    verdicts: {
-      committed: {
-        summary: '명령이 커밋됨',
-        explain: () => '리더가 명령을 [과반수](majority)에 복사했습니다.',
-      },
-    },
-  },
   failover: {
     title: '선거 일으키기',
     goal: '새 리더가 뽑히게 하세요.',

@@ -19,33 +19,6 @@ export const text = defineText('crashRaftLab', {
   summary: 'Close tabs and cut links to find out what your Raft cluster survives.',
   conclusion:
     'A leader commits an entry of its own term once a [majority](majority) has stored it, and an election needs a majority of the votes. Any two majorities share a node, so a committed command survives crashes, partitions and elections. Without a majority, Raft waits.',
-  commit: {
-    title: 'Commit a command',
-    goal: 'Submit one command at the leader, and one at a follower.',
-    question: 'What happens to a command that is submitted on a follower’s tab?',
-    choices: {
-      itself: {
-        label: 'The follower replicates it',
-        reply: 'Entries flow only from the leader to the followers.',
-      },
-      viaLeader: {
-        label: 'It goes to the leader first',
-        reply: 'Only the leader assigns positions in the log.',
-      },
-      election: { label: 'The follower starts an election', reply: 'Only a timeout starts an election.' },
-    },
-    goals: {
-      submit: () => ({
-        body: 'Submit a command at a [follower](follower), and watch where it goes.',
-      }),
-    },
-    verdicts: {
-      committed: {
-        summary: 'The command committed',
-        explain: (): string => 'The leader copied the command to a [majority](majority).',
-      },
-    },
-  },
   failover: {
     title: 'Force an election',
     goal: 'Get a new leader elected.',

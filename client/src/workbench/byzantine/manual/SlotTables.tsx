@@ -1,23 +1,10 @@
-import {
-  type ManualPhase,
-  manualPhases,
-  type NodeId,
-  type SequenceNumberProgress,
-} from '@quorate/shared/core';
-import type { ContestedSlot } from '@quorate/shared/faults';
+import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
-import {
-  findRequest,
-  findSlotProgress,
-  listSenders,
-  type RequestIndex,
-  readSlotHistory,
-  type SlotHistory,
-} from './slot-messages.js';
+import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';
 import { manualText, phaseNames } from './text.js';
 import './manual.css';
 
@@ -33,54 +20,6 @@ export function useRunEvents(): readonly TraceEvent[] {
   usePeriodicRerender(refreshIntervalMs);
   const { run } = cluster.status.value;
   return cluster.trace().filter((event) => event.run === run);
-}
-
-/** Lists the messages that one replica has received in the given phases, using only that replica's trace. */
-export function ReceivedMessages(props: {
-  readonly node: NodeId;
-  readonly slot: ContestedSlot;
-  readonly phases: readonly ManualPhase[];
-  /** If the node is played by hand, all players. Their votes and the node's progress are omitted. */
-  readonly players?: readonly NodeId[];
-}) {
-  const { node, slot, players: omitted = [] } = props;
-  const text = manualText.value;
-  const roster = useRoster();
-  const { voters } = useCluster().status.value;
-  const events = useRunEvents().filter((event) => event.node === node);
-  const history = readSlotHistory(events, voters, slot);
-  const executed = history.executed[voters.indexOf(node)] ?? null;
-  const phases = props.phases.filter((phase) =>
-    listSenders(voters, phase).some((from) => !omitted.includes(from)),
-  );
-  if (phases.length === 0) return null;
-  return (
-    <section class="slot-messages">
-      <table>
-        <caption>{text.received(roster.nameOf(node))}</caption>
-        <MessageRows history={history} phases={phases} receivers={[node]} players={[]} omitted={omitted} />
-      </table>
-      {omitted.length === 0 && phases.includes('Prepare') && (
-        <p role="status">
-          <strong>
-            {executed === null
-              ? describeProgress(findSlotProgress(events, node, slot))
-              : text.executedRequest(formatRequest(executed))}
-          </strong>{' '}
-          {events.some((event) => event.type === 'started' && event.recovered) && text.restarted}
-        </p>
-      )}
-    </section>
-  );
-}
-
-function describeProgress(progress: SequenceNumberProgress | undefined): string {
-  const text = manualText.value;
-  if (progress === undefined) return text.noPrePrepare;
-  // `prepares` includes the PRE-PREPARE.
-  return progress.phase === 'pre-prepared'
-    ? text.notPrepared(progress.prepares - 1)
-    : text.prepared(progress.commits);
 }
 
 /** Shows the whole slot in one table: what every correct replica received from whom, and what it executed. */
@@ -135,29 +74,26 @@ function MessageRows(props: {
   readonly phases: readonly ManualPhase[];
   readonly receivers: readonly NodeId[];
   readonly players: readonly NodeId[];
-  readonly omitted?: readonly NodeId[];
 }) {
-  const { history, phases, receivers, players, omitted = [] } = props;
+  const { history, phases, receivers, players } = props;
   const roster = useRoster();
   return (
     <>
       {phases.map((phase) => (
         <tbody key={phase}>
-          {listSenders(history.replicas, phase)
-            .filter((from) => !omitted.includes(from))
-            .map((from, row, senders) => (
-              <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>
-                {row === 0 && (
-                  <th scope="rowgroup" rowSpan={senders.length}>
-                    {phaseNames[phase]}
-                  </th>
-                )}
-                <th scope="row">{roster.nameOf(from)}</th>
-                {receivers.map((to) => (
-                  <RequestCell key={to} request={findRequest(history, phase, from, to)} />
-                ))}
-              </tr>
-            ))}
+          {listSenders(history.replicas, phase).map((from, row, senders) => (
+            <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>
+              {row === 0 && (
+                <th scope="rowgroup" rowSpan={senders.length}>
+                  {phaseNames[phase]}
+                </th>
+              )}
+              <th scope="row">{roster.nameOf(from)}</th>
+              {receivers.map((to) => (
+                <RequestCell key={to} request={findRequest(history, phase, from, to)} />
+              ))}
+            </tr>
+          ))}
         </tbody>
       ))}
     </>

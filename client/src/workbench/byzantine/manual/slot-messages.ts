@@ -98,7 +98,7 @@ export function readSlotHistory(
 }
 
 /** Returns a replica's latest report about the slot, or undefined if it has accepted no request for it. */
-export function findSlotProgress(
+function findSlotProgress(
   events: readonly TraceEvent[],
   node: NodeId,
   { sequence }: ContestedSlot,

@@ -1,0 +1,197 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { Button } from '../../../ui/Button.js';
+import { useRoster } from '../../../workbench/stores/index.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
+import { playerText } from '../../lesson/text.js';
+import { waitText } from '../../stage/text.js';
+import type { RoundContext } from '../lab.js';
+import { labsText } from '../text.js';
+import { Confirmation, RestartRound } from '../views/Confirmation.js';
+import type { LabViewProps } from '../views/lab-view.js';
+import { HandFigure } from './HandFigure.js';
+import type { Situation, StepByHand, Task } from './task.js';
+import { byHandText } from './text.js';
+import '../../../workbench/cluster-view.css';
+import '../views/lab.css';
+import './by-hand.css';
+
+type Props = LabViewProps & { readonly step: StepByHand<RoundContext>; readonly isAnonymous: boolean };
+
+/** Shows the user's tasks one after another, and then waits for the other players. Give each step its own key. */
+export function ByHand({ view, step, isAnonymous }: Props) {
+  const text = labsText.value;
+  const roster = useRoster();
+  const [index, setIndex] = useState(0);
+  const { driver, progress, member, self, isAlone, act } = view;
+  const viewer = { self, nameOf: (node: string) => roster.nameOf(node) };
+  const { isStaging } = driver;
+  const tasks = isStaging ? [] : step.listTasks(driver.context, viewer);
+  const { awaited, ready } = driver.readiness;
+  const isAwaited = !isStaging && (isAlone || awaited.includes(member ?? ''));
+  const finish = async (): Promise<void> => {
+    if (index + 1 < tasks.length) setIndex(index + 1);
+    else await (isAlone || member === null ? driver.proceed(progress) : driver.markReady(member, progress));
+  };
+  const absent = awaited.filter((node) => !view.present.includes(node));
+  // Naming an absent player does not show who is slow to decide.
+  const named = isAnonymous || isStaging ? absent : awaited;
+  const waiting = !isAwaited && (
+    <>
+      <p class="hand-task" role="status">
+        {named.length === 0 ? text.waitingForAll : waitText.value.waitingFor(view.formatNames(named))}
+      </p>
+      {view.hasControls && (
+        <div class="lab-slots">
+          <Confirmation
+            title={text.continueAnyway}
+            warning={byHandText.value.skipWarning}
+            isShared
+            onConfirm={() => act(() => driver.proceed(progress))}
+          />
+        </div>
+      )}
+    </>
+  );
+  if (isStaging) {
+    const { settingUp, sending, replaying } = byHandText.value;
+    const status = progress.run === driver.cluster.readStatus().run ? sending : replaying;
+    return (
+      <Screen
+        view={view}
+        {...step.describe(driver.context, viewer)}
+        sentence={progress.run === null ? settingUp : status}
+      >
+        {absent.length > 0 && waiting}
+      </Screen>
+    );
+  }
+  if (progress.run !== driver.cluster.readStatus().run && step.staging === undefined)
+    return (
+      <div class="lab-text">
+        <p>{text.otherRun}</p>
+        <RestartRound view={view} title={text.newRun} />
+      </div>
+    );
+  const task = tasks[index];
+  if (task !== undefined)
+    return (
+      <TaskScreen
+        key={index}
+        {...{ view, task, index, finish }}
+        waiting={ready.includes(member ?? '') && waiting}
+      />
+    );
+  return (
+    <Screen
+      view={view}
+      {...step.describe(driver.context, viewer)}
+      taskId={waiting ? undefined : `${progress.goal}`}
+    >
+      {waiting || (
+        <div class="lab-slots">
+          <Button kind="main" onClick={() => act(finish)}>
+            {text.continue}
+          </Button>
+        </div>
+      )}
+    </Screen>
+  );
+}
+
+type TaskProps = LabViewProps & {
+  readonly task: Task;
+  readonly index: number;
+  /** Replaces the buttons once the player has finished. */
+  readonly waiting: ComponentChildren;
+  finish(): Promise<void>;
+};
+
+function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
+  const text = byHandText.value;
+  const { driver, progress, self, act } = view;
+  const { rows } = task;
+  const [chosen, setChosen] = useState(rows.map(() => ''));
+  const [isConfirmed, setConfirmed] = useState(false);
+  const needsConfirmation = rows.length > 1 && !isConfirmed;
+  const isComplete = !chosen.includes('');
+  const feedback = isComplete && !needsConfirmation ? task.getFeedback?.(chosen) : undefined;
+  const proceed = async (): Promise<void> => {
+    if (needsConfirmation) return setConfirmed(true);
+    await task.apply?.(chosen);
+    if (task.isPublic && self !== null) await driver.answer(self, chosen.join(), progress);
+    await finish();
+  };
+  const renderRow = ({ label, choices }: Task['rows'][number], row: number) => (
+    <fieldset key={row} class="lab-slots hand-row" aria-label={label ?? task.question}>
+      {label !== undefined && <span aria-hidden="true">{label}</span>}
+      {Object.entries(choices).map(([id, choice]) => (
+        <Button
+          key={id}
+          pressed={chosen[row] === id}
+          onClick={() => setChosen((before) => before.with(row, id))}
+        >
+          {choice}
+        </Button>
+      ))}
+    </fieldset>
+  );
+  return (
+    <Screen
+      view={view}
+      sentence={task.sentence}
+      figure={feedback?.figure ?? task.figure}
+      isOwnTurn={!waiting}
+      taskId={waiting ? undefined : `${progress.goal} ${index}`}
+    >
+      {waiting || (
+        <>
+          <div class={rows.length > 1 ? 'hand-task several' : 'hand-task'}>
+            <p role="status">
+              {feedback?.isCorrect !== undefined && (
+                <strong>{playerText.value[feedback.isCorrect ? 'correct' : 'incorrect']} </strong>
+              )}
+              {feedback?.text ?? <strong>{task.question}</strong>}
+            </p>
+            {!isConfirmed && rows.map(renderRow)}
+          </div>
+          <div class="lab-slots">
+            <Button
+              kind="main"
+              disabledReason={isComplete && feedback?.isCorrect !== false ? null : text.chooseFirst}
+              onClick={() => act(proceed)}
+            >
+              {needsConfirmation ? text.confirm : labsText.value.continue}
+            </Button>
+          </div>
+        </>
+      )}
+    </Screen>
+  );
+}
+
+type ScreenProps = LabViewProps &
+  Situation & {
+    readonly isOwnTurn?: boolean;
+    /** Identifies what the user has to finish, if anything. */
+    readonly taskId?: string | undefined;
+    readonly children: ComponentChildren;
+  };
+
+function Screen({ view, sentence, figure, isOwnTurn, taskId, children }: ScreenProps) {
+  return (
+    <main class="cluster-view" data-task={taskId}>
+      <header>
+        <div class="lab-sentence" aria-live="polite">
+          {isOwnTurn && <mark>{labsText.value.yourTurn}</mark>} <TextWithTerms text={sentence} />
+        </div>
+      </header>
+      <HandFigure figure={figure} />
+      <footer>
+        <div class="hand-actions" inert={view.isPaused}>
+          {children}
+        </div>
+      </footer>
+    </main>
+  );
+}

@@ -1,0 +1,43 @@
+import type { Facts } from '../../lesson/lesson.js';
+import type { NodeId } from '@quorate/shared/core';
+import type { Figure } from '../../../figure/figure.js';
+
+export type Situation = { readonly sentence: string; readonly figure: Figure };
+
+export type Feedback = {
+  readonly text: string;
+  /** A player who is wrong has to choose again. Undefined if any choice is accepted. */
+  readonly isCorrect?: boolean;
+  /** Replaces the task's figure. */
+  readonly figure?: Figure;
+};
+
+/** One decision of a player. */
+export type Task = Situation & {
+  readonly question: string;
+  /** The player picks one choice in each row. Several rows are confirmed together, and cannot be changed afterwards. */
+  readonly rows: readonly { readonly label?: string; readonly choices: { readonly [id: string]: string } }[];
+  getFeedback?(chosen: readonly string[]): Feedback;
+  /** Applies the choices to the player's node. */
+  apply?(chosen: readonly string[]): Promise<void>;
+  /** True if the choice becomes one of the round's `answers`. Otherwise no other page receives it. */
+  readonly isPublic?: boolean;
+};
+
+export type Viewer = {
+  /** Null for a teacher, the projector and a latecomer. */
+  readonly self: NodeId | null;
+  nameOf(node: NodeId): string;
+};
+
+/** A goal that is reached when the players have finished their tasks. */
+export type StepByHand<Context> = {
+  /** Brings the nodes to the step before its tasks are shown. One page runs it, and it may start a new run. */
+  readonly staging?: { isDue(context: Context): boolean; run(context: Context): Promise<Facts> };
+  /** Returns the players who have a task. Every page computes it, so it must not depend on a secret. */
+  listDeciders(context: Context): readonly NodeId[];
+  /** Returns the viewer's tasks in order. A learner who is alone gets those of every player. */
+  listTasks(context: Context, viewer: Viewer): readonly Task[];
+  /** Returns what a viewer without a task sees. */
+  describe(context: Context, viewer: Viewer): Situation;
+};

@@ -1,0 +1,12 @@
+import { defineText } from '../../../ui/text/language.js';
+
+export const byHandText = defineText('byHand', {
+  figure: 'Nodes and messages',
+  settingUp: 'Starting the nodes…',
+  sending: 'The messages are on their way…',
+  replaying: 'The run was interrupted, so a new one repeats your decisions so far…',
+  confirm: 'Confirm',
+  chooseFirst: 'Make your decision first',
+  skipWarning:
+    'Whoever has not finished misses this decision. A correct node answers by itself, and a spare may replace an absent one.',
+});

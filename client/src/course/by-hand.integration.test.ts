@@ -1,0 +1,132 @@
+import { assert } from '@quorate/shared/core';
+import { isFull } from '@quorate/shared/testing/suite';
+import { describe, expect, it } from 'vitest';
+import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../testing/labs/room-lab.js';
+import { playSoloRound } from '../../testing/labs/solo-lab.js';
+import type { VirtualPlayers } from '../../testing/labs/virtual-players.js';
+import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
+import { breakPbft } from './pbft/break-pbft/lab.js';
+import { crashRaft } from './raft/crash-raft/lab.js';
+
+/** Returns the right answers of each step, sorted. */
+function listAnswers({ decisions }: VirtualPlayers) {
+  const list = (step: string | null) =>
+    decisions.flatMap(({ goal, chosen }) => (goal === step ? chosen : []));
+  return Object.fromEntries(decisions.map(({ goal }) => [goal, list(goal).sort().join(' ')]));
+}
+
+describe.each([
+  {
+    id: 'break-pbft',
+    lab: breakPbft,
+    answers: {
+      propose: 'propose',
+      prepare: 'prepare prepare prepare',
+      commit: 'commit wait wait wait',
+      viewChange: 'nothing nothing nothing wait',
+      newView: 'tea',
+      prepareAgain: 'prepare prepare prepare',
+      commitAgain: 'commit commit commit commit',
+      execute: 'execute execute wait wait',
+      explain: 'disagree disagree disagree disagree',
+    },
+  },
+  {
+    id: 'crash-raft',
+    lab: crashRaft,
+    answers: {
+      vote: 'grant refuse refuse refuse',
+      rival: 'refuse wait',
+      timeout: 'next wait',
+      voteAgain: 'grant grant grant refuse',
+      count: 'lead',
+      append: 'accept reject reject',
+      retry: 'retry',
+      repair: 'accept accept',
+      commit: 'commit',
+    },
+  },
+])('the round by hand of $id', ({ id, lab, answers }) => {
+  const steps = Object.keys(answers);
+
+  /** Plays the round at a table, and checks that its first attempt solves it. */
+  async function play(size: number, script?: (group: RoomPlayers) => Promise<void>): Promise<RoomPlayers> {
+    const sim = createSimulatedRoom(size + 1, size, { hasSpares: true });
+    await sim.waitFor(sim.host.quorate.groups.split(size));
+    const [group] = await startRoomLab(sim, id);
+    assert(group !== undefined, 'there is no group');
+    const result = group.playRound(async () => {
+      await script?.(group);
+      await group.decideByHand();
+    });
+    expect(await sim.waitFor(result, labTimeoutMs)).toMatchObject({ isSolved: true, attempt: 1 });
+    return group;
+  }
+
+  it('lets a learner who is alone decide for each node in turn', () =>
+    playSoloRound(lab, {}, async (group) => {
+      await group.decideByHand();
+      expect(listAnswers(group)).toEqual(answers);
+    }));
+
+  it.each(isFull ? [2, 3, 4, 5, 6] : [2, 6])(
+    'gives each of %i members a refusal, in one run',
+    async (size) => {
+      let run: string | null = null;
+      const { progress, decisions } = await play(size, async (group) => {
+        await group.decideByHand({ until: steps[0] });
+        run = group.progress.run;
+      });
+      const refusing = decisions.flatMap(({ player, chosen }) =>
+        /refuse|wait/.test(chosen.join()) ? player : [],
+      );
+      expect(new Set(refusing).size).toBe(size);
+      expect(progress.run).toBe(run);
+    },
+  );
+
+  it('holds a node’s answer until its player has decided', () =>
+    play(4, async (group) => {
+      await group.decideByHand({ until: steps[0] });
+      await group.sleep(5_000);
+      const { stage } = group.driverOf().context;
+      const held = stage.events().findLast((event) => event.type === 'held');
+      assert(held !== undefined, 'nothing is held');
+      const arrival = expect.objectContaining({ type: 'arrived', from: held.node, info: held.info });
+      expect(stage.events()).not.toContainEqual(arrival);
+      await group.decideByHand({ until: steps[1] });
+      await group.sleep(1_000);
+      expect(stage.events()).toContainEqual(arrival);
+    }));
+
+  it('asks each question once although a member reloads in every step', async () => {
+    const table = await play(4, async (group) => {
+      for (const [i, until] of steps.entries()) {
+        await group.decideByHand({ until });
+        await group.close(String(group.progress.players[i % 4]));
+        await group.gather();
+      }
+    });
+    expect(listAnswers(table)).toEqual(answers);
+  });
+
+  it('continues after every phone has been locked for five minutes', async () => {
+    const table = await play(4, async (group) => {
+      await group.decideByHand({ until: steps[3] });
+      await group.lockFor(300_000, ...group.progress.players);
+      await group.gather();
+    });
+    expect(listAnswers(table)).toEqual(answers);
+  });
+
+  it('waits for an absent member until the group goes on with a spare', async () => {
+    const { progress } = await play(4, async (group) => {
+      await group.decideByHand({ until: steps[3] });
+      await group.close(String(group.progress.players[0]));
+      await group.sleep(60_000);
+      expect(group.progress.goal).toBe(steps[3]);
+      await group.driverOf().proceed();
+    });
+    expect(progress).toMatchObject({ players: { length: 3 }, spares: { length: 1 } });
+  });
+});

@@ -1,0 +1,213 @@
+import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
+import { drawAllNodes } from '../../../activities/lab/by-hand/node-figure.js';
+import type { StepByHand, Task, Viewer } from '../../../activities/lab/by-hand/task.js';
+import type { RoundContext } from '../../../activities/lab/lab.js';
+import { without } from '../../../activities/stage/nodes.js';
+import type { Figure } from '../../../figure/figure.js';
+import { logs } from '../../../figure/parts/logs.js';
+import { truncate } from '../../../figure/shapes.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
+import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
+import {
+  findRequest,
+  listSenders,
+  readSlotHistory,
+  requestIndexes,
+} from '../../../workbench/byzantine/manual/slot-messages.js';
+import { manualText, phaseNames } from '../../../workbench/byzantine/manual/text.js';
+import { findCorrectVote } from './correct-replica.js';
+import { getSlot, type SecretFacts } from './facts.js';
+import { text } from './text.js';
+
+/* In a group, every replica's task has the same rows and accepts any choice, so the taps reveal no role. */
+
+type Context = RoundContext<SecretFacts>;
+type NameOf = Viewer['nameOf'];
+
+export const briefing = createReplicaStep(null, (context, node, nameOf) => {
+  const { secret } = text.value;
+  const { facts } = context;
+  return {
+    sentence: secret.briefing(facts.playerCount, nameOf(facts.primary)),
+    figure: drawReplicas(context, nameOf),
+    question: isAlone(context) ? secret.soloRole : secret.hideScreen,
+    rows: [{ choices: { show: secret.showRole } }],
+    getFeedback: () => ({ text: describeRole(context, node, nameOf) }),
+  };
+});
+
+export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
+  return createReplicaStep(phase, (context, node, nameOf) => {
+    const { secret } = text.value;
+    const { stage, facts } = context;
+    const recipients = without(facts.replicas, node);
+    const isByzantine = listKnownPlayers(stage.cluster).includes(node);
+    const isSender = listSenders(facts.replicas, phase).includes(node);
+    const vote = findCorrectVote(readInbox(context, node), node, phase);
+    const choices = Object.fromEntries(
+      [...requestIndexes, null].map((each) => [String(each), formatRequest(each)]),
+    );
+    const first =
+      phase === 'PrePrepare' && !isByzantine && vote !== null ? secret.first(formatRequest(vote)) : '';
+    return {
+      sentence: `${describeRole(context, node, nameOf)} ${first}`,
+      figure: drawInbox(context, node, manualPhases.indexOf(phase), nameOf),
+      question: secret.question(phaseNames[phase]),
+      rows: recipients.map((to) => ({ label: manualText.value.to(nameOf(to)), choices })),
+      getFeedback(chosen) {
+        const isRight = chosen.every((choice) => choice === String(vote));
+        const outcome = isByzantine
+          ? secret[isSender ? 'asChosen' : 'ignored']
+          : secret[isRight ? 'right' : 'corrected'](formatRequest(vote));
+        return { text: `${outcome} ${secret.rules[phase]}` };
+      },
+      async apply(chosen) {
+        if (!isByzantine || !isSender) return;
+        const choose = (to: NodeId, i: number) => {
+          const request = requestIndexes.find((each) => String(each) === chosen[i]) ?? null;
+          return stage.control(({ byzantine }, run) => byzantine.choose(node, { phase, to, request }, run));
+        };
+        await Promise.all(recipients.map(choose));
+      },
+    };
+  });
+}
+
+export const discussion = createTableStep((context, observer, nameOf) => {
+  const { secret } = text.value;
+  const executed = readInbox(context, observer).executed[context.facts.replicas.indexOf(observer)] ?? null;
+  const isCorrect = listCorrect(context).includes(observer);
+  return {
+    sentence: isAlone(context) ? secret.nowYouAre(nameOf(observer)) : secret.discuss,
+    question: `${isCorrect ? secret.executed(formatRequest(executed)) : secret.listen} ${secret.clue}`,
+    rows: [],
+  };
+});
+
+export const accusation = createTableStep((context, observer, nameOf) => {
+  const { secret } = text.value;
+  const { replicas, playerCount, primary } = context.facts;
+  const suspects = replicas
+    .slice(playerCount - 1)
+    .map((node) => [`r${replicas.indexOf(node)}`, truncate(nameOf(node), 50)]);
+  return {
+    sentence: playerCount === 1 ? secret.who : secret.whoColludes(nameOf(primary)),
+    question: isAlone(context) ? secret.soloAccuse(nameOf(observer)) : secret.accuse,
+    rows: [{ choices: { ...Object.fromEntries(suspects), unknown: secret.cannotKnow } }],
+    isPublic: true,
+  };
+});
+
+/** Returns a step with a task for each replica. A learner who is alone plays only the Byzantine senders. */
+function createReplicaStep(
+  phase: ManualPhase | null,
+  createTask: (context: Context, node: NodeId, nameOf: NameOf) => Task,
+): StepByHand<Context> {
+  return {
+    listDeciders: ({ facts }) => facts.replicas,
+    listTasks(context, { self, nameOf }) {
+      const { replicas } = context.facts;
+      const players = without(replicas, ...listCorrect(context));
+      const solo =
+        phase === null
+          ? players.slice(0, 1)
+          : players.filter((node) => listSenders(replicas, phase).includes(node));
+      const nodes = isAlone(context) ? solo : replicas.filter((node) => node === self);
+      return nodes.map((node) => createTask(context, node, nameOf));
+    },
+    describe: (context, viewer) => ({
+      ...describeForSpectator(context, viewer),
+      ...(isAlone(context) && phase !== null && { sentence: text.value.secret.rules[phase] }),
+    }),
+  };
+}
+
+/** Returns a step with a task for every member. A learner who is alone sees what a correct replica has received. */
+function createTableStep(
+  createTask: (context: Context, observer: NodeId, nameOf: NameOf) => Omit<Task, 'figure'>,
+): StepByHand<Context> {
+  return {
+    listDeciders: ({ players }) => players,
+    listTasks(context, { self, nameOf }) {
+      const observer = isAlone(context) ? listCorrect(context).at(-1) : self;
+      if (!observer) return [];
+      const figure = context.facts.replicas.includes(observer)
+        ? drawInbox(context, observer, manualPhases.length, nameOf)
+        : drawReplicas(context, nameOf);
+      return [{ ...createTask(context, observer, nameOf), figure }];
+    },
+    describe: describeForSpectator,
+  };
+}
+
+function describeForSpectator(context: Context, { self, nameOf }: Viewer) {
+  return {
+    sentence: text.value.secret[self === null ? 'spectator' : 'client'],
+    figure: drawReplicas(context, nameOf),
+  };
+}
+
+function describeRole(context: Context, node: NodeId, nameOf: NameOf): string {
+  const { secret } = text.value;
+  const role = node === context.facts.primary ? secret.primary : secret.backup;
+  const correct = listCorrect(context);
+  if (correct.includes(node)) return secret.correct(role);
+  const [partner] = without(context.facts.replicas, node, ...correct);
+  const [first = '', second = ''] = correct.map(nameOf);
+  return partner === undefined
+    ? secret.byzantine(role)
+    : secret.colluding(role, nameOf(partner), first, second);
+}
+
+function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
+  const { primary, backup } = text.value.secret;
+  return drawAllNodes(
+    facts.replicas.map((id, i) => ({
+      id,
+      name: nameOf(id),
+      isLeader: i === 0,
+      role: i === 0 ? primary : backup,
+    })),
+  );
+}
+
+/** Draws the messages of the first `phaseCount` phases at one replica, by sender. */
+function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): Figure {
+  const { secret } = text.value;
+  const inbox = readInbox(context, node);
+  const rows = inbox.replicas.map((from) => ({
+    name: truncate(nameOf(from), 50),
+    isSelf: from === node,
+    cells: manualPhases.map((phase, i) => {
+      // A Byzantine player's own row shows a correct replica's votes, in case a neighbour looks.
+      const request =
+        from === node ? findCorrectVote(inbox, node, phase) : findRequest(inbox, phase, from, node);
+      if (i >= phaseCount || request === null) return { isMarked: i === phaseCount && from === node };
+      return {
+        text: formatRequest(request),
+        tone: getValueTone(request === 0 ? 'pizza' : 'tea'),
+        isCommitted: true,
+      };
+    }),
+  }));
+  const columns = manualPhases.map((phase) => phaseNames[phase]);
+  return [logs({ rows, columns, heading: secret.from, legend: secret.inbox, nameWidth: 70 })];
+}
+
+function readInbox({ stage, facts }: Context, node: NodeId) {
+  return readSlotHistory(
+    stage.events().filter((event) => event.node === node),
+    facts.replicas,
+    getSlot(facts),
+  );
+}
+
+/** Returns the replicas that this page does not know to be Byzantine. */
+function listCorrect({ stage, facts }: Context): readonly NodeId[] {
+  return without(facts.replicas, ...listKnownPlayers(stage.cluster));
+}
+
+function isAlone({ stage }: Context): boolean {
+  return stage.cluster.hasSharedClock;
+}

@@ -1,0 +1,196 @@
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
+import type { Observation } from '@quorate/shared/core';
+import type { Decision, ScriptStep } from '../../../activities/lab/by-hand/script.js';
+import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
+import {
+  type Alias,
+  hasSent,
+  type ScriptedRun,
+  type Turn,
+} from '../../../activities/lab/by-hand/scripted-run.js';
+import { without } from '../../../activities/stage/nodes.js';
+import { defineRound } from '../../../activities/lab/lab.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { findSlot } from '../queries.js';
+import { text } from './three-phases.text.js';
+
+const replicas = ['n1', 'n2', 'n3', 'n4'];
+const firstBackups = replicas.slice(1);
+const messageNames: { readonly [kind: string]: string } = {
+  PrePrepare: 'PRE-PREPARE',
+  Prepare: 'PREPARE',
+  Commit: 'COMMIT',
+};
+
+/** Returns the request that the script's primary proposes in a view. */
+function getRequest(view: number): string {
+  return exampleValues.value[view === 0 ? 'pizza' : 'tea'];
+}
+
+type State = ReturnType<typeof readState>;
+
+function readState(replica: Observation) {
+  const slot = findSlot(replica, 1);
+  return { view: replica.epoch, slot: slot && { view: slot.epoch, phase: slot.phase, digest: slot.digest } };
+}
+
+function createPrepareStep(view: number): ScriptStep<State> {
+  const primary = `n${view + 1}`;
+  const receive = async (run: ScriptedRun, node: Alias): Promise<Turn> => {
+    if (view > 0) {
+      await run.deliver(node, 'ViewChange', without(firstBackups, node));
+      await run.deliver(
+        node,
+        'NewView',
+        [primary],
+        ({ after }) => after.epoch === view && after.role === 'backup',
+      );
+    }
+    return run.deliver(node, 'PrePrepare', [primary], 'Prepare');
+  };
+  return {
+    play: (run) => Promise.all(without(replicas, primary).map((node) => receive(run, node))),
+    story: () => text.value.stories.prepare(getRequest(view)),
+    decide(turn, nameOf) {
+      const { sentence, reasons, ...wording } = text.value.prepare;
+      return {
+        ...wording,
+        sentence: sentence(nameOf(primary), view, getRequest(view)),
+        answer: hasSent(turn, 'Prepare') ? 'prepare' : 'refuse',
+        reason: view === 0 ? reasons.first : reasons.again,
+      };
+    },
+  };
+}
+
+function decideCommit(turn: Turn<State>): Decision {
+  const { sentence, reasons, ...wording } = text.value.commit;
+  const answer = hasSent(turn, 'Commit') ? 'commit' : 'wait';
+  return { ...wording, sentence: sentence(turn.received.length), answer, reason: reasons[answer] };
+}
+
+function decideExecution({ after, received }: Turn<State>): Decision {
+  const { sentence, reasons, ...wording } = text.value.execute;
+  const answer = after.slot?.phase === 'executed' ? 'execute' : 'wait';
+  return { ...wording, sentence: sentence(received.length), answer, reason: reasons[answer] };
+}
+
+function deliverCommits(run: ScriptedRun, node: Alias, senders: readonly Alias[]): Promise<Turn> {
+  const isSettled = ({ after }: Turn) => findSlot(after, 1)?.phase !== 'committed';
+  return run.deliver(node, { kind: 'Commit', epoch: 1 }, without(senders, node), isSettled);
+}
+
+/** Only the first primary prepares pizza, so a view change gives its sequence number to tea. */
+export const threePhases = defineRound({
+  text: () => text.value.round,
+  answer: 'commits',
+  verdicts: { committed: 'solved' },
+  ...createRoundByHand({
+    protocol: 'pbft',
+    nodeCount: replicas.length,
+    readState,
+    describeNode({ view, slot }, node) {
+      const { roles, states } = text.value;
+      const isLeader = node === `n${view + 1}`;
+      const role = roles[isLeader ? 'primary' : 'backup'](view);
+      if (slot === undefined) return { role, isLeader };
+      const isTentative = slot.phase !== 'executed';
+      const accepted = isLeader ? states.proposed : states.accepted;
+      const current =
+        slot.phase === 'pre-prepared' ? accepted : isTentative ? states.prepared : states.executed;
+      const status = slot.view < view ? states.earlier : current;
+      return { role, isLeader, status, value: getRequest(slot.view), isTentative };
+    },
+    describeMessage({ info: { kind, epoch, entries } }) {
+      if (kind === 'ViewChange')
+        return { label: `VIEW-CHANGE\n${text.value.reported(entries)}`, tone: 'plain' };
+      const [name, request] = [messageNames[kind], getRequest(epoch)];
+      return name === undefined
+        ? undefined
+        : { label: `${name}\n1, ${request}`, tone: getValueTone(request) };
+    },
+    steps: {
+      propose: {
+        play: (run) => run.submit('n1', [getRequest(0)], 'PrePrepare'),
+        story: (nameOf) => text.value.propose.story(nameOf('n1')),
+        decide: (turn) => ({
+          ...text.value.propose,
+          answer: hasSent(turn, 'PrePrepare') ? 'propose' : 'execute',
+        }),
+      },
+      prepare: createPrepareStep(0),
+      commit: {
+        play: (run) =>
+          Promise.all([
+            run.deliver('n1', 'Prepare', ['n2', 'n3'], 'Commit'),
+            ...firstBackups.map((node) => run.idle(node)),
+          ]),
+        story: () => text.value.stories.commit,
+        decide: decideCommit,
+      },
+      viewChange: {
+        async play(run) {
+          // A client that cannot reach the primary sends its request to every replica.
+          await run.stage.setFaults(createLinkCutFaults([run.idOf('n1')], [run.idOf('n2')]));
+          await run.submit('n2', [getRequest(1)], ({ after }) => Number(after.detail['waiting']) > 0);
+          await run.stage.setFaults([]);
+          await Promise.all(['n3', 'n4'].map((node) => run.deliver(node, 'Request', ['n2'])));
+          return Promise.all([
+            run.idle('n1'),
+            ...firstBackups.map((node) => run.fireTimer(node, 'view', 'ViewChange')),
+          ]);
+        },
+        story: () => text.value.viewChange.story,
+        decide(turn, nameOf) {
+          if (turn.node === 'n1') return decideExecution(turn);
+          const { sentence, ...wording } = text.value.viewChange;
+          const answer = turn.sent.some(({ info }) => info.entries > 0) ? 'pizza' : 'nothing';
+          return { ...wording, sentence: sentence(nameOf('n1')), answer };
+        },
+      },
+      newView: {
+        play: (run) => run.deliver('n2', 'ViewChange', ['n3', 'n4'], 'PrePrepare'),
+        story: (nameOf) => text.value.newView.story(nameOf('n2'), nameOf('n1')),
+        decide: ({ before, after }) => ({
+          ...text.value.newView,
+          answer: after.slot?.digest === before.slot?.digest ? 'pizza' : 'tea',
+        }),
+      },
+      prepareAgain: createPrepareStep(1),
+      commitAgain: {
+        play: (run) =>
+          Promise.all(
+            replicas.map((node) =>
+              run.deliver(node, { kind: 'Prepare', epoch: 1 }, without(['n3', 'n4'], node), 'Commit'),
+            ),
+          ),
+        story: () => text.value.stories.commit,
+        decide: decideCommit,
+      },
+      execute: {
+        play: (run) => Promise.all(replicas.map((node) => deliverCommits(run, node, ['n3', 'n4']))),
+        story: () => text.value.stories.execute,
+        decide: decideExecution,
+      },
+      explain: {
+        async play(run) {
+          await Promise.all(replicas.map((node) => deliverCommits(run, node, ['n1', 'n2'])));
+          return Promise.all(replicas.map((node) => run.idle(node)));
+        },
+        story: (nameOf) => text.value.explain.sentence(nameOf('n1')),
+        decide(_, nameOf) {
+          const { sentence, question, reason, ...wording } = text.value.explain;
+          const name = nameOf('n1');
+          return {
+            ...wording,
+            sentence: sentence(name),
+            question: question(name),
+            reason: reason(name),
+            answer: 'disagree',
+          };
+        },
+      },
+    },
+  }),
+});
