@@ -8,18 +8,6 @@ async function advance(page: Page, step: number): Promise<void> {
   await expect(page.getByRole('img', { name: `Step ${step} of 5` })).toBeVisible(stepTimeout);
 }
 
-function readAnswers(page: Page) {
-  return page.evaluate(() => window.quorate.room().group?.answers);
-}
-
-/** Waits until every page has an answer. A concurrent one could overwrite it, and a closed tab cannot reapply it. */
-async function shareAnswer(author: Page, pages: readonly Page[], answer: () => Promise<void>): Promise<void> {
-  const before = await readAnswers(author);
-  await answer();
-  await expect.poll(() => readAnswers(author)).not.toEqual(before);
-  for (const page of pages) await expect.poll(() => readAnswers(page)).toEqual(await readAnswers(author));
-}
-
 test('a study group finishes a lesson although one member reloads and its host leaves', async ({
   context,
   server,
@@ -38,11 +26,13 @@ test('a study group finishes a lesson although one member reloads and its host l
   await advance(getItemOrThrow(tabs, 1).page, 2);
   await expect(host.getByRole('button', { name: /^Run it and see/ })).toBeDisabled(stepTimeout);
   const pages = tabs.map(({ page }) => page);
-  await shareAnswer(host, pages, () => host.keyboard.press('a'));
+  await host.keyboard.press('a');
   await expect(host.getByRole('button', { name: /Only / }).first()).toHaveAttribute('aria-pressed', 'true');
-  for (const page of pages)
-    await shareAnswer(page, pages, () => page.getByRole('button', { name: /Only / }).last().click());
-  await expect(host.getByText('3 of 3 answered')).toBeVisible();
+  for (const [i, author] of pages.entries()) {
+    await author.getByRole('button', { name: /Only / }).last().click();
+    // A concurrent answer could overwrite this one, and a closed tab cannot reapply it.
+    for (const page of pages) await expect(page.getByText(`${i + 1} of 3 answered`)).toBeVisible();
+  }
 
   const others = tabs.slice(1);
   const { page: reloading } = getItemOrThrow(others, 0);

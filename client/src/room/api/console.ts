@@ -8,7 +8,8 @@ const internal = ['constructor', 'attach', 'client', 'enableMonitoring', 'isGuid
 
 /**
  * Returns the object to publish as `window.quorate`. A group's pages run its lesson or lab with their members'
- * authority, so permissions alone cannot keep a member's console from doing the same.
+ * authority, so permissions alone cannot keep a member's console from doing the same. Every result is a copy,
+ * because the page's own state decides what the console may do.
  */
 export function createConsoleApi(api: Quorate): QuorateApi {
   const expose = (part: object, prefix: string): object => {
@@ -21,10 +22,33 @@ export function createConsoleApi(api: Quorate): QuorateApi {
       const call = (...args: unknown[]): unknown =>
         api.isGuided && !harmless.test(prefix + name)
           ? Promise.reject(createLessonRuleError())
-          : member.apply(part, args);
+          : copy(member.apply(part, args.map(wrapCallback)));
       return [name, call];
     });
     return Object.fromEntries(entries);
   };
-  return expose(api, '') as QuorateApi;
+  const exposed = expose(api, '') as QuorateApi;
+  const room: QuorateApi['room'] = () => {
+    const { group, ...info } = exposed.room();
+    const answers = group?.answers.filter(({ node }) => node === api.nodeId()) ?? [];
+    return { ...info, group: group && { ...group, answers } };
+  };
+  // Consecutive tallies disclose who chose what, and anyone can open a page that watches.
+  const list: QuorateApi['groups']['list'] = () => {
+    const groups = exposed.groups.list();
+    if (groups.length === 0) return groups;
+    const { host, coHost, group } = api.room();
+    if ((host || coHost) && !group?.own) return groups;
+    return groups.map(({ report, ...rest }) => ({ ...rest, report: report && { ...report, answers: [] } }));
+  };
+  return { ...exposed, room, groups: { ...exposed.groups, list } };
+}
+
+function copy(result: unknown): unknown {
+  return result instanceof Promise ? result.then(copy) : structuredClone(result);
+}
+
+/** Makes a callback receive copies. Returns any other argument unchanged. */
+function wrapCallback(argument: unknown): unknown {
+  return typeof argument === 'function' ? (...values: unknown[]) => argument(...values.map(copy)) : argument;
 }
