@@ -44,7 +44,7 @@ const layers = {
   'client/src/classroom/': [
     ['home'],
     ['lobby'],
-    ['notices', 'network-check', 'projector', 'spares'],
+    ['notices', 'network-check', 'projector', 'record', 'spares'],
     ['curriculum.ts', 'polls'],
     ['lesson', 'lab'],
     ['groups'],

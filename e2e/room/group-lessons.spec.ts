@@ -106,7 +106,7 @@ test('a teacher opens a group’s lesson, and compares the answers to its reword
   await expect(teacher.getByText('1 of 2 answered')).toBeVisible();
   await teacher.getByRole('button', { name: /Group 1/ }).click();
   await expect(teacher.locator('.lesson-poll')).toContainText(question, stepTimeout);
-  await teacher.locator('.group-bar').getByRole('button').click();
+  await teacher.getByRole('button', { name: '← All groups' }).click();
   await teacher.getByRole('button', { name: /^Compare/ }).click();
   await expect(teacher.getByRole('heading', { name: question })).toBeVisible();
 });

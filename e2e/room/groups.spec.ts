@@ -1,7 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { getSolution } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { getNodeRows } from '../support/screens/cluster-view.js';
+import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
+import { openLab } from '../support/screens/labs.js';
 import { getItemOrThrow, openTab, Tab } from '../support/tabs.js';
 
 const phone = { width: 390, height: 664 };
@@ -126,7 +128,14 @@ test('students choose their table, and the projector follows the teacher to the 
   for (const page of students) await page.getByText('The term of the last entry').click();
   await expect(projector.locator('.group-row')).toContainText('3 of 4 answered');
 
+  await chooseFromTopBarMenu(latecomer, 'Call the teacher');
+  await expect(teacher.locator('.group-row.stuck')).toContainText('Calling you');
   await press(teacher, 'Group 5');
+  await expect(latecomer.getByText('Your group has called the teacher.')).toBeVisible();
+  await expect(projector.locator('.group-row.working')).toBeVisible();
+  await press(teacher, 'Clear the call');
+  await expect(latecomer.getByText('Your group has called the teacher.')).toBeHidden();
+  await press(teacher, 'Show on projector');
   await expect(projector.getByText('The term of the last entry')).toBeVisible();
   await press(teacher, '← All groups');
   await pressInMenu(teacher, 'Move all groups…');
@@ -141,13 +150,37 @@ test('students choose their table, and the projector follows the teacher to the 
 
   await press(teacher, '← All groups');
   await pressInMenu(teacher, 'End the activity…');
-  const [download] = await Promise.all([
-    teacher.waitForEvent('download'),
-    press(teacher, 'Save results as CSV'),
-  ]);
-  expect(await readFile(await download.path(), 'utf8')).toMatch(/5,"?The term of the last entry"?,true,3,/);
   await press(teacher, 'End the activity');
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
+  const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save the class record'));
+  expect(csv).toMatch(/,5,".*","The term of the last entry",true,,3,/);
   await press(teacher, 'Back to the whole class');
   await expect(teacher.getByRole('button', { name: 'Teach a lesson…' })).toBeVisible();
+});
+
+test('the projector shows a run’s final picture after the group has moved on @full', async ({
+  context,
+  server,
+}) => {
+  const { teacher: host, group } = await openLab(context, server.url, 'crash-raft', 3);
+  const teacher = host.page;
+  const { page: projector } = await openTab(context, `${server.url}/?room=${await host.code()}&watch=1`);
+  await teacher.evaluate(() => window.quorate.groups.moveTo(2));
+  for (const page of group.openPages) await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
+  await group.startRound();
+  await getSolution('crash-raft', 2)(group);
+  await group.untilResult();
+  await press(teacher, 'Compare results');
+  await press(teacher, 'Round 2');
+  await expect(teacher.getByRole('button', { name: 'Show the picture' })).toBeVisible();
+  await expect(projector.locator('.group-results')).toContainText('1 group');
+  await group.proceed(/Next round/);
+  await expect(group.pageOf().locator('.lab')).toHaveAttribute('data-round', '3');
+
+  await teacher.reload();
+  await press(teacher, 'Compare results');
+  await press(teacher, 'Round 2');
+  await press(teacher, 'Show the picture');
+  await expect(projector.locator('.final-picture')).toContainText(/leader.*t1 pizza/);
+  await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
 });

@@ -78,7 +78,7 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await teacher.reload();
   await expect(getNextButton(teacher)).toHaveText(/^Next/);
-  const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save poll results'));
+  const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save the class record'));
   expect(csv).toContain('"Only Node 2",true,0,1');
   expect(csv).not.toMatch(new RegExp(names.join('|')));
 
@@ -232,7 +232,7 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
   await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
   await advanceTo(assistant, 3);
   await expect(host.page.getByText('Correct.')).toBeVisible(stepTimeout);
-  const csv = await readDownload(host.page, () => chooseFromTopBarMenu(host.page, 'Save poll results'));
+  const csv = await readDownload(host.page, () => chooseFromTopBarMenu(host.page, 'Save the class record'));
   expect(csv).toContain('"Lunch?","pizza"');
   expect(csv).toContain('"Who can become the next leader while Node 1 is down?","Only Node 2",true,,1');
   await otherContext.close();
@@ -272,9 +272,9 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
   await teacher.evaluate(() => window.quorate.endRoom());
   await teacher.goto(server.url);
   const csv = await readDownload(teacher, () =>
-    teacher.getByRole('button', { name: 'Save poll results' }).click(),
+    teacher.getByRole('button', { name: 'Save the class record' }).click(),
   );
-  expect(csv.split('\n').filter((row) => row.endsWith(',,,1'))).toEqual([
+  expect(csv.split('\n').filter((row) => row.includes('",,,1,'))).toEqual([
     expect.stringContaining('"Lunch?","tea"'),
     expect.stringContaining(paxos.lesson.text.value.title),
   ]);

@@ -17,7 +17,7 @@ test('the teacher is asked before leaving with unsaved poll results', async ({ c
   await (await asked).dismiss();
   await expect(page.getByRole('heading', { name: 'Save before you leave' })).toBeVisible();
   const download = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: 'Save poll results' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Save the class record' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('"kiwi"');
   await expect(page.getByRole('heading', { name: 'Everything is saved' })).toBeVisible();
 });

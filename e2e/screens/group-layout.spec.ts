@@ -4,7 +4,7 @@ import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
 
-/** Checks the current page on a phone, a laptop and the projector. `items` selects one element per group. */
+/** Checks the current page on a phone, a laptop and the projector. `items` must all fit on the projector. */
 async function checkLayout(page: Page, items: string): Promise<void> {
   for (const size of [
     { width: 360, height: 640 },
@@ -17,6 +17,7 @@ async function checkLayout(page: Page, items: string): Promise<void> {
   expect(await findSeriousAxeViolations(page)).toEqual([]);
   await page.keyboard.press('w');
   await expect(page.locator('html')).toHaveClass(/projected/);
+  await expect(page.locator('.group-row.stuck, .member-prediction')).toHaveCount(0);
   await expect(page.locator(items).last()).toBeInViewport({ ratio: 0.95 });
   expect([...(await findSmallText(page, true)), ...(await findObscuredText(page))]).toEqual([]);
   await page.keyboard.press('w');
@@ -37,6 +38,6 @@ for (const [count, locale] of [
       await expect(page.locator('.group-row.stuck').last()).toBeInViewport();
       await checkLayout(page, '.group-row.working');
       await page.getByRole('button', { name: /Compare results|결과 비교/ }).click();
-      await checkLayout(page, '.group-results > li');
+      await checkLayout(page, '.class-prediction, .group-results > li');
     });
   });

@@ -81,6 +81,8 @@ export type CurrentGroup = Group & {
   /** Null unless the activity is a lesson. */
   readonly lesson: GroupLessonProgress | null;
   readonly answers: readonly GroupAnswer[];
+  /** True from a member's call for the teacher until a member or a teacher ends it. */
+  readonly isCalling: boolean;
 };
 
 /** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
@@ -114,8 +116,8 @@ export type GroupReport = {
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
   readonly lesson: GroupLessonProgress | null;
-  /** The `question` of the poll that the members are answering, or null. */
-  readonly openQuestion: string | null;
+  /** At a lab's result, the nodes and logs as the reporting page drew them. Only the screens decode it. */
+  readonly picture: string | null;
   readonly answers: readonly AnswerTally[];
   /** For how long each condition has held, in real ms. Null if it does not hold. */
   readonly durationsMs: {
@@ -124,7 +126,9 @@ export type GroupReport = {
     readonly noLeader: number | null;
     /** A server has a request, and nothing commits. */
     readonly pendingRequest: number | null;
-    readonly noProgress: number;
+    readonly noRun: number | null;
+    /** The group is calling the teacher. */
+    readonly call: number | null;
   };
 };
 
@@ -182,6 +186,8 @@ export interface GroupsApi {
   show(group?: number): void;
   /** Replaces the current group's run with a new run of a protocol, by default the assigned one. */
   restart(choice?: { readonly protocol: string; readonly options?: unknown }): Promise<void>;
+  /** Starts or ends the current group's call for the teacher. */
+  callTeacher(isCalling: boolean): Promise<void>;
   /**
    * Records the current group's progress in its lab. Rejects with `conflict` unless `revision` is one more than
    * the recorded one, so that a button which two members press at once takes effect once.

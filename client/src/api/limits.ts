@@ -12,3 +12,6 @@ export const pauseReasons = ['commands'] as const;
  * how a message spreads through the whole room, and sends only a few.
  */
 export const maxRoomSizeForClientTraces = 12;
+
+/** Maximum length of the encoded picture in a group's report. */
+export const maxPictureLength = 4_000;

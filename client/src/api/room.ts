@@ -44,7 +44,7 @@ export type ProjectorOverlay = 'code' | 'evidence';
 /** The panel that the host or a co-host has selected, which the projector views show beside the cluster. */
 export type ProjectorPanel = {
   readonly name: string;
-  /** The number of the group or question that a page about the groups shows. Null for other panels. */
+  /** The group's number, the question's number or the picture that a page about the groups shows. Null for other panels. */
   readonly data: string | null;
 };
 
@@ -189,6 +189,8 @@ export type RoomInfo = {
   readonly tabs: readonly TabInfo[];
   /** Tabs that were removed from the room and can be readmitted. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];
+  /** The keys that have lost their seat to a claim, each with the key that has the seat now. */
+  readonly replaced: readonly { readonly node: string; readonly by: string }[];
   /** The names of room members that this tab cannot reach over the network. */
   readonly unreachable: readonly string[];
   /**

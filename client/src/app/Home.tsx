@@ -10,14 +10,8 @@ import { useConnection } from '../workbench/stores/index.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
 const loadSaveButton = async () => {
-  const { savePollResults } = await import('../classroom/polls/poll-results.js');
-  const { saveParticipation } = await import('../classroom/polls/participation.js');
-  return () => (
-    <>
-      <ActionButton action={savePollResults} />
-      <ActionButton action={saveParticipation} />
-    </>
-  );
+  const { saveRecord } = await import('../classroom/record/save-record.js');
+  return () => <ActionButton action={saveRecord} />;
 };
 
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */

@@ -4,7 +4,7 @@ import { groupLabs } from '../classroom/lab/feature.js';
 import { classroom } from '../classroom/lesson-page/feature.js';
 import { plans } from '../classroom/plans/feature.js';
 import { polls } from '../classroom/polls/feature.js';
-import { participation } from '../classroom/polls/participation-feature.js';
+import { classRecord } from '../classroom/record/feature.js';
 import { spares } from '../classroom/spares/feature.js';
 import { curriculum } from '../course/curriculum.js';
 import { programs } from '../editor/programs/feature.js';
@@ -23,7 +23,7 @@ setCurriculum(curriculum);
 export const allFeatures: readonly Feature[] = [
   runScreensFeature,
   polls,
-  participation,
+  classRecord,
   recordings,
   byzantine,
   scriptedFaults,

@@ -92,13 +92,18 @@ export class RoomSignals {
     this.#room?.projector.setProjectorPanel(panel);
   }
 
+  /** Sets the picture that this tab reports to the teacher at a lab's result. */
+  setReportedPicture(picture: string | null): void {
+    if (this.#room !== null) this.#room.groupReports.picture = picture;
+  }
+
   /** Starts updating the signals from `room`. `api` must already be attached to the same room. */
   follow(room: Room): void {
     const { scheduler } = room.page;
     // A hidden page skips even the updates that were already scheduled. Rendering reads the safety report, which
-    // subscribes to the traces, whose events would cause the next update. Only a lesson's script needs them regardless.
+    // subscribes to the traces, whose events would cause the next update.
     const ifVisible = (run: () => void) => () =>
-      room.page.isHidden() && room.document?.lesson?.by !== room.self ? undefined : run();
+      room.page.isHidden() && !needsUpdatesWhileHidden(room) ? undefined : run();
     const refresh = ifVisible(() => this.#refresh(room));
     const refreshing = new Throttle(refresh, refreshEveryMs, scheduler);
     const advancing = new Throttle(refresh, refreshEveryMs, scheduler, progressBurst);
@@ -164,6 +169,12 @@ export class RoomSignals {
     this.#published.set(name, now);
     return before !== now;
   }
+}
+
+/** Returns whether this page runs a lesson's script, or records the groups' results for a teacher. */
+function needsUpdatesWhileHidden({ document, self, isSigner }: Room): boolean {
+  const work = document?.groupWork;
+  return document?.lesson?.by === self || (isSigner && work?.assignment != null && !work.includesHost);
 }
 
 /** A JSON replacer that omits what changes constantly: the length of the trace, and jitter of less than 10 ms. */

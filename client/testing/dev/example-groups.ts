@@ -3,7 +3,7 @@ import type { GroupInfo, GroupReport } from '../../src/api/types.js';
 import { crashRaft } from '../../src/course/raft/crash-raft/lab.js';
 
 /**
- * Returns groups at various rounds of Crash Raft, of which every seventh has lost its quorum. They take
+ * Returns groups at various rounds of Crash Raft, of which every seventh is calling the teacher. They take
  * four `students` each and then start over, so that a small room can display many groups.
  */
 export function createExampleGroups(
@@ -46,7 +46,7 @@ function createReport(members: readonly string[], round: number, isStuck: boolea
     },
     lab: { ...initialProgress, round, phase: 'play', verdicts },
     lesson: null,
-    openQuestion: null,
+    picture: null,
     answers: solved.map(({ text }, i) => {
       const choices = Object.keys(text().choices);
       return {
@@ -55,6 +55,12 @@ function createReport(members: readonly string[], round: number, isStuck: boolea
         choices: members.map((_, j) => choices[(round + j) % choices.length] ?? ''),
       };
     }),
-    durationsMs: { noQuorum: isStuck ? 130_000 : null, noLeader: null, pendingRequest: null, noProgress: 0 },
+    durationsMs: {
+      noQuorum: null,
+      noLeader: null,
+      pendingRequest: null,
+      noRun: null,
+      call: isStuck ? 130_000 : null,
+    },
   };
 }

@@ -42,6 +42,7 @@ function listAttacks(
     { kind: 'answer', node: attacker.id, question: 'lunch', choice: 'tea' },
     { kind: 'join', node: attacker.id, group: key.number },
     { kind: 'join', node: victim.id, group: key.number + 1 },
+    { kind: 'callTeacher', isCalling: true },
     { kind: 'setGroupLesson', lesson: { revision: 1, move: 0, step: 2, furthestStep: 2, view: null } },
     { kind: 'pauseGroups', paused: true },
     { kind: 'assign', start: null },
@@ -56,7 +57,7 @@ function listAttacks(
   const version = nextBoolean(random, 0.5) ? maxCounter : document.version + 1;
   signGroupDocument(
     attacker.signer,
-    { ...key, progress: 0, authors: [], resultAuthors: [] },
+    { ...key, progress: 0, authors: [] },
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
       const message = {

@@ -1,6 +1,7 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PauseIcon } from '../../ui/icons.js';
+import { Notice } from '../../ui/Notice.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../workbench/stores/index.js';
 import {
@@ -12,7 +13,15 @@ import {
   isStudyGroup,
 } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { confirmEnd, openLabs, restartCluster, showOverview, toggleAllPaused } from './actions.js';
+import {
+  confirmEnd,
+  openLabs,
+  restartCluster,
+  showOverview,
+  toggleAllPaused,
+  toggleCall,
+  toggleProjection,
+} from './actions.js';
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';
 import { useGroupStatus } from './overview/useGroupStatus.js';
@@ -39,6 +48,7 @@ export function GroupBar({ group, assignment }: Props) {
             {!isStudyGroup(room) && <strong>{groupText.value.name(group.number)}</strong>}{' '}
             <span class="muted">{formatMemberNames(room, group.members)}</span>
           </p>
+          {hasControls && <ActionButton action={toggleProjection(group.number)} />}
         </nav>
       )}
       {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
@@ -71,8 +81,17 @@ export function PausedNotice({ group }: Pick<Props, 'group'>) {
   );
 }
 
+/** Confirms to every member that the group is calling the teacher. */
+export function CallNotice() {
+  return (
+    <Notice>
+      <p>{groupsText.value.calling}</p>
+    </Notice>
+  );
+}
+
 /** Repeats for a visiting teacher why the overview highlights this group. */
-function Diagnosis({ group: { number }, assignment }: Props) {
+function Diagnosis({ group: { number, isCalling }, assignment }: Props) {
   const describe = useGroupStatus(assignment);
   const group = getGroups(useStores().room).find((each) => each.number === number);
   const status = group && describe(group);
@@ -83,6 +102,7 @@ function Diagnosis({ group: { number }, assignment }: Props) {
         <strong>{status.headline}</strong>
         {status.detail && ` · ${status.detail}`}
       </span>
+      {isCalling && <ActionButton action={toggleCall} />}
     </p>
   );
 }

@@ -8,6 +8,7 @@ import type { Stores } from '../../workbench/stores/index.js';
 import {
   canChooseActivity,
   getAssignment,
+  getCurrentGroup,
   getOwnGroup,
   isStudyGroup,
   isTeacher,
@@ -82,6 +83,23 @@ export const showOverview: Action = {
   label: () => `← ${groupsText.value.allGroups}`,
   isAvailable: ({ room }) => isTeacher(room),
   perform: (stores) => showGroupPage(stores, null),
+};
+
+/** Puts the group that the teacher has opened on the projector, or takes it off. */
+export function toggleProjection(number: number): Action {
+  const isPressed = ({ navigation }: Stores): boolean => navigation.groupPage.value?.name === 'group';
+  return {
+    label: () => groupsText.value.project,
+    isAvailable: ({ room }) => isTeacher(room),
+    isPressed,
+    perform: (stores) => showGroupPage(stores, { name: isPressed(stores) ? 'visit' : 'group', number }),
+  };
+}
+
+export const toggleCall: Action = {
+  label: ({ room }) => groupsText.value[getCurrentGroup(room)?.isCalling ? 'endCall' : 'call'],
+  isAvailable: ({ cluster, room }) => canControl(cluster) && !isStudyGroup(room),
+  perform: controlRoom(({ groups }, { room }) => groups.callTeacher(!getCurrentGroup(room)?.isCalling)),
 };
 
 export const openSeating: Action = {

@@ -13,18 +13,20 @@ import {
   getRoomInfo,
   isSpectator,
   isStudyGroup,
+  requireRoom,
 } from '../../workbench/stores/room.js';
-import { confirmEnd, openLabs, toggleAllPaused } from './actions.js';
-import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
+import { confirmEnd, openLabs, toggleAllPaused, toggleCall } from './actions.js';
+import { CallNotice, GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
 import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
 import { Overview } from './overview/Overview.js';
+import { FinalPicturePage, PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
+import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
-import { listUnsavedResults } from './results/results-csv.js';
 import { ClaimPrompt, EmptyDiskNotice } from './seats/SeatNotices.js';
 import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
 
@@ -40,6 +42,7 @@ export const groups: Feature = {
         <>
           {group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />}
           {!navigation.isProjector && <ClaimPrompt />}
+          {group?.own && group.isCalling && <CallNotice />}
           <EmptyDiskNotice />
         </>
       );
@@ -48,10 +51,15 @@ export const groups: Feature = {
       const [group, assignment] = [getCurrentGroup(room), getAssignment(room)];
       return group !== null && assignment !== null && <GroupBar group={group} assignment={assignment} />;
     },
-    background: (stores) => isSupervising(stores) && <Supervision />,
+    background: (stores) => {
+      if (isSupervising(stores)) return <Supervision />;
+      const lab = isStudyGroup(stores.room) ? null : getCurrentGroup(stores.room)?.lab;
+      return lab?.phase === 'result' && lab.run !== null && <PictureReporter key={lab.attemptId} />;
+    },
     menuItems: ({ room }) =>
       getCurrentGroup(room)?.own === true && (
         <>
+          <ActionButton action={toggleCall} />
           <ActionButton action={confirmEnd} />
           {(isStudyGroup(room) || !canManageRoom(room)) && <ActionButton action={leaveRoom} />}
         </>
@@ -63,10 +71,9 @@ export const groups: Feature = {
       if (name === 'labs') return <ActivityPanel work={work} />;
       if (name === 'seating') return <SeatingPanel work={work} />;
       if (name === 'move-groups') return <MoveGroupsDialog activity={activity} />;
-      return name === 'end-activity' && <EndActivityDialog activity={activity} />;
+      return name === 'end-activity' && <EndActivityDialog />;
     },
   },
-  unsavedData: listUnsavedResults,
   replacementActions: ({ room }) =>
     getAssignment(room) !== null && getCurrentGroup(room) === null
       ? [toggleAllPaused, toggleProjector, toggleRoomCode]
@@ -89,17 +96,24 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
   if (!isSupervising(stores)) return <GroupLobby work={work} />;
   const page = navigation.groupPage.value;
-  if (page !== null && page.name !== 'group')
+  if (page?.name === 'picture')
+    return <FinalPicturePage activity={assignment.activity} round={page.number} picture={page.picture} />;
+  if (page?.name === 'results' || page?.name === 'answer')
     return (
       <ResultsPage activity={assignment.activity} shown={page.number} isRevealed={page.name === 'answer'} />
     );
   return <Overview assignment={assignment} />;
 }
 
-/** Follows the teacher's choice of page, and prepares the results. Renders nothing. */
+/** Follows the teacher's choice of page, and records the results. Renders nothing. */
 function Supervision() {
   const stores = useStores();
   useEffect(() => followGroupPage(stores), [stores.room]);
+  const isRecording = canManageRoom(stores.room);
+  useEffect(
+    () => (isRecording ? followGroupResults(requireRoom(stores.room)) : undefined),
+    [stores.room, isRecording],
+  );
   const { serial, activity } = getAssignment(stores.room) ?? {};
   useEffect(() => stores.commands.actInBackground(() => loadQuestions(activity)), [serial]);
   return null;

@@ -11,22 +11,31 @@ import {
 
 type PageStores = Stores<'room' | 'navigation' | 'selection'>;
 
+/** Returns whether students may see this page, so that it must not single out a group. */
+export function isPublicScreen({ room, navigation }: Stores<'room' | 'navigation'>): boolean {
+  return navigation.isProjector || isSpectator(room);
+}
+
 /** Opens a group or the results, or returns to the overview if `page` is null. */
 export function showGroupPage({ room, navigation, selection }: PageStores, page: GroupPage | null): void {
   selection.inspect(null);
-  requireRoom(room).api.groups.show(page?.name === 'group' ? page.number : undefined);
+  requireRoom(room).api.groups.show(
+    page?.name === 'group' || page?.name === 'visit' ? page.number : undefined,
+  );
   navigation.groupPage.value = page;
 }
 
 /**
- * Returns to the overview when the activity changes, and makes a projector page show the same page as the
- * teacher. Returns a function that stops doing so.
+ * Returns to the overview when the activity changes, and makes a projector page show the page that the teacher
+ * has chosen for it. Returns a function that stops doing so.
  */
 export function followGroupPage(stores: PageStores): () => void {
   const { room } = stores;
   const findProjected = (): GroupPage | null => {
     const { name, data } = getRoomInfo(room)?.projectorPanel ?? {};
-    const number = Number(data);
+    const [first, ...rest] = data?.split(' ') ?? [];
+    const number = Number(first);
+    if (name === 'picture') return { name, number, picture: rest.join(' ') };
     if (name === 'results' || name === 'answer') return { name, number };
     return name === 'group' && getGroups(room).some((group) => group.number === number)
       ? { name, number }

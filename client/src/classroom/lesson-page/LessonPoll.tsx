@@ -10,10 +10,10 @@ import { canManageRoom, getRoomInfo } from '../../workbench/stores/room.js';
 import { answerQuestion, isTeaching } from '../lesson/actions.js';
 import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from '../lesson/class-lesson.js';
 import { startDiscussion } from '../polls/PollControls.js';
-import { getResultKey } from '../polls/poll-results.js';
 import { getChoiceLetter } from '../polls/poll-text.js';
 import { pollsText } from '../polls/text.js';
 import { usePollAnswer } from '../polls/use-poll-answer.js';
+import { getResultKey } from '../record/record-poll.js';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };

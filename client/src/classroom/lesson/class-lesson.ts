@@ -17,7 +17,7 @@ import type { Cluster } from '../../cluster/cluster.js';
 import { hasRestarted } from '../../cluster/state/view-state/restarted.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { getCurriculum } from '../curriculum.js';
-import { getAnonymousName, recordPollResult } from '../polls/poll-results.js';
+import { getAnonymousName, recordPollResult } from '../record/record-poll.js';
 
 /** A room's or a group's lesson, combined with its definition from the course, its current step and its polls. */
 export type ClassLesson = LessonProgress &

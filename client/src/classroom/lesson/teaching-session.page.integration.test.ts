@@ -7,7 +7,7 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { closeUpSpeed } from '../../activities/stage/start.js';
 import { findLesson } from '../../course/curriculum.js';
 import { createStores } from '../../workbench/stores/index.js';
-import { formatPollResults } from '../polls/poll-results.js';
+import { formatRecords } from '../record/save-record.js';
 import { createExperimentControls } from './actions.js';
 import {
   findTabsToInviteBack,
@@ -67,9 +67,9 @@ describe('a lesson in a room', () => {
     });
     const { code } = sim.host.quorate.room();
     recordLessonPoll(code, cluster, readLesson(sim, sim.host) ?? expect.fail('no lesson'));
-    const csv = formatPollResults(code);
-    expect(csv.at(-2)?.replace(/^\d{4}-\d\d-\d\d,/, 'DATE,')).toBe(
-      'DATE,"The election restriction",1,"Who can become the next leader while Node 1 is down?","Only Node 2",true,0,1',
+    const csv = formatRecords(code);
+    expect(csv.at(-2)).toContain(
+      '"The election restriction",,,"Who can become the next leader while Node 1 is down?","Only Node 2",true,0,1,',
     );
     expect(csv.join()).not.toMatch(new RegExp(names.join('|')));
   });

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo } from '../../workbench/stores/room.js';
-import { getResultKey, recordPollResult } from './poll-results.js';
+import { getResultKey, recordPollResult } from '../record/record-poll.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 

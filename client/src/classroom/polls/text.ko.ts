@@ -36,17 +36,4 @@ export const polls: typeof pollsText.value = {
   correctBeforeDiscussion: (first) => `토론 전에는 ${formatNumber(first)}명이었습니다.`,
   back: '클러스터로',
   newPoll: '설문 만들기…',
-  saveResults: '설문 결과 저장',
-  saveResultsTitle: '선택지별 응답 수를 이름 없이 CSV로 저장합니다.',
-  recordParticipation: '참여 여부 기록',
-  recordParticipationTitle:
-    '다음 설문이나 실습부터 기록하며 학생 화면에도 알립니다. 무엇을 골랐는지는 남기지 않습니다.',
-  stopParticipation: '참여 여부 기록 중지',
-  participationNotice: '선생님이 참여 여부를 기록합니다. 고른 답은 남기지 않습니다.',
-  saveParticipation: '참여 기록 저장',
-  saveParticipationTitle: '학생별로 참여한 설문과 실습의 수를 CSV로 저장합니다.',
-  nearlyFull: '보관 공간이 거의 차서 오래된 설문 결과부터 곧 지워집니다.',
-  notStored:
-    '이 브라우저에 설문 결과를 보관할 수 없습니다. 페이지를 새로고침하거나 닫기 전에 ⋯ 메뉴에서 저장하세요.',
-  anonymousNode: (number) => `노드 ${number}`,
 };

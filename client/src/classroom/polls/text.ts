@@ -38,17 +38,4 @@ export const pollsText = defineText('polls', {
   correctBeforeDiscussion: (first: number) => `Before the discussion: ${formatNumber(first)}.`,
   back: 'Back to the cluster',
   newPoll: 'New poll…',
-  saveResults: 'Save poll results',
-  saveResultsTitle: 'Saves the number of answers for each choice as CSV, without names.',
-  recordParticipation: 'Record who takes part',
-  recordParticipationTitle:
-    'Starts with the next poll or lab. Students see a notice, and their choices stay anonymous.',
-  stopParticipation: 'Stop recording who takes part',
-  participationNotice: 'The teacher records who answers, not their choice.',
-  saveParticipation: 'Save participation',
-  saveParticipationTitle: 'Saves the number of polls and labs in which each student took part as CSV.',
-  nearlyFull: 'This browser will soon discard its oldest poll results to make space for new ones.',
-  notStored:
-    'This browser can’t store the poll results. Save them from the ⋯ menu before you reload or close this page.',
-  anonymousNode: (number: number) => `Node ${number}`,
 });

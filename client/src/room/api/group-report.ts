@@ -4,7 +4,6 @@ import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
 import { tallyAnswers } from '../document/group-work.js';
-import { getPollQuestion } from '../document/poll.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
@@ -31,21 +30,20 @@ export class GroupReportBuilder {
     const room = this.#room;
     const { run: entry, document } = room;
     if (document?.group === undefined) return null;
-    const { group, poll, groupWork } = document;
+    const { group, groupWork } = document;
     const isFree = groupWork?.assignment?.activity.kind === 'protocol';
     const run = entry && this.#describeRun(entry, isFree);
     const members = group.members.map((id) => ({ id, availability: room.getAvailability(id) }));
     const progress = {
       lab: group.lab,
       lesson: group.lesson,
-      openQuestion: poll?.phase === 'open' || poll?.phase === 'discuss' ? getPollQuestion(poll) : null,
+      picture: group.lab?.phase === 'result' ? room.groupReports.picture : null,
       answers: tallyAnswers(group.answers),
     };
-    // Free experiments have no goal, so anything that the members do counts as progress.
-    const activity = isFree && [document.version, members, run?.decided];
     const durationsMs = {
       ...this.#measureStalls(run),
-      noProgress: this.#measure('noProgress', true, [groupWork?.assignment, progress, activity]) ?? 0,
+      noRun: this.#measure('noRun', run === null, groupWork?.assignment),
+      call: this.#measure('call', group.isCalling, group.number),
     };
     const state = { members, run, ...progress };
     const onsets = [...this.#onsets].map(([condition, { atMs }]) => [condition, atMs]);
@@ -72,7 +70,7 @@ export class GroupReportBuilder {
     };
   }
 
-  #measureStalls(run: GroupRunReport | null): Omit<GroupReport['durationsMs'], 'noProgress'> {
+  #measureStalls(run: GroupRunReport | null): Omit<GroupReport['durationsMs'], 'noRun' | 'call'> {
     const manifest = run && findManifest(run.protocol);
     const { id = '', voters = [], leader = null, paused = false } = run ?? {};
     const hasVotes = manifest?.kind === 'log' || manifest?.kind === 'decision';

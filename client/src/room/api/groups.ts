@@ -124,6 +124,10 @@ export class RoomGroupsApi implements GroupsApi {
     await restartCrashedNodesForNewRun(room, []);
   }
 
+  callTeacher(isCalling: boolean): Promise<void> {
+    return this.#change('callTeacher', { isCalling });
+  }
+
   setLab(lab: LabProgress): Promise<void> {
     return this.#change('setLab', { lab });
   }

@@ -146,6 +146,7 @@ function computeChangedFields(
     case 'moveGroups':
     case 'setLab':
     case 'setGroupLesson':
+    case 'callTeacher':
     case 'answer':
       return applyGroupChange(document, change);
     default:

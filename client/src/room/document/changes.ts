@@ -148,6 +148,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
   v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
   v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
+  v.object({ kind: v.literal('callTeacher'), isCalling: v.boolean() }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
   v.object({ kind: v.literal('recordParticipation'), wanted: v.boolean() }),

@@ -228,6 +228,7 @@ export function getRoomSettings(
   | 'lastStartedBy'
   | 'lesson'
   | 'groupWork'
+  | 'replaced'
 > {
   return {
     studentPermissions: document?.studentPermissions ?? 'own-node',
@@ -239,6 +240,7 @@ export function getRoomSettings(
     lastStartedBy: document?.runs.at(-1)?.startedBy ?? null,
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,
+    replaced: document?.replaced ?? [],
   };
 }
 

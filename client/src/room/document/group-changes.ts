@@ -26,6 +26,7 @@ type GroupChange = Extract<
       | 'moveGroups'
       | 'setLab'
       | 'setGroupLesson'
+      | 'callTeacher'
       | 'answer';
   }
 >;
@@ -51,6 +52,8 @@ export function applyGroupChange(document: RoomDocument, change: GroupChange): P
       return { group: setLab(requireGroup(document), change.lab) };
     case 'setGroupLesson':
       return { group: setLesson(document, change.lesson) };
+    case 'callTeacher':
+      return { group: { ...requireGroup(document), isCalling: change.isCalling } };
     case 'answer':
       return { group: recordAnswer(document, change) };
   }

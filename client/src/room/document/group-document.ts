@@ -23,7 +23,7 @@ export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
 /** It exceeds a full group and its host, so a truncated list of authors always names an outsider. */
 export const maxAuthors = maxGroupMembers + 2;
-export const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []);
+const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []);
 
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
@@ -36,8 +36,7 @@ const GroupDocumentSchema = v.object({
   progress: CounterSchema,
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
-  /** The tabs that were seen to record a verdict, or an answer for another member. */
-  resultAuthors: AuthorsSchema,
+  isCalling: v.optional(v.boolean(), false),
   lab: v.nullable(LabProgressSchema),
   lesson: v.nullable(GroupLessonSchema),
   answers: GroupAnswersSchema,
@@ -73,8 +72,8 @@ export function createGroupVersion(
   key: GroupKey,
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [] };
-  const history = { version: 0, progress: 0, changes: [], authors: [], resultAuthors: [] };
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], isCalling: false };
+  const history = { version: 0, progress: 0, changes: [], authors: [] };
   return {
     signed: null,
     signer: host,
@@ -101,7 +100,7 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors' | 'resultAuthors'>,
+  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors'>,
   { host, version, changes, speed, runs, poll, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {
@@ -118,6 +117,7 @@ export function signGroupDocument(
     lab: group?.lab ?? null,
     lesson: group?.lesson ?? null,
     answers: group?.answers ?? [],
+    isCalling: group?.isCalling ?? false,
   } satisfies GroupDocument);
   signer.sign(concatBytes(tag, body), (signature) =>
     done(signature && { body, key: signer.publicKey, signature: signature.slice() }),
@@ -137,12 +137,20 @@ export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVe
 
 /** Returns the room document with a group's activity in place of the room's. */
 export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
-  const { number, version, changes, speed, poll, lab } = group;
+  const { number, version, changes, speed, poll, lab, isCalling } = group;
   const answers = reassignAnswers(room, group.answers);
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
   const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);
-  return { ...room, version, changes, speed, runs, poll, group: { number, members, lab, lesson, answers } };
+  return {
+    ...room,
+    version,
+    changes,
+    speed,
+    runs,
+    poll,
+    group: { number, members, lab, lesson, answers, isCalling },
+  };
 }
 
 /** Returns a group's place in its lesson, if it has one. The start and the teacher's moves need no member's change. */

@@ -37,31 +37,13 @@ export function startGenerations(work: GroupWork, removed: readonly NodeId[]): G
   return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }
 
-/** Returns whether a version has a new verdict, or a new answer by a member other than its signer. */
-export function addsResults(
-  room: RoomDocument,
-  before: GroupDocument,
-  { document, signer }: GroupDocumentVersion,
-): boolean {
-  const listResults = ({ lab, answers }: GroupDocument): string[] => [
-    ...(lab?.verdicts ?? []).flatMap((verdict, round) => (verdict === null ? [] : `${round} ${verdict}`)),
-    ...reassignAnswers(room, answers).flatMap((answer) =>
-      answer.node === signer ? [] : JSON.stringify(answer),
-    ),
-  ];
-  const known = new Set(listResults(before));
-  return listResults(document).some((result) => !known.has(result));
-}
-
 /**
  * Returns what a generation takes from an earlier one. That is the whole activity if no former member has taken part
- * in it, and otherwise the round or step. The verdicts and the members' answers are kept unless a former member
- * is among `resultAuthors`.
+ * in it, and otherwise the round or step, the verdicts and the remaining members' answers.
  */
 export function inheritProgress(
   room: RoomDocument,
   { document: { generation: _, ...earlier }, signer }: GroupDocumentVersion,
-  resultAuthors: NodeId[],
 ): Partial<GroupDocument> {
   const { host, groupWork } = room;
   const { number, version, lab, lesson, answers, runs } = earlier;
@@ -73,11 +55,10 @@ export function inheritProgress(
     move: before.move === move?.serial ? before.move : 0,
   });
   const isTrusted = (node: NodeId): boolean => node === host || members.includes(getCurrentKey(room, node));
-  const keepsResults = resultAuthors.every(isTrusted);
   const common = {
-    resultAuthors: keepsResults ? resultAuthors : [],
+    isCalling: earlier.isCalling,
     version: advance(version),
-    answers: (keepsResults ? reassignAnswers(room, answers) : []).filter(
+    answers: reassignAnswers(room, answers).filter(
       (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
     ),
   };
@@ -85,13 +66,12 @@ export function inheritProgress(
   const servers = (runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
   const involved = [...authors, ...(lab?.players ?? []), ...servers];
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
-  if (keepsResults && involved.every(isTrusted))
+  if (involved.every(isTrusted))
     return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.step ?? 0 };
   if (activity?.kind === 'lesson' && lesson !== null)
     return { ...common, progress: lesson.step, lesson: { ...lesson, ...inheritCounters(lesson) } };
   if (activity?.kind !== 'lab' || lab === null) return common;
-  const { round } = lab;
-  const verdicts = keepsResults ? lab.verdicts : [];
+  const { round, verdicts } = lab;
   const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
   return {
     ...common,
@@ -107,7 +87,5 @@ export function restoreCheckpoint({ groupWork }: RoomDocument, group: number): P
   const { revision, round, move, verdicts } = checkpoint;
   return {
     lab: { ...initialProgress, revision: Math.min(revision, maxInheritedCounter), round, move, verdicts },
-    // Any member may have reported these verdicts.
-    resultAuthors: [...(groupWork?.groups.find(({ number }) => number === group)?.members ?? [])],
   };
 }

@@ -16,7 +16,7 @@ import {
   signGroupDocument,
   verifyGroupSignature,
 } from './group-document.js';
-import { addsResults, inheritProgress, restoreCheckpoint } from './group-generation.js';
+import { inheritProgress, restoreCheckpoint } from './group-generation.js';
 import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
 import { isController } from './permissions.js';
 import { getCurrentKey } from './replaced-keys.js';
@@ -32,11 +32,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   room: RoomDocumentVersion;
   protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: StoredGroupDocument;
-  readonly #self: NodeId;
   readonly #dateMs: () => number;
   /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
   readonly #requesters = new Set<NodeId>();
-  #resultAuthors: NodeId[];
 
   /** `stored` comes from this tab's disk or its previous replica. It is ignored if it belongs to another group. */
   constructor(
@@ -55,28 +53,13 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
         : createGroupVersion(
             room.document,
             key,
-            own
-              ? inheritProgress(room.document, own, stored.resultAuthors)
-              : restoreCheckpoint(room.document, key.number),
+            own ? inheritProgress(room.document, own) : restoreCheckpoint(room.document, key.number),
           ),
     );
     this.#stored = isOwn ? stored : emptyStoredGroups;
     this.key = key;
-    this.#self = options.self;
     this.#dateMs = options.dateMs;
     this.room = room;
-    let before = this.version;
-    this.#resultAuthors = (before?.signed === null ? before.document : stored).resultAuthors;
-    this.onVersion((next) => {
-      this.#addResultAuthors(next.document.resultAuthors);
-      if (before && addsResults(this.room.document, before.document, next))
-        this.#addResultAuthors([next.signer]);
-      before = next;
-    });
-  }
-
-  #addResultAuthors(nodes: readonly NodeId[]): void {
-    this.#resultAuthors = this.#toAuthors([...this.#resultAuthors, ...nodes]);
   }
 
   /** Lists each seat once, so that one student's former keys cannot displace another author. */
@@ -87,14 +70,11 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** The newest signed version, which may belong to an earlier generation. */
   get lastSigned(): StoredGroupDocument {
     const document = this.version?.signed;
-    return document ? { document, resultAuthors: this.#resultAuthors } : this.#stored;
+    return document ? { document } : this.#stored;
   }
 
   override change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
-    if (isController(this.version && this.combine(this.version), by)) {
-      this.#requesters.add(by);
-      if (['setLab', 'answer'].includes(change.kind) && by !== this.#self) this.#addResultAuthors([by]);
-    }
+    if (isController(this.version && this.combine(this.version), by)) this.#requesters.add(by);
     super.change(change, by, done);
   }
 
@@ -128,7 +108,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const hasProgressed = lab !== before.lab || (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0);
     const authors = this.#toAuthors([...before.authors, previous, ...this.#requesters]);
     const progress = before.progress + Number(hasProgressed);
-    const header = { ...this.key, authors, progress, resultAuthors: this.#resultAuthors };
+    const header = { ...this.key, authors, progress };
     signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));
   }
 }

@@ -2,11 +2,12 @@ import { CounterSchema } from '@quorate/shared/core';
 import { maxCommandTextLength, maxRecentCommands } from '@quorate/shared/trace';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { maxPictureLength } from '../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import type { GroupReport } from '../../api/types.js';
 import { RunEntrySchema } from './document.js';
-import { AuthorsSchema, GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
-import { AnswerTalliesSchema, GroupAnswerSchema } from './group-work.js';
+import { GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
+import { AnswerTalliesSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { GroupLessonSchema, NodesSchema } from './lesson.js';
 
@@ -33,21 +34,20 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
   ),
   lab: v.nullable(LabProgressSchema),
   lesson: v.nullable(GroupLessonSchema),
-  openQuestion: v.nullable(GroupAnswerSchema.entries.question),
+  picture: v.nullable(v.pipe(v.string(), v.maxLength(maxPictureLength))),
   answers: AnswerTalliesSchema,
   durationsMs: v.object({
     noQuorum: v.nullable(CounterSchema),
     noLeader: v.nullable(CounterSchema),
     pendingRequest: v.nullable(CounterSchema),
-    noProgress: CounterSchema,
+    noRun: v.nullable(CounterSchema),
+    call: v.nullable(CounterSchema),
   }),
 });
 
 /** What a tab stores about groups: its own group's document and, for a teacher, each group's latest report. */
 export const StoredGroupsSchema = v.object({
   document: v.nullable(SignedGroupDocumentSchema),
-  /** Completes the document's own list, from which its signer may have omitted itself. */
-  resultAuthors: AuthorsSchema,
   reports: v.pipe(
     v.array(
       v.object({
@@ -63,4 +63,4 @@ export const StoredGroupsSchema = v.object({
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
 export type StoredGroupDocument = Omit<StoredGroups, 'reports'>;
 
-export const emptyStoredGroups: StoredGroups = { document: null, resultAuthors: [], reports: [] };
+export const emptyStoredGroups: StoredGroups = { document: null, reports: [] };

@@ -38,6 +38,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'pauseGroups',
   'moveGroups',
   'setLab',
+  'callTeacher',
   'answer',
   'setVerdict',
   'setStudentPermissions',

@@ -38,6 +38,7 @@ const activityRoles = {
   withdraw: 'co-host',
   setGroupLesson: 'co-host',
   setLab: 'co-host',
+  callTeacher: 'co-host',
   answer: 'co-host',
 } as const;
 

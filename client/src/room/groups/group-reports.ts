@@ -54,6 +54,8 @@ export type GroupReportsDependencies = {
 export class GroupReports {
   /** Returns the state of this tab's group. The API provides it, because it has the nodes' observed states. */
   buildReport: () => { readonly report: GroupReport; readonly fingerprint: string } | null = () => null;
+  /** The `picture` of this tab's reports. The screens provide it. */
+  picture: string | null = null;
   readonly #context: GroupReportsDependencies;
   readonly #received = new Map<number, Received>();
   /** The fingerprint of the report that each teacher last received from this tab. */
@@ -285,6 +287,6 @@ export class GroupReports {
  */
 function keepLatestProgress(previous: GroupReport, next: GroupReport): GroupReport {
   const revisionOf = ({ lab, lesson }: GroupReport): number => (lab ?? lesson)?.revision ?? 0;
-  const { lab, lesson, openQuestion, answers } = previous;
-  return revisionOf(next) < revisionOf(previous) ? { ...next, lab, lesson, openQuestion, answers } : next;
+  const { lab, lesson, picture, answers } = previous;
+  return revisionOf(next) < revisionOf(previous) ? { ...next, lab, lesson, picture, answers } : next;
 }

@@ -49,7 +49,7 @@ function getKey({ room }: VirtualTab) {
 function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<RoomDocument>): void {
   const [{ document, page }, key] = [eve.room, getKey(eve)];
   assert(document !== null, 'the tab has no document');
-  const header = { ...key, authors: [], resultAuthors: [], progress: Math.floor(page.scheduler.dateMs()) };
+  const header = { ...key, authors: [], progress: Math.floor(page.scheduler.dateMs()) };
   const forged = { ...document, version: document.version + 1, ...change(document) };
   signGroupDocument(eve.signer, header, forged, (signed) => {
     const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
@@ -194,7 +194,7 @@ describe('after the removal of a member', () => {
   test('the group keeps its round, its verdicts and the others’ answers, even if their tabs were closed', async () => {
     const { sim, eve, ada, jun } = await startGroup(lab);
     const progress = { round: 2, verdicts: ['survived'] };
-    await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, ...progress, revision: 1 }));
+    await sim.waitFor(eve.quorate.groups.setLab({ ...initialProgress, ...progress, revision: 1 }));
     for (const { quorate } of [ada, eve]) await sim.waitFor(quorate.groups.answer('lunch', 'pizza'));
     sim.advance(500);
     for (const tab of sim.tabs.slice(2)) tab.close();
@@ -205,37 +205,6 @@ describe('after the removal of a member', () => {
     jun.open();
     sim.advance(8_000);
     expect(jun.quorate.room().group).toMatchObject({ lab: progress, answers: [{ node: ada.id }] });
-  });
-});
-
-describe('a removed member’s forged results are discarded', () => {
-  const finished = { revision: 1, round: 5, phase: 'finished', verdicts: Array(5).fill('survived') } as const;
-
-  test.each(['signed', 'requested'])('if it has %s verdicts, and others have signed since', async (way) => {
-    const { sim, teacher, eve, ada, jun } = await startGroup(lab);
-    const forged = v.parse(LabProgressSchema, { ...initialProgress, ...finished });
-    const command = { type: 'change', change: { kind: 'setLab', lab: forged } } as const;
-    if (way === 'signed') forgeLab(eve, forged);
-    else eve.mesh.send(ada.id, 'control', encodeControlMessage({ type: 'command', id: 1, command }));
-    sim.advance(500);
-    await sim.waitFor(jun.quorate.groups.answer('lunch', 'pizza'));
-    sim.advanceUntil(() => teacher.groups.list()[0]?.report?.lab?.phase === 'finished');
-    await expel(sim, eve);
-    for (const group of [ada.quorate.room().group, teacher.groups.list()[0]?.report])
-      expect(group?.lab).toMatchObject({ phase: 'predict', verdicts: [] });
-  });
-
-  test('if it has answered for a classmate, and every other tab has reloaded since', async () => {
-    const { sim, eve, ada } = await startGroup(lab);
-    const answers = [{ node: ada.id, question: 'lunch', choice: 'durian' }];
-    forge(eve, (document) => ({ version: 1, group: { ...requireGroup(document), answers } }));
-    sim.advance(500);
-    for (const tab of sim.tabs.slice(2)) tab.close();
-    for (const tab of sim.tabs.slice(2)) tab.open();
-    sim.advance(5_000);
-    expect(ada.quorate.room().group?.answers).toEqual(answers);
-    await expel(sim, eve);
-    expect(ada.quorate.room().group?.answers).toEqual([]);
   });
 });
 

@@ -3,13 +3,14 @@ import type { GroupReport } from '../../api/types.js';
 
 /** Returns the report as it would be after `elapsedMs` without any change. */
 export function ageReport(report: GroupReport, elapsedMs: number): GroupReport {
-  const { noQuorum, noLeader, pendingRequest, noProgress } = report.durationsMs;
-  const age = (ms: number): number => Math.min(maxCounter, ms + Math.round(elapsedMs));
+  const { noQuorum, noLeader, pendingRequest, noRun, call } = report.durationsMs;
+  const age = (ms: number | null) => (ms === null ? null : Math.min(maxCounter, ms + Math.round(elapsedMs)));
   const durationsMs = {
-    noQuorum: noQuorum === null ? null : age(noQuorum),
-    noLeader: noLeader === null ? null : age(noLeader),
-    pendingRequest: pendingRequest === null ? null : age(pendingRequest),
-    noProgress: age(noProgress),
+    noQuorum: age(noQuorum),
+    noLeader: age(noLeader),
+    pendingRequest: age(pendingRequest),
+    noRun: age(noRun),
+    call: age(call),
   };
   return { ...report, durationsMs };
 }

@@ -91,21 +91,19 @@ describe('a student who returns without their key', () => {
     expect(jun.quorate.room().poll?.counts?.last).toEqual([0, 1]);
   });
 
-  test.each([
-    ['ada', []],
-    ['kim', ['forged']],
-  ] as const)('remains the author of a verdict: removing %s leaves %j', async (name, verdicts) => {
-    const room = await startClass(lab);
-    const { sim, ada, jun, teacher } = room;
-    const selected = room[name].id;
-    await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, verdicts: ['forged'] }));
+  test('is removed under their first key, which restarts the round and keeps the verdicts', async () => {
+    const { sim, ada, jun, teacher } = await startClass(lab);
+    const selected = ada.id;
+    await sim.waitFor(
+      ada.quorate.groups.setLab({ ...initialProgress, revision: 1, attempt: 99, verdicts: ['committed'] }),
+    );
     sim.advance(500);
     await returnWithoutStorage(sim, ada, jun);
     await returnWithoutStorage(sim, ada, jun);
     await sim.waitFor(teacher.members.remove(selected));
     sim.advance(5_000);
-    expect(room[name].endReason).toBe('removed');
-    expect(jun.quorate.room().group?.lab?.verdicts).toEqual(verdicts);
+    expect(ada.endReason).toBe('removed');
+    expect(jun.quorate.room().group?.lab).toMatchObject({ attempt: 0, verdicts: ['committed'] });
   });
 
   test.each([

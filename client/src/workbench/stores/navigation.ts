@@ -7,8 +7,13 @@ import { getCurrentGroup, getRoomInfo, isSpectator } from './room.js';
 /** The names of the main screens inside a room. */
 export type ViewName = 'lobby' | 'cluster';
 
-/** One group's screen, or the comparison of the groups' results for one question. Both are numbered from 1. */
-export type GroupPage = { readonly name: 'group' | 'results' | 'answer'; readonly number: number };
+/**
+ * One group's screen, or the results of one question. Both are numbered from 1. The projector shows a `group`, but not
+ * a `visit` to it.
+ */
+export type GroupPage =
+  | { readonly name: 'visit' | 'group' | 'results' | 'answer'; readonly number: number }
+  | { readonly name: 'picture'; readonly number: number; readonly picture: string };
 
 const panelKey = 'quorate.panel';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */

@@ -23,7 +23,7 @@ export function GroupRow({ activity, group, status }: Props & { readonly status:
         {stores.navigation.isProjector ? (
           name
         ) : (
-          <button type="button" onClick={() => showGroupPage(stores, { name: 'group', number })}>
+          <button type="button" onClick={() => showGroupPage(stores, { name: 'visit', number })}>
             {name}
           </button>
         )}
@@ -65,7 +65,7 @@ function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>
   );
 }
 
-/** One bar for each round or step. A round that the group has skipped or lost stays empty. */
+/** One bar for each round or step. A round that the group has not solved stays empty. */
 function Rounds({ activity, group: { report } }: Props) {
   const lab = findAssignedLab(activity);
   const looks = describeActivity(activity).rounds.map((_, i) => {

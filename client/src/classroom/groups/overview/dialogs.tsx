@@ -1,10 +1,9 @@
 import type { GroupActivity } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, isStudyGroup } from '../../../workbench/stores/room.js';
+import { isStudyGroup } from '../../../workbench/stores/room.js';
 import { endActivity, moveGroups } from '../actions.js';
 import { describeActivity } from '../activity.js';
-import { saveResults } from '../results/results-csv.js';
 import { groupsText } from '../text.js';
 import './overview.css';
 
@@ -23,7 +22,7 @@ export function MoveGroupsDialog({ activity }: Props) {
   );
 }
 
-export function EndActivityDialog({ activity }: Props) {
+export function EndActivityDialog() {
   const room = useRoom();
   const text = groupsText.value;
   return (
@@ -31,7 +30,6 @@ export function EndActivityDialog({ activity }: Props) {
       <h2>{text.end}</h2>
       <p>{isStudyGroup(room) ? text.endOwnWarning : text.endWarning}</p>
       <div class="buttons">
-        {canManageRoom(room) && <ActionButton action={saveResults(activity)} />}
         <ActionButton action={{ ...endActivity, kind: () => 'main' }} />
       </div>
     </div>

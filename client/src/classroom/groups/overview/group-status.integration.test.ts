@@ -18,7 +18,7 @@ async function startGroup(activity: GroupActivity = { kind: 'protocol', protocol
   const members = sim.tabs.slice(1);
   await startGroups(sim, [members], activity);
   /** Returns the group's row as a teacher's tab or a projector page shows it. */
-  const read = ({ quorate, room }: VirtualTab = sim.host, isProjector = false): string => {
+  const read = ({ quorate, room }: VirtualTab = sim.host, isPublic = false): string => {
     const { groupWork, tabs } = quorate.room();
     const [group] = quorate.groups.list();
     if (!groupWork?.assignment || group === undefined) return '';
@@ -27,7 +27,7 @@ async function startGroup(activity: GroupActivity = { kind: 'protocol', protocol
     const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), {
       nameOf,
       isInRoom,
-      isProjector,
+      isPublic,
     });
     return `${status.kind}: ${status.headline} | ${status.detail}`;
   };
@@ -77,13 +77,9 @@ describe('a healthy group', () => {
     },
   );
 
-  test('is highlighted after three idle minutes, not counting the teacher’s pause', async () => {
-    const { sim, readAfter } = await startGroup();
-    expect(readAfter(180_000)).toMatch(/^stuck: No progress for 3 minutes/);
-    await sim.waitFor(sim.host.quorate.groups.setPaused(true));
-    expect(readAfter(2_000)).toMatch(/^working: .*Paused/);
-    await sim.waitFor(sim.host.quorate.groups.setPaused(false));
-    expect(readAfter(2_000)).toMatch(/^working: Primary Ada/);
+  test('is not highlighted while its members talk', async () => {
+    const { readAfter } = await startGroup();
+    expect(readAfter(200_000)).toMatch(/^working: Primary Ada/);
   });
 });
 
@@ -169,36 +165,11 @@ test('a duration survives reloads, and is the same on a projector, whatever the 
 describe('a group in a lab', () => {
   const lab = { kind: 'lab', id: 'crash-raft' } as const;
 
-  async function startStep(round: number, name: string) {
-    const group = await startGroup(lab);
-    const { sim, ada, members } = group;
-    const run = await sim.waitFor(
-      ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
-    );
-    const step = { name, isReady: true };
-    const roles = { players: members.map(({ id }) => id), facts: { oldLeader: ada.id } };
-    await sim.waitFor(
-      ada.quorate.groups.setLab({
-        ...initialProgress,
-        ...roles,
-        revision: 1,
-        phase: 'play',
-        round,
-        run,
-        step,
-      }),
-    );
-    sim.advance(2_000);
-    return group;
-  }
-
-  test('is highlighted if it waits long for one member’s prediction', async () => {
-    const { sim, read, readAfter, ada, jun, kim } = await startGroup(lab);
+  test('is not highlighted while it discusses a prediction', async () => {
+    const { sim, readAfter, ada, jun, kim } = await startGroup(lab);
     for (const { quorate } of [ada, jun, kim])
       await sim.waitFor(quorate.groups.answer('predict/1', 'itself'));
-    expect(readAfter(5_000)).toBe('working: Round 1: Commit a command | 3 of 4 answered');
-    expect(readAfter(45_000)).toMatch(/^stuck: Waiting for .* Lea has not answered$/);
-    expect(read(sim.host, true)).toMatch(/^stuck: .* \| 3 of 4 answered$/);
+    expect(readAfter(300_000)).toMatch(/^working: Round 1.* \| 3 of 4 answered$/);
   });
 
   test('shows the larger part of a group in which one member cannot link to the others', async () => {
@@ -206,67 +177,66 @@ describe('a group in a lab', () => {
     lea.close();
     sim.network.isCut = (...ends) => ends.includes(lea.id) && !ends.includes(sim.host.id);
     lea.open();
-    for (let i = 0; i < 100; i += 1) expect(readAfter(250)).not.toContain('Only 1 of 4');
+    for (let i = 0; i < 100; i += 1) expect(readAfter(250)).not.toMatch(/Ada|Jun|Kim/);
   });
 
-  test('mentions an absence during the prediction, and is highlighted once too few remain', async () => {
-    const { readAfter, kim, lea } = await startGroup(lab);
-    lea.close();
-    expect(readAfter(10_000)).toMatch(/^working: .* Lea closed their tab/);
-    kim.close();
-    expect(readAfter(10_000)).toBe('stuck: Only 2 of 4 members present | Kim and Lea closed their tabs');
-  });
-
-  test('is highlighted if it does not retry a lost round, or has no quorum after it', async () => {
-    const { sim, readAfter, ada, kim, lea } = await startStep(2, 'close');
-    await sim.waitFor(
-      ada.quorate.groups.setLab({
-        ...initialProgress,
-        revision: 2,
-        round: 2,
-        phase: 'result',
-        verdict: 'followerClosed',
-        verdicts: [null, 'followerClosed'],
-      }),
-    );
-    expect(readAfter(35_000)).toMatch(/^stuck: Lost round not retried/);
-    for (const tab of [kim, lea]) tab.close();
-    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* Kim and Lea closed their tabs$/);
-  });
-
-  test('is highlighted with its instruction and the awaited member after an idle minute', async () => {
-    const { readAfter } = await startStep(4, 'cut');
-    expect(readAfter(62_000)).toMatch(/^stuck: No progress for 1 minute \| Who must cut their links.*Ada/);
-  });
-
-  test('is highlighted without the markup of its instruction', async () => {
-    const { readAfter } = await startStep(1, 'atLeader');
-    expect(readAfter(62_000)).toMatch(/^stuck: No progress[^[]*leader[^[]*$/);
-  });
-
-  test.each([
-    { round: 1, step: 'atLeader', closed: 2, atFirst: /^stuck: No quorum/ },
-    { round: 3, step: 'oneMore', closed: 2, atFirst: /^working: Round 3/ },
-    { round: 5, step: 'closeAll', closed: 4, atFirst: /^working: No report/ },
-  ])(
-    'that closes $closed tabs in round $round is $atFirst at first',
-    async ({ round, step, closed, atFirst }) => {
-      const { members, readAfter } = await startStep(round, step);
-      for (const tab of members.slice(-closed)) tab.close();
-      expect(readAfter(10_000)).toMatch(atFirst);
-      expect(readAfter(90_000)).toMatch(/^stuck: No (quorum|report) for 1 minute/);
+  test.each(['play', 'result'] as const)(
+    'is highlighted in the phase %s only once every tab is gone',
+    async (phase) => {
+      const { sim, members, readAfter, ada, jun, kim, lea } = await startGroup(lab);
+      const run = await sim.waitFor(
+        ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
+      );
+      await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, phase, run }));
+      for (const tab of [kim, lea]) tab.close();
+      expect(readAfter(120_000)).toMatch(/^working: Round 1.* Kim and Lea closed their tabs$/);
+      for (const tab of [ada, jun]) tab.close();
+      expect(readAfter(10_000)).toMatch(/^working: No report/);
+      expect(readAfter(60_000)).toMatch(/^stuck: No report for 1 minute/);
     },
   );
+
+  test.each([
+    ['timeout', /^stuck: Round 1 could not start/],
+    ['moved', /^working/],
+  ] as const)('with the setback %s is %s, and never highlighted in public', async (cause, expected) => {
+    const { sim, read, readAfter, ada } = await startGroup(lab);
+    const before = read(sim.host, true);
+    await sim.waitFor(
+      ada.quorate.groups.setLab({ ...initialProgress, revision: 1, setback: { cause, nodes: [] } }),
+    );
+    expect(readAfter(2_000)).toMatch(expected);
+    expect(read(sim.host, true)).toBe(before);
+  });
 });
 
-test('a group in a lesson needs no quorum, and is highlighted if it waits long for an answer', async () => {
+test.each<GroupActivity>([
+  { kind: 'lab', id: 'crash-raft' },
+  { kind: 'protocol', protocol: 'pbft' },
+])(
+  'a call during a $kind outlasts the caller’s tab and a reload, until the teacher clears it',
+  async (activity) => {
+    const { sim, read, readAfter, lea } = await startGroup(activity);
+    await sim.waitFor(lea.quorate.groups.callTeacher(true));
+    expect(readAfter(2_000)).toMatch(/^stuck: Calling you/);
+    for (const tab of [lea, sim.host]) tab.close();
+    sim.host.open();
+    expect(readAfter(10_000)).toMatch(/^stuck: Calling you for 1\d\ss/);
+    expect(read(sim.host, true)).not.toMatch(/stuck|Calling|Lea/);
+    sim.host.quorate.groups.show(1);
+    sim.advance(3_000);
+    await sim.waitFor(sim.host.quorate.groups.callTeacher(false));
+    expect(readAfter(2_000)).toMatch(/^working/);
+  },
+);
+
+test('a group in a lesson needs no quorum, and may take long to answer', async () => {
   const { sim, readAfter, ada, kim, lea } = await startGroup({ kind: 'lesson', id: 'leader-election' });
   for (const tab of [kim, lea]) tab.close();
   expect(readAfter(10_000)).toBe('working: Step 1 | Kim and Lea closed their tabs');
   await sim.waitFor(sim.host.quorate.groups.moveTo(4));
   await sim.waitFor(ada.quorate.groups.answer('lesson/4', 'early'));
-  expect(readAfter(5_000)).toMatch(/^working: Step 4 .* 1 of 2 answered$/);
-  expect(readAfter(30_000)).toMatch(/^stuck: Waiting .* Jun has not answered$/);
+  expect(readAfter(90_000)).toMatch(/^working: Step 4 .* 1 of 2 answered$/);
   await sim.waitFor(sim.host.quorate.groups.moveTo(16));
   expect(readAfter(5_000)).toBe('working: Finished | ');
 });

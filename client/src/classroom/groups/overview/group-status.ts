@@ -1,13 +1,5 @@
-import { getOwn } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import { parseTerms } from '../../../activities/glossary/terms.js';
-import {
-  findOutcome,
-  getOpenPrediction,
-  getRound,
-  initialProgress,
-} from '../../../activities/lab/progress.js';
-import { markUpFacts } from '../../../activities/lesson/step-text.js';
+import { findOutcome, getOpenPrediction, initialProgress } from '../../../activities/lab/progress.js';
 import type {
   GroupActivity,
   GroupAssignment,
@@ -24,7 +16,7 @@ import { groupStatusText } from './text.js';
 
 /** What the overview says about a group. */
 export type GroupStatus = {
-  /** `stuck` means that the group needs help, and `fault` that its cluster has shown a Byzantine fault. */
+  /** `stuck` means that the group cannot continue or has called, and `fault` that its cluster has shown a Byzantine fault. */
   readonly kind: 'working' | 'stuck' | 'fault';
   readonly headline: string;
   readonly detail: string;
@@ -38,16 +30,8 @@ const limitsMs = {
   contact: 8_000,
   /** Long enough for an election or a commit at `referenceSpeed`. */
   stall: 7_000,
-  /** Long enough for the view change that a lab brings about. */
-  labStall: 15_000,
-  /** For a condition that a lab brings about on purpose. */
-  intended: 90_000,
-  /** For a prediction that the others wait for, or for retrying a lost round. */
-  answer: 30_000,
-  /** For one step of a lab or a lesson. */
-  step: 60_000,
-  /** For free experiments, which ask nothing of the group. */
-  idle: 180_000,
+  /** Long enough for a group in a lab to close every tab and to reopen one. */
+  desertion: 60_000,
 };
 const referenceSpeed = 1 / 20;
 
@@ -56,8 +40,8 @@ type Viewer = {
   readonly nameOf: (id: string) => string;
   /** Returns whether a tab is still in the room. */
   readonly isInRoom: (id: string) => boolean;
-  /** The projector does not name students who are slow. */
-  readonly isProjector: boolean;
+  /** True if students may see the page. It then highlights no group, and names no absent student. */
+  readonly isPublic: boolean;
 };
 
 type Context = Viewer & {
@@ -76,41 +60,25 @@ export function describeGroup(
 ): GroupStatus {
   const text = groupStatusText.value;
   const ageMs = Math.max(0, nowMs - updatedAtMs);
-  if (report !== null && hasFinished(activity, report)) return working(text.finished);
+  // The teacher's tab has no records of a group's spare nodes.
+  const nameOf = (id: string): string => (members.includes(id) ? viewer.nameOf(id) : text.spare);
+  const context = report && { ...viewer, nameOf, activity, report, ageMs };
+  const progress = context === null ? working(text.connecting) : describeProgress(context);
+  if (viewer.isPublic) return { ...progress, kind: 'working' };
+  const callMs = report?.durationsMs.call ?? null;
+  if (callMs !== null) return stuck(text.calling(callMs + ageMs), progress.headline);
+  if (report !== null && hasFinished(activity, report)) return progress;
   if (!isReporting && ageMs >= limitsMs.contact) {
-    const isIntended = mayCloseTabs(activity) && ageMs < limitsMs.intended;
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
-    return (isIntended ? working : stuck)(
+    const isStuck = activity.kind === 'protocol' || (inRoom.length === 0 && ageMs >= limitsMs.desertion);
+    return (isStuck && !paused ? stuck : working)(
       text.noReport(ageMs),
       inRoom.length === 0 ? text.noneInRoom : text.stillInRoom(inRoom),
     );
   }
-  if (report === null || !isReporting) return working(text.connecting);
-  // The teacher's tab has no records of a group's spare nodes.
-  const nameOf = (id: string): string => (members.includes(id) ? viewer.nameOf(id) : text.spare);
-  const context = { ...viewer, nameOf, activity, report, ageMs };
-  const status = describeReport(context, paused);
+  if (context === null || !isReporting) return working(text.connecting);
+  const status = paused ? { ...progress, detail: text.paused } : (findObstacle(context) ?? progress);
   return { ...status, detail: [describeAbsences(context), status.detail].filter(Boolean).join(' · ') };
-}
-
-function describeReport(context: Context, isPaused: boolean): GroupStatus {
-  const fault = findFault(context);
-  if (isPaused) return fault ?? { ...describeProgress(context), detail: groupStatusText.value.paused };
-  // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
-  if (fault !== null && context.report.run?.isAgreementViolated) return fault;
-  return (
-    findStall(context) ??
-    findShortage(context) ??
-    fault ??
-    findInactivity(context) ??
-    describeProgress(context)
-  );
-}
-
-/** Returns whether the group is at a step of a lab in which it may close any number of tabs. */
-function mayCloseTabs(activity: GroupActivity): boolean {
-  const lab = findAssignedLab(activity);
-  return lab !== undefined;
 }
 
 function working(headline: string, detail = ''): GroupStatus {
@@ -131,99 +99,32 @@ function findFault({ report: { run }, nameOf }: Context): GroupStatus | null {
   };
 }
 
-/** Returns the most fundamental reason why the group's cluster cannot commit, if it has lasted too long. */
-function findStall(context: Context): GroupStatus | null {
-  const { activity, report, ageMs } = context;
+/** Returns why the group cannot continue, or null. In a lab, a cluster that cannot commit is part of the experiment. */
+function findObstacle(context: Context): GroupStatus | null {
+  const { activity, report } = context;
+  // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
+  if (activity.kind === 'protocol') return report.run?.isAgreementViolated ? null : findStall(context);
+  const cause = report.lab?.setback?.cause;
+  if (cause === undefined || cause === 'moved') return null;
+  return stuck(groupStatusText.value.setback(getCurrentRound(report)), '');
+}
+
+/** Returns the most fundamental reason why a free cluster cannot commit, if it has lasted too long. */
+function findStall({ report, ageMs }: Context): GroupStatus | null {
   const { run, durationsMs } = report;
-  if (run === null) return null;
   const text = groupStatusText.value;
-  const isFree = activity.kind === 'protocol';
-  const needsQuorum = !mayCloseTabs(activity);
-  const guidedMs =
-    activity.kind === 'lab' && needsQuorum && !run.hasFaults ? limitsMs.labStall : limitsMs.intended;
-  const stallMs = isFree ? limitsMs.stall * Math.max(1, referenceSpeed / run.speed) : guidedMs;
   const isAllUp = report.members.every(({ availability }) => availability === 'up');
-  const cause = run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
+  const cause = run === null ? text.stoppedWhy : run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
   const check = (sinceMs: number | null, limitMs: number, describe: (ms: number) => string) =>
     sinceMs !== null && sinceMs + ageMs >= limitMs ? stuck(describe(sinceMs + ageMs), cause) : null;
+  if (run === null) return check(durationsMs.noRun, limitsMs.absence, text.stopped);
+  const stallMs = limitsMs.stall * Math.max(1, referenceSpeed / run.speed);
   const leaderless = text.leaderless[run.protocol === 'pbft' ? 'primary' : 'leader'];
-  const noQuorum = check(
-    durationsMs.noQuorum,
-    needsQuorum ? limitsMs.absence : limitsMs.intended,
-    text.noQuorum,
-  );
-  if (noQuorum !== null || report.lab?.phase === 'result') return noQuorum;
   return (
+    check(durationsMs.noQuorum, limitsMs.absence, text.noQuorum) ??
     check(durationsMs.noLeader, stallMs, run.isElecting ? leaderless.stalled : leaderless.missing) ??
     check(durationsMs.pendingRequest, stallMs, text.pending)
   );
-}
-
-/** Reports that too many members have left a lab, also while the group has no cluster. */
-function findShortage(context: Context): GroupStatus | null {
-  const { activity, report, ageMs, isInRoom } = context;
-  const { lab, run, members } = report;
-  if (activity.kind !== 'lab' || mayCloseTabs(activity)) return null;
-  // While a cluster has a quorum to lose, `findStall` reports the loss.
-  if (report.durationsMs.noQuorum !== null) return null;
-  const needsNewCluster = run === null || isRoundLost(context);
-  const needed = Math.min(members.length, needsNewCluster ? describeActivity(activity).minMembers : 2);
-  // Members take a moment to link to each other when the activity starts.
-  const isStarting = lab === null && report.durationsMs.noProgress + ageMs < limitsMs.absence;
-  const count = (isStarting ? members.filter(({ id }) => isInRoom(id)) : listPresent(report)).length;
-  return count < needed ? stuck(groupStatusText.value.tooFew(count, members.length), '') : null;
-}
-
-function isRoundLost({ activity, report }: Context): boolean {
-  const lab = findAssignedLab(activity);
-  return (
-    lab !== undefined && report.lab?.phase === 'result' && findOutcome(lab, report.lab)?.isSolved === false
-  );
-}
-
-/** Says what a lab or a lesson is asking the group to do. Returns an empty string if that is unknown. */
-function describeTask(context: Context): string {
-  const { activity, report, nameOf, isProjector } = context;
-  const { tasks } = groupStatusText.value;
-  if (listAwaited(context).length > 0) return tasks.answer;
-  const lab = findAssignedLab(activity);
-  if (lab === undefined) return activity.kind === 'lesson' ? tasks.result : '';
-  const progress = report.lab ?? initialProgress;
-  const { phase, facts, players, spares } = progress;
-  if (phase !== 'play') return phase === 'finished' ? '' : tasks[phase];
-  const { goal, goals } = getRound(lab, progress).text();
-  const render = getOwn(goals, progress.goal ?? '');
-  // An instruction may name the member whose turn it is.
-  if (isProjector || render === undefined) return goal;
-  try {
-    const named = markUpFacts(facts, (id) => ([...players, ...spares].includes(id) ? nameOf(id) : undefined));
-    // If finding the right member is the puzzle, only the hint names them.
-    const { body, hint } = render(named as never);
-    return parseTerms(hint === undefined ? body : `${body} ${hint}`)
-      .map(({ text }) => text)
-      .join('');
-  } catch (error) {
-    console.warn(`A group reported malformed facts for the goal ${progress.goal}:`, error);
-    return goal;
-  }
-}
-
-/** Returns why the members are not moving on, if they have not done so for too long. */
-function findInactivity(context: Context): GroupStatus | null {
-  const { activity, report, ageMs, nameOf, isProjector } = context;
-  const text = groupStatusText.value;
-  const idleMs = report.durationsMs.noProgress + ageMs;
-  const progress = describeProgress(context);
-  if (activity.kind === 'protocol' && report.run === null && idleMs >= limitsMs.absence)
-    return stuck(text.stopped(idleMs), text.stoppedWhy);
-  const awaited = listAwaited(context);
-  if (awaited.length > 0 && awaited.length < listPresent(report).length && idleMs >= limitsMs.answer)
-    return stuck(text.waiting(idleMs), isProjector ? progress.detail : text.notAnswered(awaited.map(nameOf)));
-  if (isRoundLost(context) && idleMs >= limitsMs.answer)
-    return stuck(text.notRetried(idleMs), progress.detail);
-  return idleMs >= (activity.kind === 'protocol' ? limitsMs.idle : limitsMs.step)
-    ? stuck(text.noProgress(idleMs), describeTask(context) || progress.headline)
-    : null;
 }
 
 function listPresent({ members }: GroupReport): readonly string[] {
@@ -233,7 +134,7 @@ function listPresent({ members }: GroupReport): readonly string[] {
 }
 
 function getOpenQuestion(activity: GroupActivity, report: GroupReport): string | null {
-  if (activity.kind === 'protocol') return report.openQuestion;
+  if (activity.kind === 'protocol') return null;
   if (activity.kind === 'lab') return getOpenPrediction(report.lab ?? initialProgress);
   const entry = getCurriculum().findLesson(activity.id);
   return entry === undefined || report.lesson === null ? null : findOpenQuestion(entry.lesson, report.lesson);
@@ -266,12 +167,16 @@ function describeProgress(context: Context): GroupStatus {
   const { activity, report } = context;
   const text = groupStatusText.value;
   if (activity.kind === 'protocol')
-    return report.run === null ? working(text.starting) : describeRun(context, report.run);
+    return report.run === null
+      ? working(text.starting)
+      : (findFault(context) ?? describeRun(context, report.run));
+  if (hasFinished(activity, report)) return working(text.finished);
   const headline = describeActivity(activity).rounds[getCurrentRound(report) - 1] ?? '';
   const [present, awaited] = [listPresent(report).length, listAwaited(context).length];
   if (awaited > 0) return working(headline, text.answered(present - awaited, present));
   const lab = findAssignedLab(activity);
-  if (lab !== undefined && report.lab?.phase === 'result')
+  // An outcome would also disclose the answer to slower groups.
+  if (lab !== undefined && report.lab?.phase === 'result' && !context.isPublic)
     return working(headline, findOutcome(lab, report.lab)?.summary);
   return working(headline);
 }

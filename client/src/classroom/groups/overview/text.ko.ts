@@ -27,14 +27,8 @@ export const groupStatus: typeof groupStatusText.value = {
   noReport: (ms) => `${formatDuration(ms)} 보고 없음`,
   noneInRoom: '방에 연결된 그룹원이 없습니다',
   stillInRoom: (names) => `방에 남아 있는 학생: ${names.join(', ')}`,
-  tooFew: (count, all) => `${all}명 중 ${count}명만 접속 중`,
-  notRetried: (ms) => `실패 후 ${formatDuration(ms)} 재시도 없음`,
-  tasks: {
-    answer: '아무도 질문에 답하지 않았습니다',
-    predict: '아직 라운드를 시작하지 않았습니다',
-    setUp: '클러스터를 시작하는 중입니다',
-    result: '아직 다음으로 넘어가지 않았습니다',
-  },
+  calling: (ms) => `${formatDuration(ms)} 호출 중`,
+  setback: (round) => `${round}라운드를 시작하지 못함`,
   noQuorum: (ms) => `${formatDuration(ms)} 정족수 미달`,
   leaderless: {
     leader: {
@@ -47,9 +41,6 @@ export const groupStatus: typeof groupStatusText.value = {
     },
   },
   pending: (ms) => `${formatDuration(ms)} 요청 대기 중`,
-  waiting: (ms) => `${formatDuration(ms)} 답을 기다리는 중`,
-  notAnswered: (names) => `답하지 않은 학생: ${names.join(', ')}`,
-  noProgress: (ms) => `${formatDuration(ms)} 진전 없음`,
   stopped: (ms) => `${formatDuration(ms)} 중지됨`,
   stoppedWhy: '그룹원 누구나 클러스터를 재시작할 수 있습니다',
   faults: '그룹이 주입한 장애가 남아 있습니다',

@@ -32,14 +32,8 @@ export const groupStatusText = defineText('groupStatus', {
   noneInRoom: 'No member is connected to the room',
   stillInRoom: (names: Names) =>
     `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} still in the room`,
-  tooFew: (count: number, all: number) => `Only ${count} of ${all} members present`,
-  notRetried: (ms: number) => `Lost round not retried for ${formatDuration(ms)}`,
-  tasks: {
-    answer: 'Nobody has answered the question',
-    predict: 'Nobody has started the round',
-    setUp: 'The cluster is still starting',
-    result: 'The group has yet to continue',
-  },
+  calling: (ms: number) => `Calling you for ${formatDuration(ms)}`,
+  setback: (round: number) => `Round ${round} could not start`,
   noQuorum: (ms: number) => `No quorum for ${formatDuration(ms)}`,
   leaderless: {
     leader: {
@@ -52,9 +46,6 @@ export const groupStatusText = defineText('groupStatus', {
     },
   },
   pending: (ms: number) => `Request pending for ${formatDuration(ms)}`,
-  waiting: (ms: number) => `Waiting for ${formatDuration(ms)}`,
-  notAnswered: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'has', 'have')} not answered`,
-  noProgress: (ms: number) => `No progress for ${formatDuration(ms)}`,
   stopped: (ms: number) => `Stopped for ${formatDuration(ms)}`,
   stoppedWhy: 'Any member can restart the cluster',
   faults: 'The group has injected faults',

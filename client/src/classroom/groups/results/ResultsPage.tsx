@@ -3,21 +3,20 @@ import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { getGroups } from '../../../workbench/stores/room.js';
+import { getAssignment, getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
+import { listRecords } from '../../record/record.js';
+import { saveRecord } from '../../record/save-record.js';
+import { recordText } from '../../record/text.js';
 import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
-import { showGroupPage } from '../group-page.js';
+import { isPublicScreen, showGroupPage } from '../group-page.js';
 import { findTabName } from '../names.js';
 import { groupsText } from '../text.js';
 import { collectResults, type GroupResult, isQuestionClosed, type QuestionResults } from './results.js';
-import { saveResults } from './results-csv.js';
 import { groupResultsText } from './text.js';
 import './group-results.css';
-
-/** Maximum number of groups whose outcomes fit on the projector in words. */
-const maxDetailedGroups = 8;
 
 /** Compares the groups' predictions and outcomes for one question. `shown` is its position, from 1. */
 export function ResultsPage({
@@ -33,13 +32,18 @@ export function ResultsPage({
   const stores = useStores();
   const { room, navigation } = stores;
   const text = groupResultsText.value;
-  const questions = collectResults(activity, getGroups(room), (id) => findTabName(room, id));
+  const isPublic = isPublicScreen(stores);
+  const questions = collectResults(
+    activity,
+    getGroups(room),
+    isPublic ? undefined : (id) => findTabName(room, id),
+  );
   const results = questions[shown - 1];
   const isHidden = results !== undefined && !isRevealed && !isQuestionClosed(results);
   const caption = [
     describeActivity(activity).title,
     results?.label,
-    results?.wordedFor && text.wordedFor(results.wordedFor),
+    !isPublic && results?.wordedFor && text.wordedFor(results.wordedFor),
   ];
   return (
     <ClassPage
@@ -48,7 +52,7 @@ export function ResultsPage({
       controls={
         <>
           <ActionButton action={showOverview} />
-          <ActionButton action={saveResults(activity)} />
+          <ActionButton action={saveRecord} />
           {isHidden && (
             <Button onClick={() => showGroupPage(stores, { name: 'answer', number: shown })}>
               {text.reveal}
@@ -77,13 +81,14 @@ function getLetter(choice: number): string {
 }
 
 function Comparison({
-  results: { choices, groups },
+  results: { round, choices, groups },
   isHidden,
 }: {
   readonly results: QuestionResults;
   readonly isHidden: boolean;
 }) {
   const text = groupResultsText.value;
+  const isPublic = isPublicScreen(useStores());
   const totals = choices.map((_, i) => groups.reduce((sum, { counts }) => sum + (counts[i] ?? 0), 0));
   const answerCount = Math.max(
     1,
@@ -107,30 +112,51 @@ function Comparison({
           </li>
         ))}
       </ul>
-      <ul
-        class={`group-results ${groups.length > maxDetailedGroups ? 'is-crowded' : ''}`}
-        aria-label={text.byGroup}
-      >
-        {groups.map((group) => (
-          <GroupCard key={group.number} group={group} correct={correct} />
-        ))}
-      </ul>
+      {isPublic ? (
+        !isHidden && <OutcomeCounts groups={groups} />
+      ) : (
+        <ul class="group-results" aria-label={text.byGroup}>
+          {groups.map((group) => (
+            <GroupCard key={group.number} round={round} group={group} correct={correct} />
+          ))}
+        </ul>
+      )}
     </>
   );
 }
 
-function GroupCard({ group, correct }: { readonly group: GroupResult; readonly correct: number | null }) {
+/** Shows how many groups had each outcome. */
+function OutcomeCounts({ groups }: Pick<QuestionResults, 'groups'>) {
+  const summaries = groups.flatMap(({ outcome }) => outcome?.summary ?? []).sort();
+  return (
+    <ul class="group-results">
+      {[...new Set(summaries)].map((summary) => (
+        <li key={summary} class="panel">
+          <h2>{groupText.value.count(summaries.filter((each) => each === summary).length)}</h2>
+          <p>{summary}</p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+type CardProps = { readonly round: number; readonly group: GroupResult; readonly correct: number | null };
+
+/** Shows a group's predictions, and its runs from the class record. `correct` is null while the answer is hidden. */
+function GroupCard({ round, group: { number, counts, outcome }, correct }: CardProps) {
+  const stores = useStores();
   const text = groupResultsText.value;
-  const { number, counts, outcome } = group;
-  // An outcome's summary would disclose a hidden answer.
+  const recorded = listRecords(getRoomInfo(stores.room)?.code)
+    .flatMap(({ activities }) => activities)
+    .find(({ serial }) => serial === getAssignment(stores.room)?.serial)
+    ?.questions.find((question) => question.round === round);
+  // An outcome would disclose a hidden answer.
+  const runs = recorded?.runs.filter(({ group }) => correct !== null && group === number) ?? [];
   const summary = outcome && (correct === null ? text.hasOutcome : outcome.summary);
   const predictions = counts.flatMap((count, choice) => Array.from({ length: count }, () => choice));
   return (
     <li class="panel">
-      <h2>
-        {groupText.value.name(number)}{' '}
-        {outcome !== null && <span aria-hidden="true">{outcome.isSolved ? '✓' : '✗'}</span>}
-      </h2>
+      <h2>{groupText.value.name(number)}</h2>
       <p class="member-predictions">
         {predictions.length === 0 && '–'}
         {predictions.map((choice, i) => (
@@ -139,7 +165,22 @@ function GroupCard({ group, correct }: { readonly group: GroupResult; readonly c
           </span>
         ))}
       </p>
-      <p class={outcome === null ? 'group-outcome muted' : 'group-outcome'}>{summary ?? text.noOutcome}</p>
+      {runs.length === 0 && <p class="muted">{summary ?? text.noOutcome}</p>}
+      {runs.map(({ outcome: ending, picture, isDoubtful }, i) => (
+        <div key={i} class="group-run">
+          <p>
+            {ending === null
+              ? `– ${recordText.value.unfinished}`
+              : `${ending.isSolved ? '✓' : '✗'} ${ending.summary}`}
+          </p>
+          {isDoubtful && <p class="muted">{text.doubtful}</p>}
+          {picture !== null && (
+            <Button onClick={() => showGroupPage(stores, { name: 'picture', number: round, picture })}>
+              {text.showPicture}
+            </Button>
+          )}
+        </div>
+      ))}
     </li>
   );
 }

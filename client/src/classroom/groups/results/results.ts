@@ -8,7 +8,8 @@ import { stripMarkup } from '../../../ui/text/sentence.js';
 import { getCurriculum } from '../../curriculum.js';
 import { getQuestionKey } from '../../lesson/group-lesson.js';
 import type { SimulatedLesson } from '../../lesson/simulation.js';
-import { pollsText } from '../../polls/text.js';
+import type { RecordedRun } from '../../record/record.js';
+import { recordText } from '../../record/text.js';
 import { findAssignedLab } from '../activity.js';
 import { groupsText } from '../text.js';
 import { groupResultsText } from './text.js';
@@ -18,11 +19,13 @@ export type GroupResult = {
   /** Number of members who predicted each choice. */
   readonly counts: readonly number[];
   /** Null if the group has not found out yet. */
-  readonly outcome: { readonly summary: string; readonly isSolved: boolean } | null;
+  readonly outcome: RecordedRun['outcome'];
 };
 
 /** One question of a lab or a lesson, with every group's predictions and outcome. */
 export type QuestionResults = {
+  /** The number of the round or step, from 1. */
+  readonly round: number;
   /** The round or step, such as "Round 2". */
   readonly label: string;
   readonly question: string;
@@ -62,6 +65,7 @@ function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly Que
   return lab.rounds.map((round, i) => {
     const text = round.text();
     return {
+      round: i + 1,
       label: groupsText.value.round(i + 1),
       wordedFor: null,
       ...describeQuestion(text, round.answer),
@@ -91,12 +95,13 @@ function collectLessonResults(
     const names = new Map(
       nodes.map(({ id, name }, n) => [
         id,
-        findName === undefined ? pollsText.value.anonymousNode(n + 1) : name,
+        findName === undefined ? recordText.value.anonymousNode(n + 1) : name,
       ]),
     );
     const text = getStepText(lesson, scene, (id) => names.get(id), wording);
-    const revealed = { summary: groupResultsText.value.revealed, isSolved: true };
+    const revealed = { verdict: 'revealed', summary: groupResultsText.value.revealed, isSolved: true };
     return {
+      round: i + 1,
       label: groupsText.value.step(i + 1),
       wordedFor: asked.number,
       ...describeQuestion(text, String(answer)),

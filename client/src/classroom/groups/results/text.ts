@@ -1,7 +1,10 @@
 import { defineText } from '../../../ui/text/language.js';
 
 export const groupResultsText = defineText('groupResults', {
-  save: 'Save results as CSV',
+  showPicture: 'Show the picture',
+  finalPicture: 'How one group’s run ended',
+  malformedPicture: 'This picture cannot be displayed.',
+  doubtful: 'Doubtful: a member was removed',
   predictions: 'Predictions of the class',
   byGroup: 'Results by group',
   reveal: 'Reveal the answer',

@@ -6,13 +6,17 @@ const poll = { serial: 1, phase: 'revealed' as const, counts: { first: [2], last
 const wording = { question: 'Which?', choices: ['pizza'] };
 
 /** Imports the module again, as a newly loaded page does. */
-function loadPage() {
+async function loadPage() {
   vi.resetModules();
-  return import('./poll-results.js');
+  return {
+    ...(await import('./record.js')),
+    ...(await import('./record-poll.js')),
+    ...(await import('./save-record.js')),
+  };
 }
 
 // The first import compiles the dependencies, which should not count towards a test's timeout.
-const { areResultsStored, formatPollResults, recordPollResult } = await loadPage();
+const { isRecordStored, formatRecords, recordPollResult } = await loadPage();
 
 beforeEach(() => {
   const items = new Map<string, string>();
@@ -29,13 +33,13 @@ it('escapes formulas that follow a semicolon or a line break in a student’s co
     { ...poll, counts: null, correctChoice: null },
     { ...wording, choices: ['=1;=2\n=3'] },
   );
-  expect(formatPollResults('room')[1]).toContain(`"'=1;'=2 =3"`);
+  expect(formatRecords('room')[1]).toContain(`"'=1;'=2 =3"`);
 });
 
 it('keeps one result for each poll of a room across a reload', async () => {
   for (const code of ['room', 'room', 'other']) recordPollResult(code, poll, wording);
   const reloaded = await loadPage();
-  expect(reloaded.formatPollResults('room').slice(1)).toEqual([expect.stringContaining('"pizza",true,2,3')]);
+  expect(reloaded.formatRecords('room').slice(1)).toEqual([expect.stringContaining('"pizza",true,2,3')]);
 });
 
 it('keeps an unfinished poll once it has answers, even if another tab of the browser lacks the counts', () => {
@@ -43,7 +47,7 @@ it('keeps an unfinished poll once it has answers, even if another tab of the bro
   recordPollResult('room', open, wording);
   recordPollResult('room', { ...open, counts: null }, wording);
   recordPollResult('room', { ...open, serial: 2, counts: { first: null, last: [0] } }, wording);
-  expect(formatPollResults('room').slice(1)).toEqual([expect.stringContaining('"pizza",,2,3')]);
+  expect(formatRecords('room').slice(1)).toEqual([expect.stringContaining('"pizza",,2,3')]);
 });
 
 it('reports a full storage, and stores the result with the next one', () => {
@@ -51,20 +55,31 @@ it('reports a full storage, and stores the result with the next one', () => {
     throw new DOMException('The storage is full.', 'QuotaExceededError');
   });
   recordPollResult('room', poll, wording);
-  expect(areResultsStored.value).toBe(false);
+  expect(isRecordStored.value).toBe(false);
   recordPollResult('other', poll, wording);
-  expect(areResultsStored.value).toBe(true);
-  expect(formatPollResults(undefined).slice(1)).toHaveLength(2);
+  expect(isRecordStored.value).toBe(true);
+  expect(formatRecords(undefined).slice(1)).toHaveLength(2);
 });
 
 it('warns before it evicts unsaved results, and evicts saved ones first', async () => {
   const page = await loadPage();
   page.recordPollResult('oldest', poll, wording);
-  for (let serial = 1; serial < 190; serial++) page.recordPollResult('room', { ...poll, serial }, wording);
-  expect(page.isResultStorageNearlyFull()).toBe(true);
-  page.downloadPollResults('room');
-  expect([page.isResultStorageNearlyFull(), page.hasUnsavedResults('room')]).toEqual([false, false]);
-  for (let serial = 1; serial < 20; serial++) page.recordPollResult('newest', { ...poll, serial }, wording);
-  expect(page.hasUnsavedResults('oldest')).toBe(true);
-  expect(page.formatPollResults(undefined).slice(1)).toHaveLength(200);
+  for (let i = 1; i < page.maxRecords; i++) page.recordPollResult(`room ${i}`, poll, wording);
+  expect(page.isStorageNearlyFull()).toBe(true);
+  for (const i of [1, 2, 3]) page.downloadRecords(`room ${i}`);
+  expect(page.isStorageNearlyFull()).toBe(false);
+  page.recordPollResult('newest', poll, wording);
+  expect(['oldest', 'room 1', undefined].map((code) => page.listRecords(code).length)).toEqual([
+    1,
+    0,
+    page.maxRecords,
+  ]);
+});
+
+it('stays saved if a reloaded page records the same poll again', async () => {
+  recordPollResult('room', poll, wording);
+  (await loadPage()).downloadRecords('room');
+  const page = await loadPage();
+  page.recordPollResult('room', poll, wording);
+  expect(page.listRecords('room')).toMatchObject([{ isSaved: true }]);
 });

@@ -1,15 +1,9 @@
-import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { startGroups } from '../../../testing/simulated-room/groups.js';
+import { returnWithoutStorage, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import {
-  type Attendance,
-  followParticipation,
-  formatParticipation,
-  maxRecords,
-  maxStudents,
-  recordAttendance,
-} from './participation.js';
+import { RoomSignals } from '../../room/index.js';
+import { type Attendance, followAttendance, maxStudents, recordAttendance } from './attendance.js';
+import { formatRecords } from './save-record.js';
 
 const storage = new Map<string, string>();
 beforeEach(() => {
@@ -19,16 +13,21 @@ beforeEach(() => {
     setItem: (key: string, value: string) => storage.set(key, value),
   });
 });
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 /** Lets the room settle and the host record it. Returns the totals in the CSV file, by the index of the tab. */
 function record(sim: SimulatedRoom) {
   sim.advance(3_000);
   const info = sim.host.quorate.room();
-  followParticipation({ info: signal(info), groups: signal(sim.host.quorate.groups.list()) })();
-  const rows = formatParticipation(info.code)
+  const signals = new RoomSignals(sim.host.quorate);
+  signals.info.value = info;
+  followAttendance(signals)();
+  const rows = formatRecords(info.code)
     .slice(1)
-    .map((row) => row.split(/,"|",/));
+    .map((row) => /,,"(.*)",(.*)/.exec(row) ?? []);
   return Object.fromEntries(
     rows.map(([, name, totals]) => [sim.tabs.findIndex((tab) => tab.name === name), totals]),
   );
@@ -99,6 +98,19 @@ test('counts a lab once for each member who made a prediction', async () => {
   }
 });
 
+test('a student who takes their seat back with a new key is one student', async () => {
+  const sim = await openRecordedRoom(4);
+  await ask(sim, [2]);
+  await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
+  for (const question of ['first', 'second']) {
+    await sim.waitFor(sim.tab(2).quorate.groups.answer(question, 'yes'));
+    record(sim);
+    await returnWithoutStorage(sim, sim.tab(2));
+    expect(record(sim)).toEqual({ 2: '1,1,1,1,false' });
+    expect(formatRecords(undefined)).toHaveLength(2);
+  }
+});
+
 test('a group’s report is the same whichever member made which prediction', async () => {
   const sim = await openRecordedRoom(4);
   await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
@@ -115,22 +127,35 @@ test('a group’s report is the same whichever member made which prediction', as
 
 function answeredBy(names: readonly string[], serial = 1): Attendance {
   const members = names.map((name) => ({ id: name, name }));
-  return { roomCode: 'room', members, removed: [], activity: { kind: 'polls', serial, respondents: names } };
+  return {
+    roomCode: 'room',
+    members,
+    replaced: [],
+    removed: [],
+    activity: { kind: 'polls', serial, respondents: names },
+  };
 }
 
 test('starts a record on each day without counting the previous day’s poll, and escapes formulas', () => {
-  recordAttendance(answeredBy(['민지']), 'Monday');
-  recordAttendance(answeredBy(['민지']), 'Friday');
-  recordAttendance(answeredBy(['=1+1'], 2), 'Friday');
-  expect(formatParticipation('room').slice(1)).toEqual([
-    'Monday,room,"민지",1,1,0,0,false',
-    `Friday,room,"'=1+1",1,1,0,0,false`,
+  vi.setSystemTime(new Date(2026, 2, 2));
+  recordAttendance(answeredBy(['민지']));
+  vi.setSystemTime(new Date(2026, 2, 6));
+  recordAttendance(answeredBy(['민지']));
+  recordAttendance(answeredBy(['=1+1'], 2));
+  expect(formatRecords('room').slice(1)).toEqual([
+    expect.stringMatching(/^"2026-03-02".*"민지",1,1,0,0,false$/),
+    expect.stringMatching(/^"2026-03-06".*"'=1\+1",1,1,0,0,false$/),
   ]);
 });
 
-test('limits the number of students and of records', () => {
+test('merges the answers that a new key gave before its claim, and counts the current poll once', () => {
+  for (const [i, names] of [['old'], ['Jun'], ['old', 'new']].entries())
+    recordAttendance(answeredBy(names, i));
+  recordAttendance({ ...answeredBy(['new'], 2), replaced: [{ node: 'old', by: 'new' }] });
+  expect(formatRecords('room').slice(2)).toEqual([expect.stringContaining('"new",2,3,')]);
+});
+
+test('limits the number of students', () => {
   recordAttendance(answeredBy(Array.from({ length: maxStudents + 1 }, (_, i) => `Student ${i}`)));
-  expect(formatParticipation('room').slice(1)).toHaveLength(maxStudents);
-  for (let day = 0; day < maxRecords; day++) recordAttendance(answeredBy(['Ada'], day + 2), `day ${day}`);
-  expect(formatParticipation('room').slice(1)).toHaveLength(maxRecords);
+  expect(formatRecords('room').slice(1)).toHaveLength(maxStudents);
 });

@@ -1,0 +1,62 @@
+import { useEffect } from 'preact/hooks';
+import type { GroupActivity } from '../../../api/types.js';
+import { PanelView } from '../../../figure/PanelView.js';
+import { Button } from '../../../ui/Button.js';
+import { pictureText } from '../../../workbench/picture/text.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { describeActivity } from '../activity.js';
+import { ClassPage } from '../ClassPage.js';
+import { showGroupPage } from '../group-page.js';
+import { groupsText } from '../text.js';
+import { decodePicture, encodePicture } from './final-picture.js';
+import { groupResultsText } from './text.js';
+import './group-results.css';
+
+/** Time for the last trace events before a verdict to reach this page, in real ms. */
+const traceDelayMs = 1_000;
+
+/** Adds the picture at a lab's result to this tab's reports. Renders nothing. */
+export function PictureReporter() {
+  const stores = useStores();
+  useEffect(() => {
+    const { room, viewStore } = stores;
+    const timer = setInterval(() => {
+      if (document.hidden || viewStore.past.shown.value !== null) return;
+      clearInterval(timer);
+      room?.setReportedPicture(encodePicture(stores));
+    }, traceDelayMs);
+    return () => {
+      clearInterval(timer);
+      room?.setReportedPicture(null);
+    };
+  }, [stores]);
+  return null;
+}
+
+type Props = { readonly activity: GroupActivity; readonly round: number; readonly picture: string };
+
+/** Shows how one run of a round ended, without naming the group. */
+export function FinalPicturePage({ activity, round, picture }: Props) {
+  const stores = useStores();
+  const text = groupResultsText.value;
+  const { title, rounds } = describeActivity(activity);
+  const panels = decodePicture(picture);
+  return (
+    <ClassPage
+      caption={`${title} · ${rounds[round - 1] ?? ''}`}
+      title={panels === null ? text.malformedPicture : text.finalPicture}
+      controls={
+        <Button onClick={() => showGroupPage(stores, { name: 'answer', number: round })}>
+          ← {groupsText.value.compare}
+        </Button>
+      }
+    >
+      {panels !== null && (
+        <div class="final-picture">
+          <PanelView panel={panels.nodes} description={pictureText.value.nodes} />
+          <PanelView panel={panels.logs} description={pictureText.value.logs} />
+        </div>
+      )}
+    </ClassPage>
+  );
+}

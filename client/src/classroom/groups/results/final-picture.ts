@@ -1,0 +1,70 @@
+import * as v from 'valibot';
+import { maxPictureLength } from '../../../api/limits.js';
+import { maxGroupMembers } from '../../../api/seating.js';
+import type { Panel } from '../../../figure/figure.js';
+import { cluster } from '../../../figure/parts/cluster.js';
+import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
+import { getPicture } from '../../../workbench/picture/use-picture.js';
+import { getRunProtocol } from '../../../workbench/run-protocol.js';
+import type { Stores } from '../../../workbench/stores/index.js';
+import { recordText } from '../../record/text.js';
+
+/** Maximum number of each log's newest positions in a picture. */
+const maxColumns = 6;
+
+const text = v.optional(v.string());
+const flag = v.optional(v.boolean(), false);
+const tone = v.optional(
+  v.union([v.pipe(v.number(), v.integer(), v.minValue(0)), v.picklist(['plain', 'muted', 'fault', 'good'])]),
+);
+const CellSchema = v.object({ text, value: text, overwritten: text, tone, isCommitted: flag });
+const NodeSchema = v.object({
+  ...{ isLeader: flag, isCrashed: flag, isSilent: flag, isByzantine: flag, isTentative: flag },
+  value: text,
+  tone,
+  role: v.optional(v.object({ text: v.string(), tone })),
+  cells: v.array(CellSchema),
+});
+
+/** The nodes and logs of a run. It has no names, because the class discusses the run and not its players. */
+const PictureSchema = v.object({
+  heading: v.string(),
+  columns: v.pipe(v.array(v.string()), v.maxLength(maxColumns)),
+  nodes: v.pipe(v.array(NodeSchema), v.minLength(1), v.maxLength(maxGroupMembers)),
+});
+const EncodedSchema = v.pipe(v.string(), v.parseJson(), PictureSchema);
+
+/** Encodes the displayed nodes and logs for a group's report. Returns null if there are none or they do not fit. */
+export function encodePicture(stores: Stores): string | null {
+  const { actors, rows } = getPicture(stores);
+  const { figure } = getRunProtocol(stores.cluster);
+  const labels = figure.getLogColumns?.();
+  const last = labels?.length ?? Math.max(3, ...rows.map(({ length }) => length));
+  const indexes = Array.from({ length: Math.min(last, maxColumns) }, (_, i) => last - i).reverse();
+  const { success, output } = v.safeParse(PictureSchema, {
+    heading: figure.getLogHeading(),
+    columns: indexes.map((index) => labels?.[index - 1] ?? String(index)),
+    nodes: rows.map((row, i) => ({ ...actors[i], cells: indexes.map((index) => row.getCell(index)) })),
+  });
+  const encoded = JSON.stringify(output, (_, value) => (value === false ? undefined : value));
+  return success && encoded.length <= maxPictureLength ? encoded : null;
+}
+
+/** Returns the panels of an encoded picture, or null if it is malformed. */
+export function decodePicture(encoded: string): { readonly nodes: Panel; readonly logs: Panel } | null {
+  const parsed = v.safeParse(EncodedSchema, encoded);
+  if (!parsed.success) return null;
+  const { heading, columns, nodes } = parsed.output;
+  const actors = nodes.map((node, i) => ({
+    ...node,
+    id: String(i),
+    name: recordText.value.anonymousNode(i + 1),
+  }));
+  const rows = actors.map(({ name, isCrashed, cells }) => ({
+    name,
+    isCrashed,
+    length: cells.length,
+    getCell: (index: number) => cells[index - 1] ?? {},
+  }));
+  return { nodes: cluster({ actors }), logs: clusterLogs({ rows, heading, columns }) };
+}

@@ -1,0 +1,167 @@
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { playRoomLab } from '../../../../testing/labs/room-lab.js';
+import { returnWithoutStorage, startGroups } from '../../../../testing/simulated-room/groups.js';
+import {
+  createSimulatedRoom,
+  type SimulatedRoom,
+} from '../../../../testing/simulated-room/simulated-room.js';
+import { initialProgress } from '../../../activities/lab/progress.js';
+import type { LabProgress } from '../../../api/types.js';
+import { curriculum } from '../../../course/curriculum.js';
+import { RoomSignals } from '../../../room/index.js';
+import { setCurriculum } from '../../curriculum.js';
+import { followAttendance } from '../../record/attendance.js';
+import { listRows } from '../../record/save-record.js';
+import { followGroupResults, maxRuns } from './record-results.js';
+import { loadQuestions } from './results.js';
+
+setCurriculum(curriculum);
+
+const storage = new Map<string, string>();
+beforeEach(() => {
+  storage.clear();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => storage.get(key) ?? null,
+    setItem: (key: string, value: string) => storage.set(key, value),
+  });
+});
+afterEach(() => vi.unstubAllGlobals());
+
+const lab = { kind: 'lab', id: 'get-the-message-through' } as const;
+const rounds = curriculum.findLab(lab.id)?.rounds ?? [];
+/** The first round that can end with an unsuccessful verdict. */
+const round = rounds.findIndex(({ verdicts }) => new Set(Object.values(verdicts)).size > 1) + 1;
+const definition = rounds[round - 1] ?? expect.fail('every verdict is a success');
+
+function toResult(isSolved: boolean): Partial<LabProgress> {
+  const [verdict = ''] =
+    Object.entries(definition.verdicts).find(([, kind]) => (kind === 'solved') === isSolved) ?? [];
+  return { phase: 'result', verdict, verdicts: [...Array(round - 1).fill(null), verdict] };
+}
+
+/** Records as the teacher's page does. */
+function startRecording({ host }: SimulatedRoom): void {
+  const signals = new RoomSignals(host.quorate);
+  signals.follow(host.room);
+  for (const follow of [followAttendance, followGroupResults]) onTestFinished(follow(signals));
+}
+
+function readRows(type: string) {
+  return listRows(undefined).filter((row) => row.type === type);
+}
+
+/** Starts a lab in two groups. Tabs 1 and 2 form the first. */
+async function startClass() {
+  const sim = createSimulatedRoom(5, 1, { isFast: true, names: ['Prof', 'Ada', 'Jun', 'Kim', 'Minji'] });
+  startRecording(sim);
+  await startGroups(sim, [sim.tabs.slice(1, 3), sim.tabs.slice(3)], lab);
+  const apply = async (change: Promise<void>): Promise<void> => {
+    await sim.waitFor(change);
+    await sim.advanceWithPromises(4_000);
+  };
+  const report = (tab: number, fields: Partial<LabProgress>): Promise<void> => {
+    const { quorate } = sim.tab(tab);
+    const revision = (quorate.room().group?.lab?.revision ?? 0) + 1;
+    return apply(quorate.groups.setLab({ ...initialProgress, round, phase: 'play', revision, ...fields }));
+  };
+  const predict = (tab: number, choice = definition.answer) =>
+    apply(sim.tab(tab).quorate.groups.answer(`predict/${round}`, choice));
+  return { sim, apply, report, predict };
+}
+
+test('removing a member who has recorded verdicts leaves them with the group and in the record', async () => {
+  const sim = createSimulatedRoom(5, 1, { isFast: true });
+  const { groups, members } = sim.host.quorate;
+  startRecording(sim);
+  await sim.waitFor(groups.split(4));
+  const [verdicts = []] = await playRoomLab(sim, 'crash-raft');
+  await sim.advanceWithPromises(5_000);
+  const before = listRows(undefined);
+  expect(readRows('run').map(({ solved }) => solved)).toEqual(verdicts.filter(Boolean).map(() => true));
+  for (const tab of [sim.tab(1), sim.tab(3)]) {
+    tab.close();
+    await sim.waitFor(members.remove(tab.id));
+    await sim.advanceWithPromises(20_000);
+    const report = groups.list()[0]?.report;
+    expect(report?.lab?.verdicts).toEqual(verdicts);
+    expect(report?.answers.find(({ question }) => question === 'predict/1')?.respondents).toContain(
+      sim.tab(2).id,
+    );
+    expect(listRows(undefined)).toEqual(before.map((row) => ({ ...row, doubtful: true })));
+  }
+});
+
+test('a hidden page records unsuccessful runs without names, and keeps them through the next activity', async () => {
+  const { sim, apply, report, predict } = await startClass();
+  sim.host.setHidden(true);
+  await predict(1);
+  await report(1, { attemptId: 1 });
+  await report(1, { attemptId: 2, ...toResult(false) });
+  await report(1, { attemptId: 3, ...toResult(true) });
+  await apply(sim.host.quorate.groups.start(lab));
+  await apply(sim.host.quorate.groups.stop());
+  expect(readRows('run')).toMatchObject([
+    { run: 1, solved: false, outcome: 'Not finished' },
+    { run: 2, solved: false },
+    { run: 3, solved: true },
+  ]);
+  expect(readRows('prediction').filter(({ answers }) => answers)).toMatchObject([
+    { round, group: 1, correct: true, answers: 1 },
+  ]);
+  expect([...storage.values()].join()).not.toMatch(/\b(Ada|Jun)\b/);
+});
+
+test('records the verdicts that the groups reached while the teacher’s tab was closed', async () => {
+  const { sim, report } = await startClass();
+  await report(1, { attemptId: 1 });
+  sim.host.close();
+  for (const tab of [1, 3]) await report(tab, { ...toResult(true), phase: 'finished' });
+  sim.host.open();
+  sim.advance(1_000);
+  startRecording(sim);
+  sim.advance(10_000);
+  expect(readRows('run')).toMatchObject([1, 2].map((group) => ({ group, solved: true })));
+});
+
+test('a member can neither delete nor change what is recorded, nor add runs without limit', async () => {
+  const { report, predict } = await startClass();
+  await predict(1);
+  await report(1, toResult(true));
+  const before = listRows(undefined);
+  await predict(
+    1,
+    Object.keys(definition.text().choices).find((choice) => choice !== definition.answer),
+  );
+  await report(2, toResult(false));
+  await report(2, { verdicts: [] });
+  expect(listRows(undefined)).toEqual(before);
+  for (let attemptId = 1; attemptId < maxRuns + 2; attemptId++) await report(2, { attemptId });
+  expect(readRows('run')).toHaveLength(maxRuns);
+});
+
+test('only the runs that a removed student could have forged are doubtful, whichever key they had', async () => {
+  const { sim, apply, report } = await startClass();
+  const { members, groups } = sim.host.quorate;
+  const readDoubts = () => readRows('run').map(({ group, doubtful }) => `${group} ${doubtful}`);
+  for (const tab of [2, 3]) await report(tab, toResult(true));
+  await returnWithoutStorage(sim, sim.tab(2));
+  expect(readDoubts()).toEqual(['1 false', '2 false']);
+  await apply(members.remove(sim.tab(2).id));
+  await report(1, { attemptId: 9, ...toResult(true) });
+  expect(readDoubts()).toEqual(['1 true', '1 false', '2 false']);
+  await apply(groups.stop());
+  await returnWithoutStorage(sim, sim.tab(3));
+  await apply(members.remove(sim.tab(3).id));
+  expect(readDoubts()).toEqual(['1 true', '1 false', '2 true']);
+});
+
+test('records the answers to a lesson’s question with numbered nodes', async () => {
+  const { sim, apply } = await startClass();
+  const lesson = { kind: 'lesson', id: 'leader-election' } as const;
+  await loadQuestions(lesson);
+  await apply(sim.host.quorate.groups.start(lesson));
+  await apply(sim.tab(1).quorate.groups.answer('lesson/4', 'early'));
+  expect(listRows(undefined).filter(({ answers }) => answers)).toMatchObject([
+    { title: 'Leader election', round: 4, group: 1, choice: 'Only Node 2', correct: true, answers: 1 },
+  ]);
+});

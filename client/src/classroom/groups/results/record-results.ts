@@ -1,0 +1,130 @@
+import type { Lab } from '../../../activities/lab/lab.js';
+import { findOutcome } from '../../../activities/lab/progress.js';
+import { maxGroupMembers } from '../../../api/seating.js';
+import type { GroupInfo, RoomInfo } from '../../../api/types.js';
+import type { RoomSignals } from '../../../room/index.js';
+import { followRoom } from '../../record/follow-room.js';
+import {
+  findOrAppend,
+  type RecordedActivity,
+  type RecordedQuestion,
+  type RecordedRun,
+  updateRecord,
+} from '../../record/record.js';
+import { describeActivity, findAssignedLab } from '../activity.js';
+import { collectResults, type GroupResult, type QuestionResults } from './results.js';
+
+/** Number of a group's runs in one round after which only new verdicts are recorded. A forged report can invent runs. */
+export const maxRuns = 8;
+
+type CurrentRun = Omit<RecordedRun, 'isDoubtful'> & { readonly round: number };
+
+/** What the groups' latest reports say. */
+type Reported = Omit<RecordedActivity, 'questions'> & {
+  readonly roomCode: string;
+  readonly isLab: boolean;
+  readonly questions: readonly QuestionResults[];
+  readonly runs: readonly CurrentRun[];
+};
+
+/** Adds the groups' predictions and runs to the class record. Returns a function that stops doing so. */
+export function followGroupResults(room: RoomSignals): () => void {
+  return followRoom(room, readReports, recordReports);
+}
+
+function readReports({ code, groupWork }: RoomInfo, groups: readonly GroupInfo[]): Reported | null {
+  if (!groupWork?.assignment || !groups.some(({ report }) => report?.lab || report?.answers.length))
+    return null;
+  const { serial, activity } = groupWork.assignment;
+  if (activity.kind === 'protocol') return null;
+  const lab = findAssignedLab(activity);
+  return {
+    roomCode: code,
+    isLab: lab !== undefined,
+    serial,
+    title: describeActivity(activity).title,
+    seats: groups.flatMap(({ number, members }) => members.map((node) => ({ node, group: number }))),
+    questions: collectResults(activity, groups),
+    runs: groups.flatMap((group) => (lab && findCurrentRun(lab, group)) ?? []),
+  };
+}
+
+function findCurrentRun(lab: Lab, { number, report }: GroupInfo): CurrentRun | null {
+  if (report?.lab?.phase !== 'play' && report?.lab?.phase !== 'result') return null;
+  const { round, attemptId } = report.lab;
+  return {
+    group: number,
+    round,
+    attemptId,
+    outcome: findOutcome(lab, report.lab) ?? null,
+    picture: report.picture,
+  };
+}
+
+function recordReports({ roomCode, serial, title, seats, questions, runs, isLab }: Reported): void {
+  updateRecord(roomCode, serial, ({ activities }) => {
+    const activity = findOrAppend(activities, 'serial', { serial, title, seats: [], questions: [] });
+    const known = new Set(activity.seats.map(({ node, group }) => `${node} ${group}`));
+    activity.seats.push(...seats.filter(({ node, group }) => !known.has(`${node} ${group}`)));
+    for (const { round, question, choices, groups } of questions) {
+      const recorded = findOrAppend(activity.questions, 'round', {
+        round,
+        question,
+        choices: choices.map(({ label }) => label),
+        correctChoice: choices.findIndex(({ isCorrect }) => isCorrect),
+        tallies: [],
+        runs: [],
+      });
+      for (const result of groups) {
+        const current = runs.find((run) => run.group === result.number && run.round === round);
+        recordTally(recorded, result);
+        if (!isLab) continue;
+        recordMissedVerdict(recorded, result, current);
+        if (current !== undefined) recordRun(recorded, current);
+      }
+    }
+  });
+}
+
+/** Updates a group's tally. It never loses answers, and after the group's first run it can only gain some. */
+function recordTally({ tallies, runs }: RecordedQuestion, { number: group, counts }: GroupResult): void {
+  const sum = (all: readonly number[]): number => all.reduce((total, count) => total + count, 0);
+  if (sum(counts) === 0 || sum(counts) > maxGroupMembers) return;
+  const tally = findOrAppend(tallies, 'group', { group, first: null, last: [], isDoubtful: false });
+  const isAcceptable = runs.some((run) => run.group === group)
+    ? tally.last.every((count, i) => count <= (counts[i] ?? 0))
+    : sum(tally.last) <= sum(counts);
+  if (isAcceptable) tally.last = [...counts];
+}
+
+function recordRun({ runs }: RecordedQuestion, { group, attemptId, outcome, picture }: CurrentRun): void {
+  const own = runs.filter((run) => run.group === group);
+  const run = own.find((each) => each.attemptId === attemptId);
+  if (run !== undefined) {
+    run.outcome ??= toStored(outcome);
+    run.picture ??= picture;
+  } else if (own.length < maxRuns || isNewVerdict(own, outcome))
+    runs.push({ group, attemptId, outcome: toStored(outcome), picture, isDoubtful: false });
+}
+
+/** Records a verdict whose result this tab has not seen, because it was closed or the group moved on quickly. */
+function recordMissedVerdict(
+  { runs }: RecordedQuestion,
+  { number: group, outcome }: GroupResult,
+  current: CurrentRun | undefined,
+): void {
+  const own = runs.filter((run) => run.group === group);
+  if (!isNewVerdict(own, outcome) || current?.outcome?.verdict === outcome?.verdict) return;
+  const last = own.at(-1);
+  if (last?.outcome === null && last.attemptId !== current?.attemptId) last.outcome = toStored(outcome);
+  else runs.push({ group, attemptId: null, outcome: toStored(outcome), picture: null, isDoubtful: false });
+}
+
+function isNewVerdict(runs: readonly RecordedRun[], outcome: RecordedRun['outcome']): boolean {
+  return outcome !== null && runs.every((run) => run.outcome?.verdict !== outcome.verdict);
+}
+
+/** Omits the rest of a verdict's text. */
+function toStored(outcome: RecordedRun['outcome']): RecordedRun['outcome'] {
+  return outcome && { verdict: outcome.verdict, summary: outcome.summary, isSolved: outcome.isSolved };
+}

@@ -1,0 +1,70 @@
+import { useEffect } from 'preact/hooks';
+import { Button } from '../../ui/Button.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import type { Feature } from '../../workbench/feature.js';
+import { useRoom } from '../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../workbench/stores/room.js';
+import { followAttendance } from './attendance.js';
+import { isRecordStored, isStorageNearlyFull, listRecords } from './record.js';
+import { downloadRecords, saveRecord } from './save-record.js';
+import { recordText } from './text.js';
+import './record.css';
+
+const toggleParticipation: Action = {
+  label: ({ room }) =>
+    recordText.value[getRoomInfo(room)?.participation ? 'stopParticipation' : 'recordParticipation'],
+  title: () => recordText.value.recordParticipationTitle,
+  isAvailable: ({ room }) => !isStudyGroup(room),
+  perform: controlRoom((api) => api.recordParticipation(api.room().participation === null)),
+};
+
+/** The teacher's record of the class, and the notice that students see while it includes their participation. */
+export const classRecord: Feature = {
+  slots: {
+    belowTopBar: ({ room, navigation }) =>
+      !navigation.isProjector && (
+        <>
+          {canManageRoom(room) && <StorageNotice />}
+          {getRoomInfo(room)?.participation != null && (
+            <p class="participation-notice" role="status">
+              {recordText.value.participationNotice}
+            </p>
+          )}
+        </>
+      ),
+    background: ({ room }) => canManageRoom(room) && <AttendanceRecorder />,
+    menuItems: ({ room }) =>
+      canManageRoom(room) && (
+        <>
+          <ActionButton action={toggleParticipation} />
+          <ActionButton action={saveRecord} />
+        </>
+      ),
+  },
+  unsavedData: ({ room }) =>
+    listRecords(getRoomInfo(room)?.code).some(({ isSaved }) => !isSaved) ? [saveRecord] : [],
+};
+
+function AttendanceRecorder() {
+  const room = useRoom();
+  useEffect(() => followAttendance(requireRoom(room)), [room]);
+  return null;
+}
+
+/** Warns that this browser cannot keep all records. */
+function StorageNotice() {
+  const text = recordText.value;
+  if (!isRecordStored.value)
+    return (
+      <p class="error notice" role="alert">
+        {text.notStored}
+      </p>
+    );
+  if (!isStorageNearlyFull()) return null;
+  return (
+    <div class="prompt">
+      <p role="status">{text.nearlyFull}</p>
+      <Button onClick={() => downloadRecords(undefined)}>{text.save}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,179 @@
+import { signal } from '@preact/signals';
+import * as v from 'valibot';
+import { followPreference, loadPreference, savePreference } from '../../preferences.js';
+
+const CountsSchema = v.array(v.number());
+
+/** The number of answers for each choice, from one group or, if `group` is null, from the whole class. */
+const TallySchema = v.object({
+  group: v.nullable(v.number()),
+  /** The counts from before a poll's discussion, if it had one. */
+  first: v.nullable(CountsSchema),
+  last: CountsSchema,
+  isDoubtful: v.boolean(),
+});
+
+/** One attempt of a group at a lab's round. */
+const RunSchema = v.object({
+  group: v.number(),
+  /** Null if only the verdict was reported. */
+  attemptId: v.nullable(v.number()),
+  /** Null during the run, and if the group has abandoned it. */
+  outcome: v.nullable(v.object({ verdict: v.string(), summary: v.string(), isSolved: v.boolean() })),
+  picture: v.nullable(v.string()),
+  isDoubtful: v.boolean(),
+});
+
+const QuestionSchema = v.object({
+  /** The lab's round or the lesson's step, from 1. Null for a poll. */
+  round: v.nullable(v.number()),
+  question: v.string(),
+  choices: v.array(v.string()),
+  correctChoice: v.nullable(v.number()),
+  tallies: v.array(TallySchema),
+  runs: v.array(RunSchema),
+});
+
+/** A poll, or a lab or lesson that the groups were assigned. */
+const ActivitySchema = v.object({
+  serial: v.number(),
+  title: v.string(),
+  /** The keys that have worked in each group, and so could have falsified its results. */
+  seats: v.array(v.object({ node: v.string(), group: v.number() })),
+  questions: v.array(QuestionSchema),
+});
+
+/** A lesson that the groups take counts as a lab. */
+const totals = { polls: v.number(), labs: v.number() };
+
+/** Participation has only totals, because a list for each poll could be matched against that poll's counts. */
+const ParticipationSchema = v.object({
+  ...totals,
+  /** The poll or lab to which a student's `isCounted` refers. */
+  latest: v.nullable(v.object({ serial: v.number(), kind: v.picklist(['polls', 'labs']) })),
+  students: v.array(
+    v.object({
+      id: v.string(),
+      name: v.string(),
+      ...totals,
+      isCounted: v.boolean(),
+      isDoubtful: v.boolean(),
+    }),
+  ),
+});
+
+const RecordSchema = v.object({
+  roomCode: v.string(),
+  date: v.string(),
+  activities: v.array(ActivitySchema),
+  participation: ParticipationSchema,
+  /** Whether the record has been downloaded since its last change. */
+  isSaved: v.boolean(),
+});
+const StoredRecordsSchema = v.pipe(v.string(), v.parseJson(), v.array(RecordSchema));
+
+/** What a teacher's browser has recorded in one room on one day. */
+export type ClassRecord = v.InferOutput<typeof RecordSchema>;
+export type RecordedActivity = v.InferOutput<typeof ActivitySchema>;
+export type RecordedQuestion = v.InferOutput<typeof QuestionSchema>;
+export type RecordedRun = v.InferOutput<typeof RunSchema>;
+
+const storageKey = 'quorate.class-records';
+/** Maximum number of records that a browser keeps, across all rooms. */
+export const maxRecords = 30;
+
+const records = signal<readonly ClassRecord[]>([]);
+/** The stored text that corresponds to `records`. */
+let storedText: string | null = null;
+loadRecords();
+followPreference(storageKey, loadRecords);
+
+/** False if the browser refused to store the records, so that only this page has them. */
+export const isRecordStored = signal(true);
+
+/** Returns the records, including whatever another tab has stored meanwhile. */
+function loadRecords(): readonly ClassRecord[] {
+  const text = loadPreference(storageKey);
+  if (text !== storedText) {
+    storedText = text;
+    const parsed = v.safeParse(StoredRecordsSchema, text);
+    records.value = parsed.success ? parsed.output : [];
+  }
+  return records.peek();
+}
+
+function storeRecords(all: readonly ClassRecord[]): void {
+  storedText = JSON.stringify(all);
+  isRecordStored.value = savePreference(storageKey, storedText);
+  records.value = all;
+}
+
+/** Returns the records of one room, or of all rooms if `roomCode` is undefined. */
+export function listRecords(roomCode: string | undefined): readonly ClassRecord[] {
+  return records.value.filter((record) => roomCode === undefined || record.roomCode === roomCode);
+}
+
+/**
+ * Lets `update` modify a copy of the record to which the poll or assignment `serial` belongs, and stores the copy if it
+ * has changed. Null selects the room's latest record.
+ */
+export function updateRecord(
+  roomCode: string,
+  serial: number | null,
+  update: (record: ClassRecord) => void,
+): void {
+  const [all, date] = [loadRecords(), formatToday()];
+  const latest = all.findLast((record) => record.roomCode === roomCode);
+  // A room that is reopened on a later day still has its last activity.
+  const isContinued =
+    serial === null ||
+    latest?.date === date ||
+    latest?.participation.latest?.serial === serial ||
+    latest?.activities.some((activity) => activity.serial === serial);
+  const participation = { polls: 0, labs: 0, latest: null, students: [] };
+  const previous =
+    latest && isContinued ? latest : { roomCode, date, activities: [], participation, isSaved: false };
+  const next = structuredClone(previous);
+  update(next);
+  if (JSON.stringify(next) === JSON.stringify(previous)) return;
+  const others = all.filter((record) => record !== previous);
+  const evicted =
+    others.length < maxRecords ? undefined : (others.find(({ isSaved }) => isSaved) ?? others[0]);
+  const kept = others.filter((record) => record !== evicted);
+  storeRecords([...(previous === latest ? kept : kept.map(omitPictures)), { ...next, isSaved: false }]);
+}
+
+/** Returns a record without its pictures, which are large and are needed only during the activity. */
+function omitPictures(record: ClassRecord): ClassRecord {
+  const copy = structuredClone(record);
+  for (const { runs } of copy.activities.flatMap(({ questions }) => questions))
+    for (const run of runs) run.picture = null;
+  return copy;
+}
+
+/** Returns the entry that has the same `key` as `entry`. If there is none, it appends `entry` and returns that. */
+export function findOrAppend<Entry>(entries: Entry[], key: keyof Entry, entry: NoInfer<Entry>): Entry {
+  const found = entries.find((each) => each[key] === entry[key]);
+  if (found === undefined) entries.push(entry);
+  return found ?? entry;
+}
+
+/** Marks the records that `listRecords` currently returns as downloaded. */
+export function markSaved(roomCode: string | undefined): void {
+  const saved = listRecords(roomCode);
+  storeRecords(
+    loadRecords().map((record) => (saved.includes(record) ? { ...record, isSaved: true } : record)),
+  );
+}
+
+/** Returns whether a new record will soon evict one that has not been saved. */
+export function isStorageNearlyFull(): boolean {
+  return records.value.filter(({ isSaved }) => !isSaved).length >= maxRecords - 2;
+}
+
+/** Returns the date as YYYY-MM-DD in the local time zone. */
+export function formatToday(): string {
+  const date = new Date();
+  const parts = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
+  return parts.map((part) => String(part).padStart(2, '0')).join('-');
+}

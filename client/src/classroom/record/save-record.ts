@@ -1,0 +1,95 @@
+import { quoteCsvField } from '@quorate/shared/core';
+import { saveLines } from '../../ui/platform/save.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
+import type { Action } from '../../workbench/actions/action.js';
+import { getRoomInfo } from '../../workbench/stores/room.js';
+import { type ClassRecord, formatToday, listRecords, markSaved, type RecordedQuestion } from './record.js';
+import { recordText } from './text.js';
+
+const columns = [
+  ...(['date', 'room', 'type', 'activity', 'title', 'round', 'group'] as const),
+  ...(['question', 'choice', 'correct', 'before_discussion', 'answers'] as const),
+  ...(['run', 'outcome', 'solved'] as const),
+  ...(['name', 'polls', 'total_polls', 'labs', 'total_labs', 'doubtful'] as const),
+];
+type Row = { readonly [Column in (typeof columns)[number]]?: string | number | boolean | null | undefined };
+
+/** Returns a row for each choice of each tally, for each run, and for each student whose participation was recorded. */
+export function listRows(roomCode: string | undefined): readonly Row[] {
+  return listRecords(roomCode).flatMap((record) => {
+    const results = record.activities.flatMap(({ title, questions }, i) =>
+      questions.flatMap(listQuestionRows).map((row) => ({ activity: i + 1, title, ...row })),
+    );
+    return [...results, ...listStudentRows(record)].map((row) => ({
+      date: record.date,
+      room: record.roomCode,
+      ...row,
+    }));
+  });
+}
+
+function listQuestionRows({
+  round,
+  question,
+  choices,
+  correctChoice,
+  tallies,
+  runs,
+}: RecordedQuestion): Row[] {
+  const answerRows = tallies.flatMap(({ group, first, last, isDoubtful }) =>
+    choices.map((choice, i) => ({
+      type: group === null ? 'poll' : 'prediction',
+      round,
+      group,
+      question: stripMarkup(question),
+      choice: stripMarkup(choice),
+      correct: correctChoice === null ? null : correctChoice === i,
+      before_discussion: first?.[i],
+      answers: last[i] ?? 0,
+      doubtful: isDoubtful,
+    })),
+  );
+  const runRows = runs.map(({ group, outcome, isDoubtful }, i) => ({
+    type: 'run',
+    round,
+    group,
+    run: runs.slice(0, i + 1).filter((run) => run.group === group).length,
+    outcome: stripMarkup(outcome?.summary ?? recordText.value.unfinished),
+    solved: outcome?.isSolved ?? false,
+    doubtful: isDoubtful,
+  }));
+  return [...answerRows, ...runRows].sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
+}
+
+function listStudentRows({ participation }: ClassRecord): Row[] {
+  return participation.students.map(({ name, polls, labs, isDoubtful }) => ({
+    type: 'participation',
+    name,
+    polls,
+    total_polls: participation.polls,
+    labs,
+    total_labs: participation.labs,
+    doubtful: isDoubtful,
+  }));
+}
+
+/** Returns the lines of a CSV file (RFC 4180). */
+export function formatRecords(roomCode: string | undefined): readonly string[] {
+  const quote = (value: Row[keyof Row]) => (typeof value === 'string' ? quoteCsvField(value) : value);
+  return [columns.join(), ...listRows(roomCode).map((row) => columns.map((name) => quote(row[name])).join())];
+}
+
+/** Downloads the records of one room, or of all rooms if `roomCode` is undefined. */
+export function downloadRecords(roomCode: string | undefined): void {
+  // Excel reads the file as UTF-8 only if it starts with a byte order mark.
+  saveLines(`quorate-class-${formatToday()}.csv`, [`\uFEFF${formatRecords(roomCode).join('\n')}`]);
+  markSaved(roomCode);
+}
+
+/** Downloads the records of the current room or, outside a room, all records that this browser has. */
+export const saveRecord: Action = {
+  label: () => recordText.value.save,
+  title: () => recordText.value.saveTitle,
+  isAvailable: ({ room }) => listRecords(getRoomInfo(room)?.code).length > 0,
+  perform: ({ room }) => downloadRecords(getRoomInfo(room)?.code),
+};

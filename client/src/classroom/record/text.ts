@@ -1,0 +1,16 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const recordText = defineText('classRecord', {
+  save: 'Save the class record',
+  saveTitle: 'Saves the polls, the groups’ results and any participation as CSV. Answers have no names.',
+  unfinished: 'Not finished',
+  recordParticipation: 'Record who takes part',
+  recordParticipationTitle:
+    'Starts with the next poll or lab. Students see a notice, and their choices stay anonymous.',
+  stopParticipation: 'Stop recording who takes part',
+  participationNotice: 'The teacher records who answers, not their choice.',
+  nearlyFull: 'This browser will soon discard its oldest class record to make space.',
+  notStored:
+    'This browser can’t store the class record. Save it from the ⋯ menu before you reload or close this page.',
+  anonymousNode: (number: number) => `Node ${number}`,
+});
