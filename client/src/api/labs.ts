@@ -43,6 +43,10 @@ export type LabProgress = {
   readonly goal: string | null;
   /** The values that the set-up and the goals of this attempt have recorded, and those kept from earlier attempts. */
   readonly facts: Facts;
+  /** Set once the goal has been reached, until the cluster is ready for what follows. */
+  readonly reached?: { readonly verdict?: string };
+  /** The incarnation of each player and spare at the end of the set-up, or 0 if it was unknown. */
+  readonly incarnations?: readonly number[];
   /** The silent nodes that have crashed according to the group. */
   readonly confirmedCrashes: readonly string[];
   /** The name of the current attempt's verdict, or null until it has one. */

@@ -279,17 +279,19 @@ export class LabDriver {
   }
 
   #findTask(progress: LabProgress): Task | false {
-    const { phase } = progress;
+    const { phase, reached } = progress;
     if (phase === 'predict' || phase === 'finished')
       return this.cluster.readStatus().run !== null && ((stage) => stage.stop().then(() => null));
     if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
+    if (reached !== undefined)
+      return this.goal !== undefined && ((stage) => this.#advance(stage, progress, reached));
     if (this.isStaging)
       return (
         without(this.#listExpected(progress), ...this.listPresent()).length === 0 &&
         ((stage) => this.#stageStep(stage, progress))
       );
     const result = this.goal?.check?.(this.context) ?? false;
-    if (result !== false) return (stage) => this.#advance(stage, progress, result);
+    if (result !== false) return async () => this.#reach(progress, result);
     const { ready, awaited } = this.readiness;
     const isEveryoneReady = isAwaitingPlayers(this.lab, progress) && ready.length > 0 && awaited.length === 0;
     return isEveryoneReady && ((stage) => this.#getSuccessor(stage, progress));
@@ -307,9 +309,19 @@ export class LabDriver {
   /** Ends the set-up or a goal, and prepares the cluster for what follows. */
   async #advance(stage: Stage, progress: LabProgress, result: GoalResult): Promise<LabProgress> {
     const next = completeGoal(this.lab, progress, result);
-    const prepare = next.goal === null ? getRound(this.lab, next).finish : findGoal(this.lab, next)?.enter;
-    await prepare?.({ ...this.#getContext(next), stage });
+    await this.#findPreparation(next)?.({ ...this.#getContext(next), stage });
     return next;
+  }
+
+  /** Fixes a goal's result before the cluster is changed. Otherwise another page could check the goal after that change. */
+  #reach(progress: LabProgress, result: GoalResult): LabProgress {
+    const next = completeGoal(this.lab, progress, result);
+    const reached = next.verdict === null ? {} : { verdict: next.verdict };
+    return this.#findPreparation(next) === undefined ? next : { ...progress, facts: next.facts, reached };
+  }
+
+  #findPreparation(next: LabProgress): Goal['enter'] {
+    return next.goal === null ? getRound(this.lab, next).finish : findGoal(this.lab, next)?.enter;
   }
 
   async #getSuccessor(stage: Stage, progress: LabProgress): Promise<LabProgress> {
@@ -331,7 +343,8 @@ export class LabDriver {
     const round = getRound(this.lab, progress);
     const spares = round.setUp === undefined ? [] : await this.#provideSpares(stage, progress);
     const facts = (await round.setUp?.(stage, [...players, ...spares], progress.facts)) ?? {};
-    return this.#advance(stage, { ...progress, spares, run: stage.status.run }, { facts });
+    const incarnations = [...players, ...spares].map((node) => stage.findIncarnation(node) ?? 0);
+    return this.#advance(stage, { ...progress, spares, incarnations, run: stage.status.run }, { facts });
   }
 
   async #provideSpares(stage: Stage, progress: LabProgress): Promise<readonly NodeId[]> {
@@ -383,7 +396,14 @@ export class LabDriver {
     return this.store.record({ ...progress, revision: progress.revision + 1 });
   }
 
-  #getContext({ attemptId, players, spares, facts, confirmedCrashes }: LabProgress): RoundContext {
+  #getContext({
+    attemptId,
+    players,
+    spares,
+    facts,
+    incarnations,
+    confirmedCrashes,
+  }: LabProgress): RoundContext {
     if (this.#observer?.history.run !== this.cluster.readStatus().run)
       this.#observer = { stage: this.#createStage(), history: new RunHistory(this.cluster) };
     const { stage, history } = this.#observer;
@@ -392,13 +412,14 @@ export class LabDriver {
     const given = this.store
       .read()
       .answers.filter(({ question, choice }) => question === attemptQuestion && choice.startsWith(prefix));
+    const nodes = [...players, ...spares];
     return {
       stage,
       history,
-      players: [...players, ...spares],
+      players: nodes,
       facts,
       answers: Object.fromEntries(given.map(({ node, choice }) => [node, choice.slice(prefix.length)])),
-      hasCrashed: (node, incarnation) =>
+      hasCrashed: (node, incarnation = incarnations?.[nodes.indexOf(node)] || undefined) =>
         confirmedCrashes.includes(node) || history.hasCrashed(node, incarnation),
     };
   }

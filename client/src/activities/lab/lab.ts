@@ -1,9 +1,9 @@
-import type { StepByHand } from './by-hand/task.js';
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { FunctionComponent } from 'preact';
 import type { Facts, StepText } from '../lesson/lesson.js';
 import type { Stage } from '../stage/stage.js';
+import type { StepByHand } from './by-hand/task.js';
 import type { RunHistory } from './run-history.js';
 
 /** The text of one goal. If it has a question, the players' choices become the round's `answers`. */
@@ -49,7 +49,7 @@ export type RoundContext<RoundFacts = Facts> = {
   /** Each member's latest answer during this attempt. The predictions are not included. */
   readonly answers: { readonly [node: NodeId]: string };
   /**
-   * Returns whether an incarnation of a node has ended, by default its first in this run. The proof is a goodbye,
+   * Returns whether an incarnation of a node has ended, by default that of the set-up's end. The proof is a goodbye,
    * the Crash button, a new incarnation or the group's confirmation. Silence is no proof.
    */
   hasCrashed(node: NodeId, incarnation?: number): boolean;

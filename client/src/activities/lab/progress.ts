@@ -2,7 +2,7 @@ import { assert, getOwn, type NodeId } from '@quorate/shared/core';
 import type { GroupAnswer } from '../../api/groups.js';
 import { initialProgress, type LabProgress, type LabSetback, noAttempt } from '../../api/labs.js';
 import { without } from '../stage/nodes.js';
-import type { Lab, Goal, GoalResult, Round } from './lab.js';
+import type { Goal, GoalResult, Lab, Round } from './lab.js';
 
 /* Pure queries and transitions of a `LabProgress`. The transitions leave its revision unchanged. */
 
@@ -66,7 +66,10 @@ export function listReady(progress: LabProgress, answers: readonly GroupAnswer[]
   });
 }
 
-function clearAttempt({ keptFacts = [] }: Lab, { setback: _, ...progress }: LabProgress): LabProgress {
+function clearAttempt(
+  { keptFacts = [] }: Lab,
+  { setback: _, reached: __, ...progress }: LabProgress,
+): LabProgress {
   const kept = Object.entries(progress.facts).filter(([name]) => keptFacts.includes(name));
   return { ...progress, ...noAttempt, facts: Object.fromEntries(kept) };
 }
@@ -110,7 +113,11 @@ export function startAttempt(lab: Lab, progress: LabProgress, present: readonly 
 }
 
 /** Ends the set-up or the current goal. */
-export function completeGoal(lab: Lab, progress: LabProgress, result: GoalResult): LabProgress {
+export function completeGoal(
+  lab: Lab,
+  { reached: _, ...progress }: LabProgress,
+  result: GoalResult,
+): LabProgress {
   const round = getRound(lab, progress);
   const facts = { ...progress.facts };
   for (const [name, value] of Object.entries(result.facts ?? {}))

@@ -60,11 +60,11 @@ export class RunHistory {
     return this.#list(type, true, node);
   }
 
-  /** Returns the events in which a client sent a request while its node could reach no majority of the voters. */
+  /** Returns the events in which a client sent a command while its node could reach no majority of the voters. */
   listMinorityRequests(): readonly TraceEvent[] {
     const { length } = this.#cluster.readStatus().voters;
     return [...this.#list('sent', false), ...this.#list('sentLocally', false)].filter(
-      (event) => 2 * this.listUnreachable(event).length >= length,
+      (event) => event.info.entries > 0 && 2 * this.listUnreachable(event).length >= length,
     );
   }
 

@@ -1,6 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { maxVoters } from '../../api/limits.js';
 import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './lesson.js';
 
 const maxRounds = 8;
@@ -31,6 +32,8 @@ export const LabProgressSchema = v.object({
   run: v.nullable(NameSchema),
   goal: v.nullable(NameSchema),
   facts: FactsSchema,
+  reached: v.exactOptional(v.object({ verdict: v.exactOptional(NameSchema) })),
+  incarnations: v.exactOptional(v.pipe(v.array(CounterSchema), v.maxLength(maxVoters), v.readonly())),
   confirmedCrashes: NodesSchema,
   verdict: v.nullable(NameSchema),
   verdicts: v.pipe(v.array(v.nullable(NameSchema)), v.maxLength(maxRounds)),

@@ -1,7 +1,7 @@
-import type { EventOf } from '../../../activities/lab/run-history.js';
 import type { NodeId } from '@quorate/shared/core';
-import { clearBreakpoints, listDown, labSpeed, listDecided } from '../../../activities/lab/common/cluster.js';
-import { defineRound, type Lab, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
+import { clearBreakpoints, labSpeed, listDecided, listDown } from '../../../activities/lab/common/cluster.js';
+import { defineRound, type Goal, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
+import type { EventOf } from '../../../activities/lab/run-history.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
@@ -89,7 +89,8 @@ const crashGoals: { readonly [goal: string]: Goal<BroadcastFacts> } = {
       if (first === undefined) return false;
       const { origin: sender, preview: message, node } = first;
       // If the sender's incarnation is unknown, no restart may count as a later one.
-      const incarnation = history.list('started', sender).at(-1)?.incarnation ?? Number.MAX_SAFE_INTEGER;
+      const own = history.list('delivery', sender).findLast((event) => identify(event) === identify(first));
+      const incarnation = own?.incarnation ?? Number.MAX_SAFE_INTEGER;
       return { facts: { id: identify(first), sender, message, incarnation, reached: [node] } };
     },
     remark: ({ history, hasCrashed }) => {

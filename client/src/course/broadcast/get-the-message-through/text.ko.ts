@@ -176,7 +176,7 @@ export const broadcastLab: typeof text.value = {
         hint: '내 링크 끊기를 누른 다음 값을 누르세요.',
       }),
       other: ({ sender }) => ({
-        body: `${appendKoreanParticle(sender, '이/가')} 고립된 채 제출했습니다. 이제 다른 노드에서 다른 값을 제출하세요.`,
+        body: `${sender}의 값은 기다려야 합니다. 이제 다른 노드에서 다른 값을 제출하세요.`,
         hint: '그 노드는 과반수와 연결되어 있어야 합니다.',
       }),
       heal: ({ sender }) => ({

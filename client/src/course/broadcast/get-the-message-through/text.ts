@@ -200,7 +200,7 @@ export const text = defineText('broadcastLab', {
         hint: 'Press Cut my links, and then a value.',
       }),
       other: ({ sender }: BroadcastFacts) => ({
-        body: `${sender} submitted while cut off. Now submit a different value at another node.`,
+        body: `${sender}’s value has to wait. Now submit a different value at another node.`,
         hint: 'That node needs links to a majority.',
       }),
       heal: ({ sender }: BroadcastFacts) => ({

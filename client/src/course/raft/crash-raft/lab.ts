@@ -1,5 +1,3 @@
-import { raftByHand } from './by-hand.js';
-import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { NodeId } from '@quorate/shared/core';
 import {
   clearBreakpoints,
@@ -11,10 +9,12 @@ import {
   listUp,
 } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
+import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
+import { raftByHand } from './by-hand.js';
 import { type RaftFacts, text } from './text.js';
 
 type Context = RoundContext<RaftFacts>;
@@ -87,6 +87,10 @@ function listCommits({ history }: Context) {
   });
 }
 
+function isReconfigured({ stage, facts }: Context): boolean {
+  return stage.status.voters.length !== facts.count;
+}
+
 const majority = defineRound<RaftFacts>({
   text: () => text.value.majority,
   answer: 'minority',
@@ -94,6 +98,7 @@ const majority = defineRound<RaftFacts>({
   goals: {
     survive: {
       check: (context) => {
+        if (isReconfigured(context)) return { verdict: 'reconfigured' };
         const facts = listCommits(context).find(({ down }) => down.length === context.facts.tolerated);
         return facts !== undefined && { facts };
       },
@@ -110,7 +115,9 @@ const majority = defineRound<RaftFacts>({
       },
     },
     stall: {
-      check: ({ history, facts }) => {
+      check: (context) => {
+        if (isReconfigured(context)) return { verdict: 'reconfigured' };
+        const { history, facts } = context;
         const committed = history.listCommitted();
         const request = history.listMinorityRequests().findLast(({ node }) => !facts.down.includes(node));
         if (request === undefined) return false;
@@ -130,7 +137,7 @@ const majority = defineRound<RaftFacts>({
       check: ({ history, facts }) => history.listCommitted().some(({ index }) => index > facts.index) && {},
     },
   },
-  verdicts: { found: 'solved' },
+  verdicts: { found: 'solved', reconfigured: 'unreachable' },
 });
 
 /** Returns the commands at whose index some node has stored an entry of a later term. */

@@ -47,7 +47,7 @@ export const crashRaftLab: typeof text.value = {
       elected: {
         summary: '새 리더가 이어받음',
         explain: ({ leader, term, pizza, command }) =>
-          `${appendKoreanParticle(leader, '이/가')} 타임아웃으로 [후보](candidate)가 되어 임기 ${term}에 과반수의 표를 얻었습니다. ${appendKoreanParticle(pizza, '은/는')} 로그에 남았고 그 뒤에 ${appendKoreanParticle(command, '이/가')} 커밋되었습니다.`,
+          `${appendKoreanParticle(leader, '이/가')} [후보](candidate)가 되어 임기 ${term}에 과반수의 표를 얻었습니다. ${appendKoreanParticle(pizza, '은/는')} 로그에 남았고 그 뒤에 ${appendKoreanParticle(command, '이/가')} 커밋되었습니다.`,
       },
     },
   },
@@ -86,6 +86,11 @@ export const crashRaftLab: typeof text.value = {
         `${appendKoreanParticle(command, '이/가')} 커밋되었습니다. 노드를 더 잃어도 버틸 수 있습니다.`,
     },
     verdicts: {
+      reconfigured: {
+        summary: '투표 노드가 바뀜',
+        explain: ({ count }) =>
+          `투표 노드를 빼면 [과반수](majority)의 기준이 바뀌지만, 노드가 다운될 때는 그대로입니다. 새 실행에서는 투표 노드 ${count}개를 모두 유지하세요.`,
+      },
       found: {
         summary: '과반수가 동작해야 함',
         explain: ({ leader, down, command, node, count, reached, majority }) =>

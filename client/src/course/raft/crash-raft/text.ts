@@ -53,7 +53,7 @@ export const text = defineText('crashRaftLab', {
       elected: {
         summary: 'A new leader took over',
         explain: ({ leader, term, pizza, command }: RaftFacts) =>
-          `${leader} timed out, became a [candidate](candidate) and won a majority of the votes in term ${term}. The log kept ${pizza}, and ${command} committed after it.`,
+          `${leader} became a [candidate](candidate) and won a majority of the votes in term ${term}. The log kept ${pizza}, and ${command} committed after it.`,
       },
     },
   },
@@ -92,6 +92,11 @@ export const text = defineText('crashRaftLab', {
         `${command} committed, and the cluster can lose more nodes than this.`,
     },
     verdicts: {
+      reconfigured: {
+        summary: 'The voters have changed',
+        explain: ({ count }: RaftFacts) =>
+          `Removing a voter changes what counts as a [majority](majority), and a crash does not. In the new run, keep all ${count} voters.`,
+      },
       found: {
         summary: 'A majority must be up',
         explain: ({ leader, command, down, reached, count, node, majority }: RaftFacts) =>
