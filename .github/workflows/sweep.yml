@@ -18,7 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         # The mutants have their own job, so that there is time for all of them.
-        only: [mutants, corpus, 'byzantine,simulator,checkpoints,rooms,lessons,bytes,unit', browser]
+        only: [mutants, corpus, labs, 'byzantine,simulator,checkpoints,rooms,lessons,bytes,unit', browser]
     runs-on: ubuntu-latest
     timeout-minutes: 80
     steps:

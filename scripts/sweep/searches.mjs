@@ -26,7 +26,8 @@ export const searchDescriptions = {
   simulator: 'every protocol and the failure detector, under random faults',
   checkpoints: 'every protocol, rewound to checkpoints',
   rooms: 'the room fuzzer',
-  lessons: 'every lesson and lab, with accidents and pranks',
+  lessons: 'every lesson, with accidents and pranks',
+  labs: 'every lab, with accidents and wrong moves, checked against what really happened',
   bytes: 'the byte fuzzer',
   unit: 'the seeded unit tests',
   browser: 'the browser tests tagged @sweep',
@@ -34,6 +35,7 @@ export const searchDescriptions = {
 
 const finiteSearches = ['mutants', 'byzantine', 'corpus'];
 const byzantineTest = 'client/src/course/pbft/contested-slot.sweep.test.ts';
+const labsTest = 'client/testing/lab-fuzzer/lab-fuzzer.sweep.test.ts';
 const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';
 
 /** Keeps the output of failed and interrupted jobs, and the traces of failed browser tests. */
@@ -73,6 +75,8 @@ async function listTargets(search, seed) {
     return Array.from({ length: 10 }, (_, digit) =>
       createVitestTarget(`cases ending in ${digit}`, [lessonsTest, '-t', `${digit}:`]),
     );
+  if (search === 'labs')
+    return [0, 1, 2, 3, 4].map((i) => createVitestTarget(`share ${i}`, [labsTest, '-t', `share ${i}:`]));
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
   const { cliSearches } = await import('@quorate/shared/searches');

@@ -1,0 +1,103 @@
+import { findOutcome, getRound } from '../../src/activities/lab/progress.js';
+import type { LabProgress } from '../../src/api/labs.js';
+import { getModel } from './models.js';
+import type { Claims } from './round-model.js';
+import { checkScene } from './rounds/by-hand.js';
+import type { Page, Table } from './table.js';
+
+/** Time for which a sentence about the present may be out of date. A page needs 4 s to notice a silent node. */
+const staleMs = 10_000;
+
+type Statements = ReturnType<Claims>;
+
+function listFalse(subject: string, statements: Statements = {}): readonly string[] {
+  return Object.entries(statements).flatMap(([statement, isTrue]) =>
+    isTrue ? [] : `${subject}: "${statement}" is false`,
+  );
+}
+
+/** Compares what a table's pages record and display with the oracle. */
+export class Checker {
+  /** The rounds that some page has shown as solved. */
+  readonly #solved = new Set<number>();
+  readonly #table: Table;
+  /** The time since which each false sentence has been displayed. */
+  #falseSinceMs = new Map<string, number>();
+
+  constructor(table: Table) {
+    this.#table = table;
+    table.onPage = ({ tab, driver }) => {
+      const { record } = driver.store;
+      driver.store.record = (next) => {
+        const before = driver.progress;
+        const isLatest = table.pages.every((page) => page.driver.progress.revision < next.revision);
+        if (isLatest && next.revision === before.revision + 1) this.#checkRecord(tab.name, before, next);
+        return record(next);
+      };
+    };
+  }
+
+  /** Checks the sentences that the pages display now. */
+  checkPages(): void {
+    const table = this.#table;
+    const { room, nowMs } = table;
+    const displayed = table.pages.flatMap((page) =>
+      this.#listFalseSentences(page).map((sentence) => `on ${page.tab.name}’s page, ${sentence}`),
+    );
+    // During a stall, the news that would correct a sentence is still on its way.
+    if (room.students.some((tab) => room.isStalled(tab))) this.#falseSinceMs.clear();
+    this.#falseSinceMs = new Map(
+      displayed.map((sentence) => [sentence, this.#falseSinceMs.get(sentence) ?? nowMs]),
+    );
+    for (const [sentence, sinceMs] of this.#falseSinceMs) if (nowMs - sinceMs > staleMs) table.fail(sentence);
+  }
+
+  #checkRecord(author: string, before: LabProgress, next: LabProgress): void {
+    const table = this.#table;
+    const { oracle, lab } = table;
+    const { round, phase, goal, verdict, facts, setback } = next;
+    const news = Object.entries(facts).filter(
+      ([name, value]) => String(before.facts[name]) !== String(value) && String(value).length < 150,
+    );
+    const step = `${round}/${verdict ?? goal ?? setback?.cause ?? phase}`;
+    table.note(`${author} records #${next.revision} ${step} ${news.map((fact) => fact.join('=')).join(' ')}`);
+    oracle.run = next.run;
+    if (before.phase === 'setUp') oracle.startedAtMs = table.nowMs;
+    const model = getModel(getRound(lab, next));
+    const claims = verdict === null ? model.goals?.[goal ?? '']?.claims : model.verdicts[verdict];
+    const statements = {
+      ...(goal === before.goal ? {} : claims?.(facts, oracle)),
+      ...(facts['scene'] === before.facts['scene'] ? {} : checkScene(facts, oracle)),
+      'the named members were away': setback?.nodes.every((node) => oracle.wasAway(node)) ?? true,
+    };
+    for (const failure of listFalse(step, statements)) table.fail(failure);
+  }
+
+  #listFalseSentences({ driver }: Page): readonly string[] {
+    const { oracle, lab, pages, room } = this.#table;
+    const { progress } = driver;
+    const isSolved = (round: number) => findOutcome(lab, progress, round)?.isSolved === true;
+    for (let round = 1; round <= lab.rounds.length; round++) if (isSolved(round)) this.#solved.add(round);
+    oracle.run = progress.run;
+    const remark = driver.goal?.remark?.(driver.context);
+    const claims = remark ? getModel(getRound(lab, progress)).remarks?.[remark.name] : undefined;
+    return [
+      ...(remark
+        ? listFalse(
+            `${progress.round}/${remark.name} ${JSON.stringify(remark.facts)}`,
+            claims?.(Object.assign({}, progress.facts, remark.facts), oracle),
+          )
+        : []),
+      ...driver
+        .listUnconfirmed()
+        .flatMap((node) => listFalse(node, { 'does not respond': !oracle.isResponding(node) })),
+      ...driver
+        .listReplaced()
+        .flatMap((node) => listFalse(node, { 'has lost its disk': !oracle.hasDisk(node) })),
+      // The only copy of a result may be on a phone that is away.
+      ...listFalse('the progress', {
+        'has every solved round': pages.length < room.students.length || [...this.#solved].every(isSolved),
+      }),
+    ];
+  }
+}

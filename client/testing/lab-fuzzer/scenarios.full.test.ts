@@ -1,0 +1,200 @@
+import { assert } from '@quorate/shared/core';
+import { describe, expect, it } from 'vitest';
+import { without } from '../../src/activities/stage/nodes.js';
+import { requireControl } from '../../src/cluster/cluster.js';
+import { Checker } from './checker.js';
+import { seatTable } from './fuzz-lab.js';
+import { playMove } from './moves.js';
+import { Students } from './students.js';
+import { turnMs } from './table.js';
+
+const broadcastLab = 'get-the-message-through';
+
+/** Plays a round as far as a goal or phase. The checker compares every page with the oracle throughout. */
+async function playTo(id: string, round: number, step: string, size = 3) {
+  const table = await seatTable(id, size, 1);
+  const [checker, students] = [new Checker(table), new Students(table)];
+  const pageOf = (node?: string) =>
+    (node === undefined ? table.pages[0] : table.findPage(node)) ?? expect.fail('no page');
+  const getStep = (): string | undefined => {
+    const progress = table.pages[0]?.driver.progress;
+    return progress?.verdict ?? progress?.goal ?? progress?.phase;
+  };
+  const wait = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= turnMs) {
+      checker.checkPages();
+      await table.turn();
+    }
+  };
+  const playUntil = async (wanted: string): Promise<void> => {
+    while (getStep() !== wanted) {
+      assert(!table.pages[0]?.driver.progress.verdict, `the round ended with ${getStep()}`);
+      students.play();
+      await wait(turnMs);
+    }
+  };
+  const lockFor = async (ms: number, ...nodes: readonly string[]): Promise<void> => {
+    const tabs = nodes.map((node) => pageOf(node).tab);
+    for (const tab of tabs) table.room.lock(tab);
+    await wait(ms);
+    for (const tab of tabs) table.room.unlock(tab);
+    await wait(5_000);
+  };
+  await wait(turnMs);
+  await table.room.waitFor(pageOf().driver.open(round));
+  await playUntil(step);
+  const { players, facts } = pageOf().driver.progress;
+  /** The leader or the sender. */
+  const main = String(facts['leader'] ?? facts['sender'] ?? players[0]);
+  const others = without(players, main);
+  const control = requireControl(pageOf().driver.cluster);
+  return {
+    table,
+    room: table.room,
+    control,
+    facts,
+    main,
+    others,
+    other: String(others[0]),
+    pageOf,
+    getStep,
+    wait,
+    playUntil,
+    lockFor,
+  };
+}
+
+describe('a locked phone', () => {
+  it.each([
+    ['crash-raft', 2, 'elect', 'other', 'elected'],
+    ['crash-raft', 4, 'split', 'main', 'overwritten'],
+    [broadcastLab, 1, 'broadcast', 'main', 'partial'],
+    [broadcastLab, 1, 'crash', 'main', 'partial'],
+  ] as const)('does not decide %s, round %i, at the goal "%s"', async (id, round, goal, role, verdict) => {
+    const group = await playTo(id, round, goal);
+    await group.lockFor(30_000, group[role]);
+    expect(group.getStep()).toBe(goal);
+    await group.playUntil(verdict);
+  });
+
+  it('does not decide a round if it is unlocked 5 s after the teacher resumes', async () => {
+    const { room, main, other, others, pageOf, lockFor, wait, getStep, playUntil } = await playTo(
+      'crash-raft',
+      2,
+      'elect',
+    );
+    const slow = pageOf(other).tab;
+    await room.waitFor(room.host.quorate.groups.setPaused(true));
+    await wait(1_000);
+    room.lock(slow);
+    await lockFor(55_000, main, ...without(others, other));
+    await room.waitFor(room.host.quorate.groups.setPaused(false));
+    await wait(5_000);
+    room.unlock(slow);
+    await wait(3_000);
+    expect(getStep()).toBe('elect');
+    await playUntil('elected');
+  });
+
+  it('still counts as missed by a broadcast', async () => {
+    const { main, others, facts, pageOf, lockFor } = await playTo(broadcastLab, 1, 'crash');
+    const missed = without(others, String(facts['reached']));
+    pageOf(main).tab.close();
+    await lockFor(30_000, ...missed);
+    expect(pageOf().driver.progress).toMatchObject({ verdict: 'partial', facts: { missed } });
+  });
+
+  it('does not count as crashed when every node has to crash', async () => {
+    const { table, main, others, pageOf, lockFor, getStep, playUntil } = await playTo(
+      'crash-raft',
+      5,
+      'closeAll',
+    );
+    for (const node of others) pageOf(node).tab.close();
+    playMove(table, {});
+    await lockFor(30_000, main);
+    expect(getStep()).toBe('closeAll');
+    await playUntil('survived');
+  });
+
+  it.each([
+    [1, 'partial'],
+    [2, 'relayed'],
+  ])(
+    'does not change the verdict of broadcast round %i after it has released the copies',
+    async (round, verdict) => {
+      const { table, room, main, pageOf, wait, playUntil } = await playTo(broadcastLab, round, 'crash');
+      const { tab, driver } = pageOf(main);
+      const { record } = driver.store;
+      driver.store.record = async (next) => (next.goal === 'crash' ? record(next) : room.lock(tab));
+      table.act(() => tab.quorate.crash(main));
+      await wait(10_000);
+      expect(tab.isFrozen).toBe(true);
+      await playUntil(verdict);
+    },
+  );
+});
+
+it.each([
+  [0, 5_500],
+  [1, 6_000],
+  [2, 7_500],
+])('can force an election after the traffic of seat %i has stalled for %i ms', async (seat, ms) => {
+  const { room, main, others, pageOf, wait, playUntil } = await playTo('crash-raft', 2, 'elect');
+  room.stall(pageOf([main, ...others.toReversed()][seat]).tab, ms);
+  await wait(20_000);
+  await playUntil('elected');
+  expect(pageOf().driver.progress.attempt).toBe(1);
+});
+
+it('counts a crash without a goodbye only once the group has confirmed it', async () => {
+  const { room, main, pageOf, wait, getStep } = await playTo(broadcastLab, 1, 'crash');
+  pageOf(main).tab.kill();
+  await wait(40_000);
+  expect([getStep(), pageOf().driver.listUnconfirmed()]).toEqual(['crash', [main]]);
+  await room.waitFor(pageOf().driver.confirmCrash(main));
+  await wait(5_000);
+  expect(getStep()).toBe('partial');
+});
+
+it('does not count a reload during the set-up as the crash of a node', async () => {
+  const { table, room, other, pageOf, wait, playUntil, getStep } = await playTo('crash-raft', 5, 'setUp');
+  const { tab } = pageOf(other);
+  while (tab.quorate.status().nodes[other]?.observation.epoch !== 1) await room.advanceWithPromises(20);
+  await room.advanceWithPromises(20);
+  tab.close();
+  tab.open();
+  await playUntil('closeAll');
+  for (const node of without(table.oracle.servers, other)) pageOf(node).tab.close();
+  await wait(8_000);
+  expect(getStep()).toBe('closeAll');
+});
+
+describe('a wrong move', () => {
+  it('solves the election if it transfers the leadership', async () => {
+    const { room, control, other, playUntil } = await playTo('crash-raft', 2, 'elect');
+    await room.waitFor(control.transferLeadership(other));
+    await playUntil('elected');
+  });
+
+  it('ends the search for the limit if it removes a voter', async () => {
+    const { room, control, main, others, playUntil } = await playTo('crash-raft', 3, 'survive', 4);
+    await room.waitFor(control.reconfigure([main, ...others.slice(1)]));
+    await playUntil('reconfigured');
+  });
+
+  it('is not a submission if a node that is cut off reloads or requests the leadership', async () => {
+    const { table, other, pageOf, wait, getStep } = await playTo(broadcastLab, 5, 'isolate');
+    playMove(table, { submit: 'tea', at: other });
+    await wait(10_000);
+    playMove(table, { cut: [other] });
+    await wait(20_000);
+    const { tab } = pageOf(other);
+    tab.close();
+    tab.open();
+    await wait(5_000);
+    table.act(() => tab.quorate.transferLeadership(other));
+    await wait(5_000);
+    expect(getStep()).toBe('isolate');
+  });
+});

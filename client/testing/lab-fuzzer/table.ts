@@ -1,0 +1,108 @@
+import { nextBoolean, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import type { LabDriver } from '../../src/activities/lab/driver.js';
+import type { Lab } from '../../src/activities/lab/lab.js';
+import { StageCancelledError } from '../../src/activities/stage/stage.js';
+import { QuorateError } from '../../src/api/error.js';
+import type { Room } from '../../src/room/index.js';
+import { driveLab } from '../labs/room-lab.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { Oracle } from './oracle.js';
+import { PhoneRoom } from './phone-room.js';
+
+export const turnMs = 500;
+
+export type Page = { readonly tab: VirtualTab; readonly driver: LabDriver };
+
+/** One group's phones, with the lab's page on each. */
+export class Table {
+  readonly lab: Lab;
+  readonly room: PhoneRoom;
+  readonly oracle: Oracle;
+  /** The students who cannot use their phones because of an accident. */
+  readonly away = new Set<VirtualTab>();
+  /** The latest time at which an accident was in progress, or a wrong move was made. */
+  disturbedAtMs = 0;
+  onPage: (page: Page) => void = () => undefined;
+  readonly #random: RandomState;
+  readonly #drivers = new WeakMap<Room, LabDriver>();
+  readonly #names = new Map<string, string>();
+  readonly #log: string[] = [];
+  readonly #errors: unknown[] = [];
+
+  constructor(lab: Lab, size: number, seed: number) {
+    this.lab = lab;
+    this.#random = seedRandom(seed, lab.text.value.title);
+    const maxDelayMs = this.pick([3, 30, 150]);
+    this.room = new PhoneRoom(size, seed, maxDelayMs);
+    this.oracle = new Oracle(this.room);
+    this.note(`${size} students, with delays of up to ${maxDelayMs} ms`);
+  }
+
+  get nowMs(): number {
+    return this.room.clock.now();
+  }
+
+  /** The pages that are awake, with the latest progress first. */
+  get pages(): readonly Page[] {
+    const getRevision = ({ tab }: Page) => tab.room.document?.group?.lab?.revision ?? 0;
+    return this.room.students
+      .flatMap((tab) => {
+        const driver = tab.isOpen && !tab.isFrozen ? this.#drivers.get(tab.room) : undefined;
+        return driver === undefined ? [] : { tab, driver };
+      })
+      .sort((a, b) => getRevision(b) - getRevision(a));
+  }
+
+  /** Returns the page of the student whose phone runs a node, if it is awake. */
+  findPage(node: string): Page | undefined {
+    return this.pages.find(({ tab }) => tab === this.room.findOwner(node));
+  }
+
+  pick<Item>(items: readonly Item[]): Item {
+    return pickRandom(this.#random, items);
+  }
+
+  chance(probability: number): boolean {
+    return nextBoolean(this.#random, probability);
+  }
+
+  /** Adds a line to the history that a failure prints. */
+  note(text: string): void {
+    this.#log.push(`${(this.nowMs / 1_000).toFixed(1)} s: ${text}`);
+  }
+
+  /** Makes the current turn throw. */
+  fail(reason: string): void {
+    const text = [`${reason}, at ${this.nowMs / 1_000} s`, ...this.#log.slice(-60)].join('\n');
+    this.#errors.push(
+      new Error([...this.#names].reduce((named, [id, name]) => named.replaceAll(id, name), text)),
+    );
+  }
+
+  /** Runs a user's action in the background. It may be refused, but any other error is a failure. */
+  act(action: () => unknown): void {
+    (async () => action())().catch((error: unknown) => {
+      if (error instanceof QuorateError) this.note(`refused: ${error.code}`);
+      else if (!(error instanceof StageCancelledError))
+        this.fail(error instanceof Error ? `${error.stack}` : `${error}`);
+    });
+  }
+
+  /** Lets `turnMs` pass, and starts a driver on each page that has loaded. */
+  async turn(): Promise<void> {
+    const { room } = this;
+    this.oracle.sample();
+    await room.waitFor(new Promise<void>((resolve) => void room.clock.after(turnMs, resolve)));
+    if (this.away.size > 0) this.disturbedAtMs = this.nowMs;
+    for (const tab of room.students) {
+      this.#names.set(tab.id, tab.name);
+      for (const [slot, { id }] of tab.spares) this.#names.set(id, `${tab.name}+${slot}`);
+      if (!tab.isOpen || tab.isFrozen || this.#drivers.has(tab.room) || tab.quorate.status().group === null)
+        continue;
+      const driver = driveLab(tab, this.lab);
+      this.#drivers.set(tab.room, driver);
+      this.onPage({ tab, driver });
+    }
+    if (this.#errors.length > 0) throw this.#errors[0];
+  }
+}
