@@ -75,8 +75,8 @@ function pauseClass(table: Table): void {
   keepAway(table, host, 'pauses', table.pick([2_000, 20_000]), () => setPaused(false));
 }
 
-export function haveAccident(table: Table): void {
-  const tabs = table.pages.flatMap(({ tab }) => (table.away.has(tab) ? [] : tab));
+export function haveAccident(table: Table, victim?: VirtualTab): void {
+  const tabs = table.pages.flatMap(({ tab }) => (table.away.has(tab) || tab !== (victim ?? tab) ? [] : tab));
   const accident = table.pick([
     lock,
     lock,

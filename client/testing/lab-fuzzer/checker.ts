@@ -26,15 +26,10 @@ export class Checker {
 
   constructor(table: Table) {
     this.#table = table;
-    table.onPage = ({ tab, driver }) => {
-      const { record } = driver.store;
-      driver.store.record = (next) => {
-        const before = driver.progress;
-        const isLatest = table.pages.every((page) => page.driver.progress.revision < next.revision);
-        if (isLatest && next.revision === before.revision + 1) this.#checkRecord(tab.name, before, next);
-        return record(next);
-      };
-    };
+    table.recordListeners.push(({ tab, driver: { progress: before } }, next) => {
+      const isLatest = table.pages.every((page) => page.driver.progress.revision < next.revision);
+      if (isLatest && next.revision === before.revision + 1) this.#checkRecord(tab.name, before, next);
+    });
   }
 
   /** Checks the sentences that the pages display now. */

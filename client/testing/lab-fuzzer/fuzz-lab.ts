@@ -54,6 +54,12 @@ export async function fuzzLab(id: string, seed: number): Promise<void> {
 function scheduleDisturbances(table: Table): () => void {
   let idleRound = table.pick(table.lab.rounds.map((_, i) => i + 1));
   let current = { round: 0, sinceMs: 0, left: 0, accidentMs: 0, wrongMoveMs: 0 };
+  // An accident does the most harm to the page that is moving the group on.
+  table.recordListeners.push(({ tab }) => {
+    if (current.left === 0 || !table.chance(0.15)) return;
+    current.left -= 1;
+    table.room.clock.after(table.pick([0, 5, 100, 400]), () => haveAccident(table, tab));
+  });
   return () => {
     if (table.pages.length === 0) return;
     const page = table.pick(table.pages);

@@ -3,6 +3,7 @@ import type { LabDriver } from '../../src/activities/lab/driver.js';
 import type { Lab } from '../../src/activities/lab/lab.js';
 import { StageCancelledError } from '../../src/activities/stage/stage.js';
 import { QuorateError } from '../../src/api/error.js';
+import type { LabProgress } from '../../src/api/labs.js';
 import type { Room } from '../../src/room/index.js';
 import { driveLab } from '../labs/room-lab.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -22,7 +23,8 @@ export class Table {
   readonly away = new Set<VirtualTab>();
   /** The latest time at which an accident was in progress, or a wrong move was made. */
   disturbedAtMs = 0;
-  onPage: (page: Page) => void = () => undefined;
+  /** Called when a page is about to record a progress. */
+  readonly recordListeners: ((page: Page, next: LabProgress) => void)[] = [];
   readonly #random: RandomState;
   readonly #drivers = new WeakMap<Room, LabDriver>();
   readonly #names = new Map<string, string>();
@@ -101,7 +103,11 @@ export class Table {
         continue;
       const driver = driveLab(tab, this.lab);
       this.#drivers.set(tab.room, driver);
-      this.onPage({ tab, driver });
+      const { record } = driver.store;
+      driver.store.record = (next) => {
+        for (const listener of this.recordListeners) listener({ tab, driver }, next);
+        return record(next);
+      };
     }
     if (this.#errors.length > 0) throw this.#errors[0];
   }

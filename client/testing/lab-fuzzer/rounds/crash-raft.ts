@@ -1,9 +1,14 @@
 import { getEpochAtIndex } from '@quorate/shared/core';
 import { without } from '../../../src/activities/stage/nodes.js';
 import type { RaftFacts } from '../../../src/course/raft/crash-raft/text.js';
+import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown, pickOther } from '../round-model.js';
 
 type RaftClaims = Claims<RaftFacts>;
+
+function countApplied(oracle: Oracle, timeMs: number): number {
+  return Math.max(0, ...oracle.list('applied').flatMap(({ last, atMs }) => (atMs <= timeMs ? last : [])));
+}
 
 const followerDown: RaftClaims = (facts, oracle) => ({
   ...nodeIsDown(facts, oracle),
@@ -107,6 +112,9 @@ export const crashRaft = defineModels<RaftFacts>({
       found: (facts, oracle) => ({
         ...committedWithoutMinority(facts, oracle),
         ...hadNoQuorum(facts, oracle),
+        'a command committed after that request': oracle
+          .list('submitted', facts.node)
+          .some(({ atMs }) => countApplied(oracle, oracle.nowMs) > countApplied(oracle, atMs)),
         'its side was a minority': facts.reached < facts.majority,
       }),
     },

@@ -121,8 +121,10 @@ const majority = defineRound<RaftFacts>({
         const committed = history.listCommitted();
         const request = history.listMinorityRequests().findLast(({ node }) => !facts.down.includes(node));
         if (request === undefined) return false;
+        // The node may not have learned of the last commit before its leader crashed.
         const before = committed.filter(
-          ({ event }) => event.node === request.node && compareEvents(event, request) < 0,
+          ({ event, author }) =>
+            author !== request.node || (event.node === author && compareEvents(event, request) < 0),
         );
         return {
           facts: {

@@ -78,7 +78,7 @@ export const crashRaftLab: typeof text.value = {
       }),
       recover: ({ node, majority }) => ({
         body: `${appendKoreanParticle(node, '은/는')} [정족수](quorum)에 닿지 못했습니다. 최소한의 조치로 명령이 커밋되게 하세요.`,
-        hint: `노드 ${majority}개가 동작할 때까지 재시작하세요. 그사이 ${appendKoreanParticle(node, '이/가')} 다운되었다면 다시 제출하세요.`,
+        hint: `노드 ${majority}개가 동작할 때까지 재시작하세요. 그래도 커밋되지 않으면 다시 제출하세요.`,
       }),
     },
     remarks: {

@@ -84,7 +84,7 @@ export const text = defineText('crashRaftLab', {
       }),
       recover: ({ node, majority }: RaftFacts) => ({
         body: `${node} could reach no [quorum](quorum). Do the least that gets a command committed.`,
-        hint: `Restart nodes until ${majority} are running. If ${node} has crashed since, submit again.`,
+        hint: `Restart nodes until ${majority} are running. If nothing commits, submit again.`,
       }),
     },
     remarks: {
