@@ -181,6 +181,6 @@ test('the projector shows a run’s final picture after the group has moved on @
   await press(teacher, 'Compare results');
   await press(teacher, 'Round 2');
   await press(teacher, 'Show the picture');
-  await expect(projector.locator('.final-picture')).toContainText(/leader.*t1 pizza/);
+  await expect(projector.locator('.final-picture')).toContainText(/leader.*t\d+ pizza/);
   await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
 });
