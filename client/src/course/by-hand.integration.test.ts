@@ -5,8 +5,10 @@ import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../testing/labs
 import { playSoloRound } from '../../testing/labs/solo-lab.js';
 import type { VirtualPlayers } from '../../testing/labs/virtual-players.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
+import { agreeWithPaxos } from './paxos/agree-with-paxos/lab.js';
 import { breakPbft } from './pbft/break-pbft/lab.js';
 import { crashRaft } from './raft/crash-raft/lab.js';
+import { recoverZab } from './zab/recover-zab/lab.js';
 
 /** Returns the right answers of each step, sorted. */
 function listAnswers({ decisions }: VirtualPlayers) {
@@ -46,7 +48,34 @@ describe.each([
       commit: 'commit',
     },
   },
-])('the round by hand of $id', ({ id, lab, answers }) => {
+  {
+    id: 'agree-with-paxos',
+    lab: agreeWithPaxos,
+    answers: {
+      promise: 'promise promise promise',
+      count: 'wait',
+      propose: 'pizza',
+      accept: 'accept reject',
+      report: 'promise report report',
+      adopt: 'pizza reject',
+      acceptAgain: 'accept accept accept',
+      learn: 'no no yes yes',
+    },
+  },
+  {
+    id: 'recover-zab',
+    lab: recoverZab,
+    round: 4,
+    answers: {
+      count: 'wait wait',
+      newEpoch: 'next',
+      promise: 'report report',
+      late: 'ignore ignore',
+      history: 'newest unknown',
+      synchronize: 'store store',
+    },
+  },
+])('the round by hand of $id', ({ id, lab, round = 1, answers }) => {
   const steps = Object.keys(answers);
 
   /** Plays the round at a table, and checks that its first attempt solves it. */
@@ -55,6 +84,7 @@ describe.each([
     await sim.waitFor(sim.host.quorate.groups.split(size));
     const [group] = await startRoomLab(sim, id);
     assert(group !== undefined, 'there is no group');
+    await sim.waitFor(group.driverOf().open(round));
     const result = group.playRound(async () => {
       await script?.(group);
       await group.decideByHand();
@@ -64,7 +94,7 @@ describe.each([
   }
 
   it('lets a learner who is alone decide for each node in turn', () =>
-    playSoloRound(lab, {}, async (group) => {
+    playSoloRound(lab, { round }, async (group) => {
       await group.decideByHand();
       expect(listAnswers(group)).toEqual(answers);
     }));
@@ -78,7 +108,7 @@ describe.each([
         run = group.progress.run;
       });
       const refusing = decisions.flatMap(({ player, chosen }) =>
-        /refuse|wait/.test(chosen.join()) ? player : [],
+        /refuse|reject|ignore|wait|^no$/.test(chosen.join()) ? player : [],
       );
       expect(new Set(refusing).size).toBe(size);
       expect(progress.run).toBe(run);
@@ -87,14 +117,16 @@ describe.each([
 
   it('holds a node’s answer until its player has decided', () =>
     play(4, async (group) => {
-      await group.decideByHand({ until: steps[0] });
+      // ZAB's first step sends nothing.
+      const [sending, next] = steps.slice(id === 'recover-zab' ? 1 : 0);
+      await group.decideByHand({ until: sending });
       await group.sleep(5_000);
       const { stage } = group.driverOf().context;
       const held = stage.events().findLast((event) => event.type === 'held');
       assert(held !== undefined, 'nothing is held');
       const arrival = expect.objectContaining({ type: 'arrived', from: held.node, info: held.info });
       expect(stage.events()).not.toContainEqual(arrival);
-      await group.decideByHand({ until: steps[1] });
+      await group.decideByHand({ until: next });
       await group.sleep(1_000);
       expect(stage.events()).toContainEqual(arrival);
     }));

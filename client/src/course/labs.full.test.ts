@@ -6,7 +6,9 @@ import { labs } from './curriculum.js';
 /** Break PBFT has its own tests. */
 const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
 const expectedVerdicts: Record<string, readonly unknown[]> = {
-  'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived'],
+  'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived', 'overwritten'],
+  'agree-with-paxos': ['adopted', 'chosen', 'unchanged', 'stale'],
+  'recover-zab': ['ordered', 'survived', 'truncated', 'discovered'],
   'get-the-message-through': ['partial', 'relayed', 'spread', 'different', 'same'],
 };
 

@@ -14,6 +14,7 @@ export function createExampleGroups(
   const tables = Array.from({ length: count }, (_, i) =>
     students.slice((4 * i) % students.length).slice(0, 4),
   );
+  const required = crashRaft.rounds.filter(({ isOptional }) => !isOptional);
   return tables.map((members, i) => ({
     number: i + 1,
     members,
@@ -21,7 +22,7 @@ export function createExampleGroups(
     shown: false,
     isReporting: true,
     updatedAtMs: nowMs,
-    report: createReport(members, ((i + 3) % crashRaft.rounds.length) + 1, i % 7 === 1),
+    report: createReport(members, ((i + 3) % required.length) + 1, i % 7 === 1),
   }));
 }
 

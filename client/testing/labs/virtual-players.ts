@@ -1,11 +1,11 @@
-import type { Task } from '../../src/activities/lab/by-hand/task.js';
-import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { assert } from '@quorate/shared/core';
+import type { Task } from '../../src/activities/lab/by-hand/task.js';
 import { listDecided } from '../../src/activities/lab/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
 import { findGoal, findOutcome, getRound } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
+import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { listKnownPlayers } from '../../src/workbench/byzantine/manual/ChoiceForm.js';
 import type { HandOptions, LabPlayers, RoundScript } from './players.js';
 
@@ -76,7 +76,10 @@ export abstract class VirtualPlayers implements LabPlayers {
 
   async submit(player: string, value: string): Promise<void> {
     await this.sleep(thinkingMs);
-    this.driverOf(player).context.stage.beginSubmit(player, value);
+    const { stage } = this.driverOf(player).context;
+    // Under ZAB, the action bar writes to a znode of the node's own.
+    const write = { op: 'put', path: `/menu/${player}`, value } as const;
+    stage.beginSubmit(player, stage.status.protocol === 'zab' ? write : value);
   }
 
   cut(player: string): Promise<void> {

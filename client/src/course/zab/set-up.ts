@@ -6,7 +6,7 @@ import { setUpSpeed, startRun } from '../../activities/stage/start.js';
 import type { Command } from '../../api/types.js';
 
 /** Timeouts long enough that a busy tab causes neither an election nor a client's retry. */
-const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
+export const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 /** Returns the leader, and then the other voters in the order in which an election breaks ties between them. */
 export function rankVoters(voters: readonly NodeId[], leader?: NodeId): readonly NodeId[] {

@@ -32,4 +32,10 @@ export const crashRaft: readonly RoundScript[] = [
     await group.close(...players, ...spares);
     await group.reopen(...players, ...spares);
   },
+  async (group) => {
+    const [first] = await findRoles(group, 'replicate', 'first');
+    await group.press(first, 'timeOut');
+    const [rival] = await findRoles(group, 'challenge', 'rival');
+    await group.press(rival, 'timeOut');
+  },
 ];

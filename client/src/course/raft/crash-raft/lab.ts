@@ -15,6 +15,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { startWithLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
 import { raftByHand } from './by-hand.js';
+import { figure8 } from './figure-8.js';
 import { type RaftFacts, text } from './text.js';
 
 type Context = RoundContext<RaftFacts>;
@@ -231,5 +232,5 @@ export const crashRaft: Lab = {
   text,
   minPlayers: 3,
   simulatedPlayers: 5,
-  rounds: [raftByHand, failover, majority, twoLeaders, outage],
+  rounds: [raftByHand, failover, majority, twoLeaders, outage, figure8],
 };

@@ -76,14 +76,14 @@ export const figure8 = defineLesson({
 });
 
 /** Plays part (a) of the figure. The three nodes correspond to its S1, S3 and S5. */
-async function startWithUnsentEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
+export async function startWithUnsentEntry(stage: Stage, options = {}): Promise<Nodes<3>> {
   const nodes = await startRaft(stage, 3, options);
   await appendUnsent(stage, nodes[0], exampleValues.value.pizza);
   return nodes;
 }
 
 /** Plays part (b). */
-async function electRival(stage: Stage, [first, , rival]: Nodes<3>): Promise<void> {
+export async function electRival(stage: Stage, [first, , rival]: Nodes<3>): Promise<void> {
   await stage.crash(first);
   await campaign(stage, rival);
   await appendUnsent(stage, rival, exampleValues.value.tea);

@@ -1,0 +1,140 @@
+import type { Observation } from '@quorate/shared/core';
+import type { Decision, NameOf, ScriptStep } from '../../../activities/lab/by-hand/script.js';
+import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
+import {
+  type Alias,
+  hasSent,
+  type ScriptedRun,
+  type Turn,
+} from '../../../activities/lab/by-hand/scripted-run.js';
+import { defineRound } from '../../../activities/lab/lab.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { text } from './by-hand.text.js';
+
+type State = ReturnType<typeof readState>;
+
+function readState(node: Observation) {
+  const { promised, accepted, chosen } = getPaxosNodeState(node);
+  return { promised, accepted: accepted?.ballot ?? 0, isLearned: chosen !== null };
+}
+
+/** Returns the value of one of the script's two proposers. */
+function getValue(proposer: unknown): 'pizza' | 'tea' {
+  return proposer === 'n1' ? 'pizza' : 'tea';
+}
+
+function request(run: ScriptedRun, kind: string, proposer: Alias, acceptors: readonly Alias[]) {
+  return acceptors.map((node) => run.deliver(node, kind, [proposer], ({ sent }) => sent.length > 0));
+}
+
+function decide(turn: Turn<State>, nameOf: NameOf): Decision {
+  const { prepare, accept, propose, learn } = text.value;
+  const { node, before, after, received, sent } = turn;
+  const { from = '', info } = received[0] ?? {};
+  const ballot = info?.epoch ?? 0;
+  switch (info?.kind) {
+    case 'Prepare': {
+      const promise = before.accepted > 0 ? 'report' : 'promise';
+      const answer = hasSent(turn, 'Promise') ? promise : 'reject';
+      return {
+        ...prepare,
+        sentence: prepare.sentence(nameOf(from), ballot),
+        answer,
+        reason: prepare.reasons[promise],
+      };
+    }
+    case 'Accept': {
+      const answer = hasSent(turn, 'Accepted') ? 'accept' : 'reject';
+      const sentence = accept[node === 'n2' ? 'interrupted' : 'sentence'](nameOf(from), ballot);
+      return { ...accept, sentence, answer, reason: accept.reasons[answer] };
+    }
+    case 'Promise': {
+      const proposal = sent.find((message) => message.info.kind === 'Accept');
+      if (proposal === undefined) return { ...propose, ...propose.minority, answer: 'wait' };
+      const { by } = proposal.info.summary;
+      return { ...propose, ...propose[by === node ? 'free' : 'bound'], answer: getValue(by) };
+    }
+    default: {
+      const answer = after.isLearned ? 'yes' : 'no';
+      return { ...learn, answer, reason: learn.reasons[answer] };
+    }
+  }
+}
+
+function createStep(
+  story: keyof typeof text.value.stories,
+  proposer: Alias,
+  play: ScriptStep<State>['play'],
+): ScriptStep<State> {
+  return { play, decide, story: (nameOf) => text.value.stories[story](nameOf(proposer)) };
+}
+
+/** A second proposer interrupts the first one's phase 2, and has to adopt its value. */
+export const paxosByHand = defineRound({
+  text: () => text.value.round,
+  answer: 'reported',
+  verdicts: { adopted: 'solved' },
+  ...createRoundByHand({
+    protocol: 'paxos',
+    nodeCount: 4,
+    readState,
+    describeNode({ promised, accepted, isLearned }) {
+      const { states } = text.value;
+      const role = promised > 0 ? states.promised(promised) : states.noPromise;
+      if (accepted === 0) return { role, status: states.noValue };
+      const status = isLearned ? states.learned : states.accepted(accepted);
+      return { role, status, value: exampleValues.value.pizza, isTentative: !isLearned };
+    },
+    describeMessage({ from, to, info: { kind, epoch, entries, summary } }) {
+      const { messages } = text.value;
+      // A proposer's own acceptance would cover its Accept.
+      if (from === to || (kind === 'Accepted' && from === `n${epoch}`)) return undefined;
+      const name = `${kind === 'Refused' ? messages.rejected : kind} ${epoch}`;
+      if (entries === 0)
+        return { label: kind === 'Promise' ? `${name}\n${messages.empty}` : name, tone: 'plain' };
+      const value = exampleValues.value[getValue(summary['by'])];
+      const content = kind === 'Promise' ? messages.report(Number(summary['accepted']), value) : value;
+      return { label: `${name}\n${content}`, tone: getValueTone(value) };
+    },
+    async prepare(run) {
+      await run.submit('n1', [exampleValues.value.pizza], 'Prepare');
+      return run.nodes;
+    },
+    steps: {
+      promise: createStep('prepare', 'n1', (run) =>
+        Promise.all(request(run, 'Prepare', 'n1', ['n2', 'n3', 'n4'])),
+      ),
+      count: createStep('count', 'n1', (run) => run.deliver('n1', 'Promise', ['n2'])),
+      propose: createStep('count', 'n1', (run) => run.deliver('n1', 'Promise', ['n3'], 'Accepted')),
+      accept: createStep('accept', 'n1', async (run) => {
+        await run.submit('n2', [exampleValues.value.tea], 'Prepare');
+        return Promise.all(request(run, 'Accept', 'n1', ['n2', 'n3']));
+      }),
+      report: createStep('rival', 'n2', (run) =>
+        Promise.all(request(run, 'Prepare', 'n2', ['n1', 'n3', 'n4'])),
+      ),
+      adopt: createStep('count', 'n2', (run) =>
+        Promise.all([
+          run.deliver('n2', 'Promise', ['n3', 'n4'], 'Accepted'),
+          ...request(run, 'Accept', 'n1', ['n4']),
+        ]),
+      ),
+      acceptAgain: createStep('accept', 'n2', (run) =>
+        Promise.all(request(run, 'Accept', 'n2', ['n1', 'n3', 'n4'])),
+      ),
+      learn: createStep('learn', 'n2', (run) => {
+        const second = { kind: 'Accepted', epoch: 2 };
+        const hasLearned = ({ after }: Turn) => after.commitIndex > 0;
+        return Promise.all([
+          // The oldest one from n3 is for ballot 1.
+          run.deliver('n1', 'Accepted', ['n3', 'n4']),
+          run.deliver('n2', second, ['n3', 'n4'], hasLearned),
+          run.deliver('n3', second, ['n4']),
+          run.deliver('n4', second, ['n1', 'n3'], hasLearned),
+        ]);
+      }),
+    },
+  }),
+});

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
+import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
+import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
+import { clearBreakpoints } from '../../../activities/lab/common/cluster.js';
+import type { Round } from '../../../activities/lab/lab.js';
+import { changeChosenValue, duel } from './ballots.js';
+import { agreeWithPaxos } from './lab.js';
+import { staleRead } from './stale-read.js';
+
+const getNumber = (round: Round) => agreeWithPaxos.rounds.indexOf(round) + 1;
+
+/** Plays a round alone, checks its verdict, and returns its facts. */
+async function play(round: Round, verdict: string, script: RoundScript<VirtualPlayers>) {
+  const result = await playSoloRound(agreeWithPaxos, { round: getNumber(round) }, script);
+  expect(result).toMatchObject({ verdict, attempt: 1 });
+  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  return result.facts;
+}
+
+describe('duelling proposers', () => {
+  async function outbid(group: VirtualPlayers) {
+    const [first = '', rival = ''] = (await group.untilGoal('propose')).players;
+    await group.submit(first, 'pizza');
+    await group.untilGoal('outbid');
+    await group.submit(rival, 'tea');
+    await group.untilGoal('retake');
+    return [first, rival] as const;
+  }
+
+  it('outbid each other for as long as the group likes', async () => {
+    const facts = await play(duel, 'chosen', async (group) => {
+      const [first, rival] = await outbid(group);
+      for (const node of [first, rival, first, rival]) {
+        await group.press(node, 'sendAccept');
+        await group.press(node, 'sendPrepare');
+        await group.sleep(5_000);
+      }
+      expect(group.progress.goal).toBe('choose');
+      await group.press(rival, 'sendAccept');
+    });
+    expect(facts).toMatchObject({ firstBallot: 1, rivalBallot: 2, ballot: 5 });
+  });
+
+  it('continue after a restart and a partition', () =>
+    play(duel, 'chosen', async (group) => {
+      const [first] = await outbid(group);
+      await group.close(first);
+      await group.untilRemark('down');
+      await group.reopen(first);
+      await group.untilRemark('restarted');
+      await group.cut(first);
+      await group.submit(first, 'soup');
+      await group.untilRemark('cut');
+      await group.reconnect(first);
+      await group.press(first, 'sendAccept');
+    }));
+
+  it('need a new run once a value is chosen', () =>
+    play(duel, 'chosenEarly', async (group) => {
+      const [first = ''] = (await group.untilGoal('propose')).players;
+      await clearBreakpoints(group.driverOf().context.stage);
+      await group.submit(first, 'tea');
+    }));
+});
+
+describe('a chosen value', () => {
+  it('survives the crash of every acceptor that has it', async () => {
+    const facts = await play(changeChosenValue, 'unchanged', async (group) => {
+      const [first, holder, [, other = '']] = await findRoles(group, 'crash', 'first');
+      await group.close(first, holder);
+      await group.submit(other, 'soup');
+      await group.sleep(20_000);
+      expect(group.progress.goal).toBe('challenge');
+      await group.reopen(holder);
+    });
+    expect(facts['value']).toBe('soup');
+  });
+
+  it('is not challenged by the same value', () =>
+    play(changeChosenValue, 'unchanged', async (group) => {
+      const [first, holder, [, other = '']] = await findRoles(group, 'crash', 'first');
+      await group.close(first);
+      await group.submit(other, 'pizza');
+      await group.sleep(5_000);
+      await group.untilRemark('sameValue');
+      await group.submit(holder, 'tea');
+    }));
+
+  it('cannot be challenged once it is learned', () =>
+    play(changeChosenValue, 'learned', async (group) => {
+      const [first] = await findRoles(group, 'crash', 'first');
+      await clearBreakpoints(group.driverOf().context.stage);
+      await group.close(first);
+    }));
+});
+
+describe('a lease', () => {
+  async function slowLeader(group: VirtualPlayers) {
+    await group.untilGoal('slow');
+    await group.press(null, 'slow');
+    return findRoles(group, 'isolate', 'leader');
+  }
+
+  it('outlasts five minutes of discussion', () =>
+    play(staleRead, 'stale', async (group) => {
+      const [leader] = await slowLeader(group);
+      await group.sleep(300_000);
+      await group.cut(leader);
+      await group.press(null, 'write');
+      await group.press(leader, 'read');
+    }));
+
+  it('ignores other commands, and a read before the write', () =>
+    play(staleRead, 'stale', async (group) => {
+      const [leader, other] = await slowLeader(group);
+      await group.cut(leader);
+      group.driverOf().context.stage.beginSubmit(leader, { op: 'get', path: '/lunch' });
+      for (const node of [leader, leader, leader, other]) await group.submit(node, 'tea');
+      await group.untilRemark('otherCommand');
+      await group.press(null, 'write');
+      await group.untilGoal('read');
+      await group.sleep(5_000);
+      await group.press(leader, 'read');
+    }));
+
+  it('ends when the clock is repaired', () =>
+    play(staleRead, 'leaseEnded', async (group) => {
+      const [leader] = await slowLeader(group);
+      const { stage } = group.driverOf().context;
+      await stage.setFaults(stage.isolationFaults(leader));
+    }));
+
+  it('ends when its holder crashes', () =>
+    play(staleRead, 'crashed', async (group) => group.close((await slowLeader(group))[0])));
+});

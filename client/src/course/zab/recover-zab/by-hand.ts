@@ -1,0 +1,162 @@
+import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/shared/core';
+import type { Decision, NameOf } from '../../../activities/lab/by-hand/script.js';
+import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
+import {
+  type Alias,
+  hasSent,
+  type ScriptedRun,
+  type Turn,
+} from '../../../activities/lab/by-hand/scripted-run.js';
+import { clearBreakpoints } from '../../../activities/lab/common/cluster.js';
+import { defineRound } from '../../../activities/lab/lab.js';
+import { takeNodes, without } from '../../../activities/stage/nodes.js';
+import { setUpSpeed } from '../../../activities/stage/start.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
+import { createValueCell } from '../../../protocols/common/figure.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import {
+  commit,
+  createExamplePutCommand,
+  longTimeouts,
+  propose,
+  untilElected,
+  untilEstablished,
+} from '../set-up.js';
+import { text } from './by-hand.text.js';
+import { electionSpeed } from './rounds.js';
+
+/* n1 is the prospective leader, n2 and n3 follow it, and n4 is the old leader. */
+
+const followers = ['n2', 'n3'];
+
+type State = ReturnType<typeof readState>;
+
+function readState(node: Observation) {
+  const { epoch: promised, lastIndex, commitIndex } = node;
+  return { promised, lastIndex, commitIndex, oldEpoch: getEpochAtIndex(node, 1) };
+}
+
+/** Commits pizza, lets tea reach one follower, and partitions the leader until that follower has been elected. */
+async function prepare({ stage, nodes }: ScriptedRun): Promise<readonly NodeId[]> {
+  const { pizza, tea } = exampleValues.value;
+  // Without this timer, every replay elects the same node.
+  await stage.hold({ event: 'timeout', timer: 'settle' });
+  await stage.setSpeed(electionSpeed);
+  await stage.resume();
+  const old = await untilEstablished(stage, nodes);
+  await stage.hold({ event: 'timeout', timer: 'tick' });
+  const others = takeNodes(3, without(nodes, old));
+  const [next, ...behind] = others;
+  await commit(stage, old, createExamplePutCommand('lunch', pizza), nodes);
+  await stage.hold({ event: 'send', kind: 'Propose', to: behind });
+  await propose(stage, old, createExamplePutCommand('drink', tea), [old, next]);
+  await stage.hold({ event: 'send', kind: 'FollowerInfo' });
+  await stage.setFaults(createLinkCutFaults([old], others));
+  await untilElected(stage, others);
+  await stage.setFaults([]);
+  await stage.setSpeed(setUpSpeed);
+  await stage.pause();
+  await clearBreakpoints(stage);
+  return [...others, old];
+}
+
+function deliverToFollowers(run: ScriptedRun, kind: string, sender: Alias, answer?: string) {
+  return Promise.all(followers.map((node) => run.deliver(node, kind, [sender], answer)));
+}
+
+function decideEpoch(turn: Turn<State>): Decision {
+  const { epoch } = text.value;
+  const { promised } = turn.before;
+  const answer = hasSent(turn, 'LeaderInfo') ? 'next' : 'wait';
+  const choices = { wait: text.value.wait, same: epoch.propose(promised), next: epoch.propose(promised + 1) };
+  return { ...epoch, ...epoch[answer], choices, answer };
+}
+
+function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf): Decision {
+  const { proposal } = text.value;
+  const answer = after.lastIndex > before.lastIndex ? 'store' : 'ignore';
+  const { sentence, reason } = proposal[answer];
+  return { ...proposal, sentence: sentence(nameOf(received[0]?.from ?? '')), answer, reason };
+}
+
+/** A quorum promises a new epoch, and then ignores a proposal from the old leader that it accepts from the new one. */
+export const discoveryByHand = defineRound({
+  text: () => text.value.round,
+  answer: 'promise',
+  verdicts: { discovered: 'solved' },
+  ...createRoundByHand({
+    protocol: 'zab',
+    nodeCount: 4,
+    options: longTimeouts,
+    readState,
+    describeNode({ promised, oldEpoch, lastIndex, commitIndex }, node) {
+      const { roles } = text.value;
+      const { pizza, tea } = exampleValues.value;
+      return {
+        role: { n1: roles.prospective, n4: roles.old }[node] ?? roles.follower,
+        status: text.value.promised(promised),
+        log: [pizza, tea].map((value, i) =>
+          i < lastIndex ? createValueCell(value, i < commitIndex, `${oldEpoch}:${i + 1}`) : {},
+        ),
+      };
+    },
+    describeMessage({ info: { kind, epoch, summary } }) {
+      const { messages } = text.value;
+      const label = {
+        FollowerInfo: `CEPOCH ${epoch}`,
+        LeaderInfo: `NEWEPOCH ${epoch}`,
+        // The logs write the zxid (1, 2) as 1:2.
+        AckEpoch: messages.report(String(summary['last']).replace(/\((\d+), (\d+)\)/, '$1:$2')),
+        Propose: messages.proposal(epoch),
+        Ack: Number(summary['index']) > 1 && 'ACK',
+      }[kind];
+      return label ? { label, tone: 'plain' } : undefined;
+    },
+    prepare,
+    steps: {
+      count: {
+        play: (run) => Promise.all([run.deliver('n1', 'FollowerInfo', ['n2']), run.idle('n4')]),
+        story: (nameOf) => text.value.stories.elected(nameOf('n1'), nameOf('n4')),
+        decide: (turn) =>
+          turn.node === 'n1'
+            ? decideEpoch(turn)
+            : { ...text.value.commit, answer: turn.after.commitIndex > 1 ? 'commit' : 'wait' },
+      },
+      newEpoch: {
+        play: (run) => run.deliver('n1', 'FollowerInfo', ['n3'], 'LeaderInfo'),
+        story: (nameOf) => text.value.stories.elected(nameOf('n1'), nameOf('n4')),
+        decide: decideEpoch,
+      },
+      promise: {
+        play: (run) => deliverToFollowers(run, 'LeaderInfo', 'n1', 'AckEpoch'),
+        story: (nameOf) => text.value.stories.promise(nameOf('n1')),
+        decide: (turn, nameOf) => ({
+          ...text.value.promise,
+          sentence: text.value.promise.sentence(nameOf('n1'), turn.after.promised),
+          answer: hasSent(turn, 'AckEpoch') ? 'report' : 'refuse',
+        }),
+      },
+      late: {
+        play: (run) => deliverToFollowers(run, 'Propose', 'n4'),
+        story: (nameOf) => text.value.stories.late(nameOf('n4')),
+        decide: decideProposal,
+      },
+      history: {
+        play: (run) => Promise.all([run.deliver('n1', 'AckEpoch', followers, 'Propose'), run.idle('n4')]),
+        story: (nameOf) => text.value.stories.history(nameOf('n1')),
+        decide: (turn) =>
+          turn.node === 'n1'
+            ? { ...text.value.history, answer: hasSent(turn, 'Propose') ? 'newest' : 'common' }
+            : { ...text.value.outcome, answer: 'unknown' },
+      },
+      synchronize: {
+        async play(run) {
+          await deliverToFollowers(run, 'Diff', 'n1', 'Ack');
+          return deliverToFollowers(run, 'Propose', 'n1', 'Ack');
+        },
+        story: (nameOf) => text.value.stories.synchronize(nameOf('n1')),
+        decide: decideProposal,
+      },
+    },
+  }),
+});

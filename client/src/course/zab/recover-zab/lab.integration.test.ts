@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
+import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
+import { getSolution } from '../../../../testing/labs/solutions.js';
+import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
+import type { Round } from '../../../activities/lab/lab.js';
+import { recoverZab } from './lab.js';
+import { discardProposal, keepProposal, writeToTree } from './rounds.js';
+
+const getNumber = (round: Round) => recoverZab.rounds.indexOf(round) + 1;
+const solve = (round: Round) => getSolution('recover-zab', getNumber(round));
+
+/** Plays a round alone, checks its verdict, and returns its facts. */
+async function play(round: Round, verdict: string, script: RoundScript<VirtualPlayers> = solve(round)) {
+  const result = await playSoloRound(recoverZab, { round: getNumber(round) }, script);
+  expect(result).toMatchObject({ verdict, attempt: 1 });
+  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  return result.facts;
+}
+
+describe('Recover ZAB', () => {
+  it('counts only writes to the znode', async () => {
+    const facts = await play(writeToTree, 'ordered', async (group) => {
+      const [first = '', second = ''] = (await group.untilGoal('write')).players;
+      await group.submit(first, 'pizza');
+      await group.untilGoal('overwrite');
+      await group.submit(second, 'tea');
+      await group.untilRemark('otherZnode');
+      await group.press(second, 'overwrite');
+    });
+    expect(facts).toMatchObject({ firstValue: 'pizza', value: 'soup' });
+  });
+
+  it('elects the follower with the proposal, even after a restart and a partition', async () => {
+    let holder = '';
+    const facts = await play(keepProposal, 'survived', async (group) => {
+      const [leader, follower] = await findRoles(group, 'copy', 'oldLeader');
+      holder = follower;
+      await group.close(follower);
+      await group.untilRemark('followerDown');
+      await group.reopen(follower);
+      await group.cut(leader);
+      await group.untilRemark('leaderCut');
+      await group.sleep(30_000);
+      await group.reconnect(leader);
+      await solve(keepProposal)(group);
+    });
+    expect(facts['leader']).toBe(holder);
+  });
+
+  it('loses a proposal that no follower has received', () =>
+    play(keepProposal, 'discarded', async (group) =>
+      group.close((await findRoles(group, 'copy', 'oldLeader'))[0]),
+    ));
+
+  it('truncates the old leader’s history', () => play(discardProposal, 'truncated'));
+
+  it('keeps the proposal if the old leader takes part in the election', () =>
+    play(discardProposal, 'survived', async (group) => {
+      const [leader, follower] = await findRoles(group, 'crash', 'oldLeader');
+      await group.close(leader, follower);
+      await group.reopen(leader);
+    }));
+
+  it('notices that a leader which was reported as closed has committed', () =>
+    play(discardProposal, 'committedEarly', async (group) => {
+      const [leader] = await findRoles(group, 'crash', 'oldLeader');
+      await group.driverOf().confirmCrash(leader);
+    }));
+});

@@ -1,0 +1,201 @@
+import type { NodeId } from '@quorate/shared/core';
+import { clearBreakpoints, isIsolated, labSpeed, listDown } from '../../../activities/lab/common/cluster.js';
+import { isHeld, releaseHeld } from '../../../activities/lab/common/holds.js';
+import { offerAlternatives } from '../../../activities/lab/common/moves.js';
+import { findEntryEpoch, listStates, type ReportedState } from '../../../activities/lab/common/states.js';
+import { defineRound, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
+import { without } from '../../../activities/stage/nodes.js';
+import type { Stage } from '../../../activities/stage/stage.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { createExamplePutCommand, getEpoch, propose, untilEstablished } from '../set-up.js';
+import { text, type ZabFacts } from './text.js';
+
+type Context = RoundContext<ZabFacts>;
+
+/** The speed of the first election. A node then times out after 1.6 seconds, which allows for a slow phone. */
+export const electionSpeed = 1 / 4;
+
+async function start(stage: Stage, players: readonly NodeId[], retryMs: number): Promise<NodeId> {
+  await stage.setSpeed(electionSpeed);
+  await stage.start({
+    protocol: 'zab',
+    voters: players,
+    options: { retryMinMs: retryMs, retryMaxMs: retryMs },
+  });
+  const leader = await untilEstablished(stage, players);
+  await stage.setSpeed(labSpeed);
+  return leader;
+}
+
+/* Writing to the tree */
+
+/** Returns the committed writes in the order of their zxids. */
+function listWrites({ history }: Context) {
+  return history
+    .listCommitted()
+    .flatMap(({ text: command, author, index }) => {
+      const [, path, value = ''] = /^put (\/\S+) (.+)/.exec(command) ?? [];
+      return author === null || path === undefined ? [] : { author, index, path, value };
+    })
+    .sort((a, b) => a.index - b.index);
+}
+
+export const writeToTree = defineRound<ZabFacts>({
+  text: () => text.value.write,
+  answer: 'zxid',
+  async setUp(stage, players) {
+    await start(stage, players, 250);
+    return {};
+  },
+  goals: {
+    write: {
+      check: (context) => {
+        const [write] = listWrites(context);
+        if (write === undefined) return false;
+        const { author: first, value: firstValue, index, path } = write;
+        return { facts: { first, firstValue, index, path } };
+      },
+    },
+    overwrite: {
+      moves: ({ stage, players, facts: { first, firstValue, path } }) => {
+        const { soup, rice } = exampleValues.value;
+        const value = firstValue === soup ? rice : soup;
+        return offerAlternatives(
+          stage,
+          without(players, first).map((node) => ({
+            name: 'overwrite',
+            node,
+            label: text.value.writeValue(value),
+            play: () => stage.beginSubmit(node, { op: 'put', path, value }),
+          })),
+        );
+      },
+      remark: (context) => {
+        const latest = listWrites(context).at(-1);
+        return latest !== undefined && latest.path !== context.facts.path && { name: 'otherZnode' };
+      },
+      check: (context) => {
+        const { facts } = context;
+        const write = listWrites(context).find(
+          ({ author, index, path }) => path === facts.path && author !== facts.first && index > facts.index,
+        );
+        return write !== undefined && { facts: { node: write.author, value: write.value } };
+      },
+    },
+  },
+  verdicts: { ordered: 'solved' },
+});
+
+/* The fate of the leader's last proposal */
+
+/** Makes the leader store a proposal whose copies wait. It cannot be committed until the breakpoints are cleared. */
+async function setUpProposal(stage: Stage, players: readonly NodeId[]) {
+  const { pizza } = exampleValues.value;
+  // A client's retry would propose the write again.
+  const oldLeader = await start(stage, players, 5_000);
+  const followers = without(players, oldLeader);
+  // A locked phone must not cause an election, but a follower must be able to rejoin the leader.
+  for (const timer of ['tick', 'vote']) await stage.hold({ event: 'timeout', timer });
+  await stage.hold({ event: 'send', kind: 'Notification', exceptTo: [oldLeader] }, followers);
+  await stage.hold({ event: 'send', kind: 'Ack' });
+  for (const node of followers) await stage.hold({ event: 'send', kind: 'Propose', to: [node] });
+  const index = await propose(stage, oldLeader, createExamplePutCommand('lunch', pizza), [oldLeader]);
+  return { pizza, oldLeader, index, oldEpoch: getEpoch(stage, oldLeader) };
+}
+
+function hasProposal(state: ReportedState, { index, oldEpoch }: ZabFacts): boolean {
+  return findEntryEpoch(state, index) === oldEpoch;
+}
+
+/** Returns what became of the proposal. An established leader has committed its whole initial history. */
+function checkFate(context: Context) {
+  const { facts } = context;
+  const leaders = listStates(context)
+    .filter(({ role }) => role === 'leading')
+    .sort((a, b) => a.epoch - b.epoch);
+  const state = leaders.find(
+    ({ epoch, commitIndex }) => epoch > facts.oldEpoch || commitIndex >= facts.index,
+  );
+  if (state === undefined) return false;
+  const fate = hasProposal(state, facts) ? 'survived' : 'discarded';
+  return {
+    verdict: state.epoch === facts.oldEpoch ? 'committedEarly' : fate,
+    facts: { leader: state.node, epoch: state.epoch },
+  };
+}
+
+function isOldLeaderGone(context: Context): boolean {
+  return context.hasCrashed(context.facts.oldLeader) || checkFate(context) !== false;
+}
+
+const crash: Goal<ZabFacts> = {
+  awaitsCrashOf: ({ facts }) => [facts.oldLeader],
+  check: (context) => isOldLeaderGone(context) && {},
+  remark: ({ stage, facts }) => {
+    if (isIsolated(stage, facts.oldLeader)) return { name: 'leaderCut' };
+    const [node] = without(listDown(stage), facts.oldLeader);
+    return node !== undefined && { name: 'followerDown', facts: { node } };
+  },
+};
+
+const releaseAll = ({ stage }: Context) => clearBreakpoints(stage);
+
+export const keepProposal = defineRound<ZabFacts>({
+  text: () => text.value.keep,
+  answer: 'commits',
+  setUp: setUpProposal,
+  goals: {
+    copy: {
+      ...crash,
+      moves: ({ stage, players }) =>
+        offerAlternatives(
+          stage,
+          players.flatMap((node) => {
+            const copy = { kind: 'Propose', to: node };
+            return isHeld(stage, copy)
+              ? { name: 'receive', node, label: text.value.receive, play: () => releaseHeld(stage, copy) }
+              : [];
+          }),
+        ),
+      check: (context) => {
+        const { facts } = context;
+        const isCopied = listStates(context).some(
+          (state) => state.node !== facts.oldLeader && hasProposal(state, facts),
+        );
+        return (isCopied || isOldLeaderGone(context)) && {};
+      },
+    },
+    crash,
+    recover: { enter: releaseAll, check: checkFate },
+  },
+  verdicts: { survived: 'solved', discarded: 'unreachable', committedEarly: 'unreachable' },
+});
+
+export const discardProposal = defineRound<ZabFacts>({
+  text: () => text.value.discard,
+  answer: 'deleted',
+  setUp: setUpProposal,
+  goals: {
+    crash,
+    recover: {
+      enter: releaseAll,
+      check: (context) => {
+        const fate = checkFate(context);
+        return fate !== false && fate.verdict === 'discarded' ? { facts: fate.facts } : fate;
+      },
+    },
+    rejoin: {
+      check: (context) => {
+        const { facts } = context;
+        return (
+          listStates(context).some(
+            (state) =>
+              state.node === facts.oldLeader && state.epoch > facts.oldEpoch && !hasProposal(state, facts),
+          ) && {}
+        );
+      },
+      remark: ({ stage, facts }) => isIsolated(stage, facts.oldLeader) && { name: 'stillCut' },
+    },
+  },
+  verdicts: { truncated: 'solved', survived: 'unreachable', committedEarly: 'unreachable' },
+});
