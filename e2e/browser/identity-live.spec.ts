@@ -63,6 +63,50 @@ for (const hostname of ['localhost', insecureHostname])
     }
   });
 
+test('a tab that freezes while it writes blocks no database @full', async ({ launchOptions, server }) => {
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions, [insecureHostnameArg]);
+  try {
+    const { href } = Object.assign(new URL(server.url), { hostname: insecureHostname });
+    const other = await browser.newPage();
+    await other.goto(`${href}config.json`);
+    const page = await openPageInRoom(browser, `${href}?host=1&name=ada`);
+    await page.evaluate(async () => {
+      const { quorate } = window;
+      const repeat = async (write: (count: number) => Promise<unknown>) => {
+        for (let count = 0; ; count += 1) await write(count);
+      };
+      await quorate.start({ protocol: 'raft', voters: [quorate.nodeId()] });
+      void repeat((value) => quorate.submit({ op: 'put', path: '/a', value }));
+      void repeat((count) => quorate.members.rename(quorate.nodeId(), `ada ${count}`));
+    });
+    for (let round = 0; round < 5; round += 1) {
+      await page.evaluate(() => window.quorate.submit({ op: 'put', path: '/b', value: 1 }));
+      const thaw = await freezePage(page);
+      await expect.poll(() => other.evaluate(lockEveryDatabase)).toBe(3);
+      await thaw();
+    }
+  } finally {
+    await browser.close();
+  }
+});
+
+/** Runs a write transaction on each database of the page's origin, and returns their number. */
+async function lockEveryDatabase(): Promise<number> {
+  const databases = await indexedDB.databases();
+  for (const { name = '' } of databases)
+    await new Promise((resolve) => {
+      const request = indexedDB.open(name);
+      request.onsuccess = () => {
+        const stores = [...request.result.objectStoreNames];
+        request.result
+          .transaction(stores, 'readwrite')
+          .objectStore(stores[0] ?? '')
+          .count().onsuccess = resolve;
+      };
+    });
+  return databases.length;
+}
+
 test('opening a room rewrites the URL so that reloading it restores the same node @full', async ({
   context,
   server,

@@ -16,7 +16,14 @@ vi.mock('../../browser/database.js', () => {
       stored.record = record;
     },
   };
-  const database = { get: store.get, transaction: () => ({ store, done: commit() }) };
+  const database = {
+    get: store.get,
+    transaction: (_: string, mode: string) => ({
+      store,
+      commit: vi.fn(),
+      done: mode === 'readwrite' && commit(),
+    }),
+  };
   return {
     Database: class {
       use = (work: (opened: typeof database) => Promise<unknown>) => work(database);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { type Ticket, TicketSchema } from '@quorate/shared/wire';
-import type { DBSchema, IDBPObjectStore } from 'idb';
+import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../../browser/index.js';
 import { verifySignatureWithCallback } from '../../room/browser/signatures.js';
@@ -132,26 +132,46 @@ export class RoomStorage {
     this.#waiting = next;
     await this.settled();
     this.#waiting = null;
-    await this.#database.use(async (database) => {
-      const transaction = database.transaction('rooms', 'readwrite', { durability: 'strict' });
-      await Promise.all([write(transaction.store, next.room), transaction.done]);
-    });
+    await this.#database.use((database) => write(database, next.room));
   }
 }
 
-async function write(
-  store: IDBPObjectStore<Schema, ['rooms'], 'rooms', 'readwrite'>,
-  { node, version, ...rest }: RoomToStore,
-): Promise<void> {
+/** A read that took longer than this many ms is repeated once, because the page may have been frozen and replaced. */
+const staleReadMs = 2_000;
+
+/**
+ * Runs one request in a transaction that commits without this page's help. A page saves when it is hidden, and may be
+ * frozen right then. An unfinished transaction would keep every other tab from joining for a minute.
+ */
+async function commitAtOnce<Mode extends IDBTransactionMode, Result>(
+  database: IDBPDatabase<Schema>,
+  mode: Mode,
+  request: (store: IDBPObjectStore<Schema, ['rooms'], 'rooms', Mode>) => Promise<Result>,
+): Promise<Result> {
+  const transaction = database.transaction('rooms', mode, { durability: 'strict' });
+  const send = async (): Promise<Result> => {
+    const pending = request(transaction.store);
+    transaction.commit();
+    return pending;
+  };
+  const [result] = await Promise.all([send(), transaction.done]);
+  return result;
+}
+
+async function write(database: IDBPDatabase<Schema>, { node, version, ...rest }: RoomToStore): Promise<void> {
   const room = version.document.code;
-  const stored = await store.get([room, node]);
+  const read = () => commitAtOnce(database, 'readonly', (store) => store.get([room, node]));
+  const readAtMs = Date.now();
+  let stored = await read();
+  if (Date.now() - readAtMs > staleReadMs) stored = await read();
   const before = stored === undefined ? null : parseStoredVersion(stored, room);
   const isOlder =
     before !== null &&
     before.document.host === version.document.host &&
     compareDocumentVersions(before, version) > 0;
   if (isOlder) return;
-  await store.put({ room, node, document: version.signed, ...rest, savedAtMs: Date.now() });
+  const record = { room, node, document: version.signed, ...rest, savedAtMs: Date.now() };
+  await commitAtOnce(database, 'readwrite', (store) => store.put(record));
 }
 
 function isSigned(version: RoomDocumentVersion): Promise<boolean> {

@@ -13,6 +13,8 @@ export type DiskOwnerRecord = {
    * an old worker that is still running.
    */
   readonly session: number;
+  /** Records with a lower key have been compacted. If one exists, a superseded writer has added it. */
+  readonly firstKey?: number;
 };
 
 export interface DiskSchema extends DBSchema {

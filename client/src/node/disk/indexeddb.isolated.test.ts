@@ -38,6 +38,7 @@ class FakeConnection {
 class FakeTransaction {
   oncomplete?: () => void;
   onabort?: () => void;
+  #hasConflict = false;
   readonly #stores = { groups: new Map(database.stores.groups), holder: new Map(database.stores.holder) };
 
   get done(): Promise<void> {
@@ -47,6 +48,7 @@ class FakeTransaction {
 
   objectStore(name: 'groups' | 'holder') {
     const store = this.#stores[name];
+    const listKeys = () => [...store.keys()].sort((a, b) => Number(a) - Number(b));
     return {
       get: (key: unknown) => {
         const result = store.get(key);
@@ -54,15 +56,19 @@ class FakeTransaction {
         queueMicrotask(() => request.onsuccess());
         return request;
       },
-      getAll: () => [...store.values()],
-      getAllKeys: () => [...store.keys()],
+      getAll: () => listKeys().map((key) => store.get(key)),
+      getAllKeys: listKeys,
       put: (value: unknown, key: unknown) => store.set(key, value),
+      add: (value: unknown, key: unknown) => {
+        if (store.has(key)) this.#hasConflict = true;
+        else store.set(key, value);
+      },
       clear: () => store.clear(),
     };
   }
 
   commit(): void {
-    if (database.shouldAbort()) this.abort();
+    if (this.#hasConflict || database.shouldAbort()) this.abort();
     else void this.done.then(() => this.oncomplete?.());
   }
 
@@ -124,6 +130,15 @@ describe('the IndexedDB disk', () => {
     expect(await recoverLog()).toEqual([1]);
   });
 
+  it('ignores the write of a superseded writer after its successor has compacted the log', async () => {
+    const superseded = await openAndAppend();
+    const disk = await openAndAppend();
+    await writeBatch(disk, appendEntry(1, largeEntryBytes), appendEntry(2));
+    await writeBatch(disk, { kind: 'compactTo', index: 1 });
+    await expect(writeBatch(superseded, appendEntry(1))).rejects.toMatchObject({ code: 'superseded' });
+    expect(await recoverLog()).toEqual([2]);
+  });
+
   it('retries an aborted write on a new connection without leaving a gap in the records', async () => {
     const disk = await openAndAppend(1);
     database.shouldAbort.mockReturnValueOnce(true);
@@ -151,7 +166,7 @@ describe('the IndexedDB disk', () => {
     if (isReopened) disk = await openAndAppend();
     await writeBatch(disk, { kind: 'compactTo', index: 1 });
     await writeBatch(disk, appendEntry(3));
-    expect([...database.stores.groups.keys()]).toEqual([2, 3]);
+    expect([...database.stores.groups.keys()]).toEqual(isReopened ? [3, 4] : [2, 3]);
     expect(await recoverLog()).toEqual([2, 3]);
   });
 

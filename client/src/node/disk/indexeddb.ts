@@ -19,7 +19,11 @@ import { shouldCompactWal } from './wal.js';
  * Stores the same log as the OPFS disk in IndexedDB, with one record per group of batches and one strict
  * transaction per record. The database provides checksums and atomicity. The `holder` record determines who
  * may write.
+ *
+ * An append commits without waiting for that record, because a tab that froze during a transaction would block its
+ * successor. A superseded writer's append has no effect: the successor has occupied that key, or compacted past it.
  */
+
 /**
  * Opens a node's disk in IndexedDB, on any thread. Only the latest opener may write: writes through an
  * earlier handle fail with `superseded`.
@@ -30,7 +34,7 @@ import { shouldCompactWal } from './wal.js';
 export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const database = await openDatabase(nodeId);
   try {
-    const { holder, created, groups, keys } = await takeOver(database, nodeId, options);
+    const { holder, created, groups, keys, next } = await takeOver(database, nodeId, options);
     const areas = new Map<string, DiskArea>();
     let bytes = 0;
     for (const [at, group] of groups.entries()) {
@@ -38,7 +42,7 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
       for (const batch of decodeDiskBatches(group)) replayStoredBatch(areas, batch);
       bytes += group.length;
     }
-    const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
+    const device = new IndexedDbDevice(database, holder, next, bytes);
     return {
       disk: new GroupCommitDisk({ device, areas, defer: deferToNextTask, defersCommit: true }),
       kind: 'indexeddb',
@@ -59,15 +63,24 @@ async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, optio
   }
   const generation = options.fence?.generation ?? found?.generation ?? 0;
   if (found !== undefined && found.generation > generation) throw supersededError();
-  const holder: DiskOwnerRecord = { owner, generation, session: (found?.session ?? 0) + 1 };
+  const firstKey = found?.firstKey ?? 1;
+  const holder: DiskOwnerRecord = { owner, generation, firstKey, session: (found?.session ?? 0) + 1 };
   const groups = transaction.objectStore('groups');
   const [values, keys] = await Promise.all([
     groups.getAll(),
     groups.getAllKeys(),
     transaction.objectStore('holder').put(holder, 'holder'),
   ]);
-  await transaction.done;
-  return { holder, created: found === undefined, groups: values, keys };
+  const obsolete = keys.filter((key) => key < firstKey).length;
+  const free = Math.max(firstKey, (keys.at(-1) ?? 0) + 1);
+  await Promise.all([found && groups.put(encodeValue([]), free), transaction.done]);
+  return {
+    holder,
+    created: found === undefined,
+    groups: values.slice(obsolete),
+    keys: keys.slice(obsolete),
+    next: found ? free + 1 : free,
+  };
 }
 
 /**
@@ -97,7 +110,7 @@ class IndexedDbDevice implements DiskDevice {
     const database = this.#database;
     if (this.#isLost) return done(lostError(), 0);
     if (database === null) return this.#reopenAndWrite(batches, state, done);
-    this.#write(database, batches, state, (error, bytes) => {
+    this.#write(database, batches, state, false, (error, bytes) => {
       if (error === null || error.code !== 'io') return done(error, bytes);
       database.close();
       this.#reopenAndWrite(batches, state, done);
@@ -111,7 +124,7 @@ class IndexedDbDevice implements DiskDevice {
 
   readonly #reopenAndWrite: DiskDevice['commit'] = (batches, state, done) => {
     openDatabase(this.#holder.owner).then(
-      (database) => this.#write(this.#use(database), batches, state, done),
+      (database) => this.#write(this.#use(database), batches, state, true, done),
       (error: unknown) => done(toDiskError(error, 'the disk could not be reopened'), 0),
     );
   };
@@ -134,6 +147,7 @@ class IndexedDbDevice implements DiskDevice {
     database: IDBDatabase,
     batches: readonly DiskBatch[],
     state: FullDiskContents,
+    isReopened: boolean,
     done: (error: DiskError | null, bytes: number) => void,
   ): void {
     const before = { next: this.#next, bytes: this.#bytes };
@@ -150,26 +164,24 @@ class IndexedDbDevice implements DiskDevice {
       return fail(error);
     }
     let written = 0;
-    transaction.oncomplete = () => done(null, written);
+    transaction.oncomplete = () => done(failure, written);
     transaction.onabort = () => fail(transaction.error);
     try {
-      const groups = transaction.objectStore('groups');
-      if (shouldCompactWal(this.#bytes, state)) {
-        groups.clear();
-        this.#bytes = 0;
-        for (const batch of state.batches()) written += this.#put(groups, [batch]);
-      } else {
-        written = this.#put(groups, batches);
-      }
-      // Check the holder last so that the write is already in progress. A superseded writer aborts the
-      // transaction.
-      const holderRequest: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
+      const [groups, holder] = [transaction.objectStore('groups'), transaction.objectStore('holder')];
+      const compacts = shouldCompactWal(this.#bytes, state);
+      const mayOverwrite = compacts || isReopened;
+      const holderRequest: IDBRequest<unknown> = holder.get('holder');
       holderRequest.onsuccess = () => {
-        if (holderRequest.result === undefined) failure = lostError();
-        else if (!this.#isHeldBy(holderRequest.result)) failure = supersededError();
-        if (failure === null) transaction.commit();
-        else transaction.abort();
+        failure = this.#checkHolder(holderRequest.result);
+        if (mayOverwrite) transaction[failure === null ? 'commit' : 'abort']();
       };
+      if (compacts) {
+        groups.clear();
+        holder.put({ ...this.#holder, firstKey: this.#next }, 'holder');
+        this.#bytes = 0;
+        for (const batch of state.batches()) written += this.#store(groups, 'put', [batch]);
+      } else written = this.#store(groups, mayOverwrite ? 'put' : 'add', batches);
+      if (!mayOverwrite) transaction.commit();
     } catch (error) {
       transaction.onabort = null;
       transaction.abort();
@@ -177,12 +189,17 @@ class IndexedDbDevice implements DiskDevice {
     }
   }
 
-  #put(groups: IDBObjectStore, batches: readonly DiskBatch[]): number {
+  #store(groups: IDBObjectStore, method: 'add' | 'put', batches: readonly DiskBatch[]): number {
     const group = encodeValue(batches);
-    groups.put(group, this.#next);
+    groups[method](group, this.#next);
     this.#next += 1;
     this.#bytes += group.length;
     return group.length;
+  }
+
+  #checkHolder(found: unknown): DiskError | null {
+    if (found === undefined) return lostError();
+    return this.#isHeldBy(found) ? null : supersededError();
   }
 
   #isHeldBy(found: unknown): boolean {

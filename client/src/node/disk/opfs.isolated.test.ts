@@ -84,6 +84,14 @@ describe('the OPFS disk', () => {
     expect(await openLog((await openDisk('node')).disk)).toEqual([1]);
   });
 
+  it.each(['Android 14; K) Chrome/140.0 Safari/537.36', 'Macintosh) Version/18.0 Safari/605.1.15'])(
+    'is not used by a browser that suspends hidden tabs: %s',
+    async (userAgent) => {
+      vi.stubGlobal('navigator', { ...navigator, userAgent });
+      expect(await openDisk('node')).toEqual({ kind: 'indexeddb' });
+    },
+  );
+
   it('looks up its directory while it is idle, so that a private window keeps it', async () => {
     await openDisk('node');
     const lookUp = vi.spyOn(await navigator.storage.getDirectory(), 'getDirectoryHandle');
