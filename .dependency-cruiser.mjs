@@ -68,7 +68,7 @@ const layers = {
     ['links'],
     ['data-plane', 'groups'],
     ['remote-commands'],
-    ['quotas'],
+    ['quotas', 'spares'],
     ['api', 'browser'],
   ],
 };

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { startFirefox } from '../support/firefox.js';
 import { insecureHostname } from '../support/harness.js';
 import { test } from '../support/live.js';
 import {
@@ -9,9 +10,18 @@ import {
   getLog,
   getNodeRows,
 } from '../support/screens/cluster-view.js';
-import { openTab, waitForJoin } from '../support/tabs.js';
+import { getItemOrThrow, openTab, waitForJoin } from '../support/tabs.js';
 
 const patiently = { timeout: 60_000 };
+
+// Playwright disables the pop-up blocker by default.
+test.use({
+  launchOptions: [
+    async ({ launchOptions }, use) =>
+      use({ ...launchOptions, ignoreDefaultArgs: ['--disable-popup-blocking'] }),
+    { scope: 'worker' },
+  ],
+});
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
@@ -28,9 +38,10 @@ async function commit(page: Page, value: string, node: string): Promise<void> {
   await expect(getLog(page, node)).toHaveText(new RegExp(`${value}(;|$)`), patiently);
 }
 
-async function switchToPbft(page: Page): Promise<void> {
+async function switchToPbft(page: Page, mustConfirm = false): Promise<void> {
   await page.getByLabel('Protocol: Raft').click();
-  await press(page, 'PBFT');
+  await page.getByRole('banner').getByText('PBFT', { exact: true }).click();
+  if (mustConfirm) await press(page, 'Erase and start PBFT');
   await expect(getNodeRows(page).filter({ hasText: 'backup' })).toHaveCount(3, patiently);
 }
 
@@ -60,6 +71,81 @@ test('a lone visitor starts a cluster, commits without a closed tab, and becomes
 test('a lone visitor can do the same over plain HTTP @full', async ({ profile, server }) => {
   const url = Object.assign(new URL(server.url), { hostname: insecureHostname });
   await exploreAlone(await (await profile.context()).newPage(), url.href);
+});
+
+test('a lone visitor can do the same in Firefox @full', async ({ server }) => {
+  const browser = await startFirefox({
+    'dom.disable_open_during_load': true,
+    'network.dns.localDomains': insecureHostname,
+  });
+  try {
+    const page = await browser.newPage();
+    page.setDefaultTimeout(patiently.timeout);
+    await page.setViewport({ width: 1440, height: 900 });
+    const click = (label: string) =>
+      page.locator(`xpath///*[self::button or self::summary][contains(., "${label}")]`).click();
+    const row = (name: string, text: string) => `xpath///tr[th="${name}"][contains(., "${text}")]`;
+    await page.goto(Object.assign(new URL(server.url), { hostname: insecureHostname }).href);
+    await click('Start a cluster');
+    await page.waitForSelector(row('Iris', ''));
+    await page.evaluate(() => window.quorate.speed.set(1 / 8));
+    await click('pizza');
+    await page.waitForSelector(row('Iris', 'pizza'));
+    const before = await browser.pages();
+    await click('Spare nodes');
+    await click('Move Iris to a tab');
+    await expect.poll(() => browser.pages().then(({ length }) => length), patiently).toBe(before.length + 1);
+    const tab = getItemOrThrow(
+      (await browser.pages()).filter((each) => !before.includes(each)),
+      0,
+    );
+    await tab.waitForSelector(row('Iris', 'pizza'), patiently);
+    await tab.close();
+    await page.bringToFront();
+    expect(
+      await page.evaluate(() => window.quorate.submit({ op: 'put', path: '/a', value: 1 })),
+    ).toMatchObject({ ok: true });
+    await page.evaluate(() => window.quorate.groups.restart({ protocol: 'pbft' }));
+    await page.waitForSelector(row('Iris', 'backup'));
+    await click('Byzantine');
+    await click('Equivocate');
+    await page.waitForSelector(row('Ada', 'Byzantine'));
+  } finally {
+    await browser.close();
+  }
+});
+
+test('four friends change the protocol and admit a fifth without the founder, and the fifth admits a sixth @full', async ({
+  page: ada,
+  context,
+  server,
+}) => {
+  await startCluster(ada, server.url);
+  const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
+  const join = async (name: string) => (await openTab(context, `${link}&name=${name}`)).page;
+  const expectVoters = (page: Page, names: string[]) =>
+    expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names, patiently);
+  const [jun, kim, lea] = [await join('Jun'), await join('Kim'), await join('Lea')];
+  await expectVoters(lea, ['Ada', 'Jun', 'Kim', 'Lea']);
+  await ada.close();
+  await commit(lea, 'pizza', 'Jun');
+  await expect(getNodeRows(kim).first()).toContainText(/crashed|not responding/, patiently);
+  await switchToPbft(kim, true);
+  await commit(kim, 'tea', 'Iris');
+  await press(kim, 'Pause');
+  await expect(lea.getByText('Kim paused the cluster.')).toBeVisible();
+  await press(lea, 'Resume');
+
+  const minji = await join('Minji');
+  await press(minji, 'I am new here');
+  await press(minji, 'Start over with everyone');
+  await expectVoters(minji, ['Jun', 'Kim', 'Lea', 'Minji']);
+  await commit(minji, 'soup', 'Jun');
+  for (const page of [jun, kim, lea]) await page.close();
+  const sam = await join('Sam');
+  await press(sam, 'I am new here');
+  await press(sam, 'Start over with everyone');
+  await expectVoters(sam, ['Minji', 'Sam', 'Iris', 'Kofi']);
 });
 
 test('a friend replaces a spare, and changes the protocol, admits another and starts a lab without the founder', async ({

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { test } from '../support/live.js';
 import { findNodeName, getNode } from '../support/screens/cluster-view.js';
 import { openParticipant } from '../support/screens/lobby.js';
-import { waitForJoin } from '../support/tabs.js';
+import { openTab, waitForJoin } from '../support/tabs.js';
 
 test('a click crashes the leader of the simulated cluster, and another restarts it @full', async ({
   page,
@@ -74,4 +74,26 @@ test('the home page is accessible, and all its links lead to pages that exist @f
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   for (const url of await page.evaluate(() => [...document.links].map(({ href }) => href)))
     expect((await page.request.head(url)).status(), url).toBe(200);
+});
+
+test('a student corrects a mistyped code, and is not offered a new node after removal @full', async ({
+  page,
+  context,
+  server,
+}) => {
+  const teacher = await openTab(context, `${server.url}/?host=1&name=Prof`);
+  await page.goto(server.url);
+  await page.getByLabel('Room code or link').fill('maple-oter-42');
+  await page.getByLabel('Your name').fill('Eve');
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: 'Room not found' }).waitFor();
+  await page.getByLabel('Room code or link').fill(await teacher.code());
+  await page.keyboard.press('Enter');
+  const id = await (await waitForJoin(page)).id();
+  await teacher.page.evaluate((node) => window.quorate.members.remove(node), id);
+  const heading = page.getByRole('heading', { name: 'This tab was removed' });
+  await heading.waitFor();
+  await page.reload();
+  await heading.waitFor();
+  await expect(page.getByRole('button', { name: 'Join as a new node' })).toBeHidden();
 });

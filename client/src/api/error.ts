@@ -6,6 +6,7 @@ export const quorateErrorCodes = [
   'bad-link',
   'no-server',
   'network-check-room',
+  'seat-moved',
   'not-running',
   'no-poll',
   'poll-open',

@@ -186,6 +186,8 @@ export type RoomInfo = {
   readonly lastProtocol: string | null;
   /** The id of the tab that started that run, or null if it is unknown. */
   readonly lastStartedBy: string | null;
+  /** The id of the tab that has paused that run. Null if it is not paused, or if a breakpoint or a poll paused it. */
+  readonly pausedBy: string | null;
   readonly tabs: readonly TabInfo[];
   /** Tabs that were removed from the room and can be readmitted. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];

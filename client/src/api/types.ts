@@ -174,9 +174,11 @@ export type MemberInfo = {
   /** The time of admission in ms since the Unix epoch, or null if this tab does not know it. */
   readonly admittedMs: number | null;
   readonly connected: boolean;
+  /** Whether this tab may remove the member. */
+  readonly removable: boolean;
 };
 
-/** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
+/** Manages the room's members. In a class, only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
 export interface MembersApi {
   /** Returns everyone who occupies a place, in order of admission. Throws `not-host` in a student's tab. */
   list(): readonly MemberInfo[];

@@ -1,5 +1,7 @@
+import { getOwn } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { JoinForm } from '../classroom/home/JoinForm.js';
 import { errorPageText, joiningText } from '../classroom/home/text.js';
 import { canControl } from '../cluster/cluster.js';
 import { loadFonts } from '../ui/mount-page.js';
@@ -19,7 +21,7 @@ import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
 import { useConnection, useStores } from '../workbench/stores/index.js';
-import { getRoomInfo, isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
+import { isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
 import { errorsText, noticesText } from '../workbench/stores/text.js';
 import { loadRunScreens } from './load-run-screens.js';
 
@@ -181,18 +183,15 @@ const addNode: Action = {
 };
 
 function ProblemPage() {
-  const { connection, room } = useStores();
+  const { connection } = useStores();
   const text = errorPageText.value;
   const problem = requireConnection(connection).problem.value;
   const route = parseRoute();
-  // The URL still holds the room code, so the home page can offer it for correction.
   const asked = problem?.code === 'unknown-room' && 'room' in route ? route.room : null;
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
   const name = isOver && 'name' in route ? route.name : null;
   const isSuperseded = problem?.code === 'superseded';
-  // The server cannot tell a removed key from one that was replaced while its tab was closed.
-  const mayBeReplaced = problem?.code === 'removed' && route.page === 'join' && getRoomInfo(room) === null;
   const canRetry = isSuperseded || problem?.code === 'removed';
   return (
     <main class="home">
@@ -205,9 +204,9 @@ function ProblemPage() {
           <ProblemDetail problem={problem} asked={asked} />
         </>
       )}
-      {mayBeReplaced && <p>{text.replaced}</p>}
+      {asked !== null && <JoinForm initialCode={asked} />}
       <div class="buttons">
-        {mayBeReplaced && <ActionButton action={joinAsNewNode} />}
+        {problem?.code === 'seat-moved' && <ActionButton action={joinAsNewNode} />}
         {name !== null && (
           <a class="button main" href={formatRoute('host', { name })}>
             {text.openNew}
@@ -220,8 +219,8 @@ function ProblemPage() {
         )}
         {isSuperseded && route.page === 'join' && <ActionButton action={addNode} />}
         <a
-          class={name === null && !canRetry ? 'button main' : 'button'}
-          href={formatRoute('home', { room: asked })}
+          class={name === null && asked === null && !canRetry ? 'button main' : 'button'}
+          href={formatRoute('home', {})}
         >
           {text.home}
         </a>
@@ -233,9 +232,7 @@ function ProblemPage() {
 /** Returns the heading of the error page. It does not call a person's deliberate action a failure. */
 function headingOf({ code }: RoomError): string {
   const text = errorPageText.value;
-  return code === 'ended' || code === 'removed' || code === 'superseded'
-    ? text.closedTitles[code]
-    : text.title;
+  return getOwn(text.closedTitles, code) ?? text.title;
 }
 
 /**

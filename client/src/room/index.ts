@@ -15,7 +15,6 @@ export {
   type RoomDocumentVersion,
   SignedDocumentSchema,
   type Signer,
-  signFirstDocumentVersion,
   verifyDocumentSignatures,
 } from './document/signed.js';
 export { spareNames } from './document/spares.js';

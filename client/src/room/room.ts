@@ -54,7 +54,10 @@ export class Room {
   readonly groupSync: GroupSync;
   readonly groupReports: GroupReports;
   readonly launchSpare: RoomOptions['launchSpare'];
-  readonly spareCommands: Pick<RoomComponents['commands'], 'sendSpareCommand' | 'executeSpareCommand'>;
+  readonly lazyCommands: Pick<
+    RoomComponents['commands'],
+    'sendSpareCommand' | 'executeSpareCommand' | 'checkClaim'
+  >;
   readonly #components: RoomComponents;
   readonly #stopped = new Listeners<[]>();
   /** Subscribes to the end of this tab's part in the room, for whatever reason. */
@@ -91,7 +94,7 @@ export class Room {
     this.groupSync = components.groupSync;
     this.groupReports = components.groupReports;
     this.launchSpare = options.launchSpare;
-    this.spareCommands = components.commands;
+    this.lazyCommands = components.commands;
     this.onChange = components.changed.add;
     this.onFlash = components.flashed.add;
     this.#router = new MessageRouter(components);

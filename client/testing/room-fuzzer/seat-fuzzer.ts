@@ -30,7 +30,7 @@ const departures: readonly (readonly [string, (tab: VirtualTab) => void])[] = [
  * same table, and a node without its disk must not vote in its former self's run.
  */
 export async function fuzzSeats({ seed, tabs, steps }: RoomFuzzOptions): Promise<RoomFuzzReport> {
-  const sim = createSimulatedRoom(tabs, seed, { isFast: true });
+  const sim = createSimulatedRoom(tabs, seed, { isFast: true, hasSpares: true });
   const fuzzer = new SeatFuzzer(sim, seedRandom(seed, 'seats'));
   const violation = await fuzzer.run(Math.ceil(steps / stepsPerRound)).then(() => null, toViolation);
   return { seed, violation, virtualMs: sim.clock.now(), outcomes: {}, transcript: fuzzer.transcript };
@@ -38,6 +38,11 @@ export async function fuzzSeats({ seed, tabs, steps }: RoomFuzzOptions): Promise
 
 function check(invariant: string, holds: boolean, reason: string): void {
   if (!holds) throw new ViolationError({ invariant, reason });
+}
+
+/** Returns the ids of these students' nodes and spare nodes. */
+function listNodes(students: Table): string[] {
+  return students.flatMap((tab) => [tab, ...tab.spares.values()]).map(({ id }) => id);
 }
 
 function describeTables(tables: readonly Table[]): string {
@@ -57,16 +62,18 @@ class SeatFuzzer {
   async run(rounds: number): Promise<void> {
     const sim = this.#sim;
     const seating = pickRandom(this.#random, ['dealt', 'choice'] as const);
-    await sim.waitFor(sim.host.quorate.groups.split(3, { seating }));
+    const ids = sim.tabs.slice(1).map(({ id }) => id);
+    // The table of two needs spare nodes.
+    await sim.waitFor(sim.host.quorate.groups.split([ids.slice(0, 2), ids.slice(2)], { seating }));
     await this.#start();
     const tables = listGroupTabs(sim);
     for (let round = 0; round < rounds; round += 1) {
       for (const tab of tables.flat()) if (nextBoolean(this.#random, 0.6)) await this.#leave(tab);
       await sim.advanceWithPromises(pickRandom(this.#random, [0, 5_000, 40_000]));
-      if (nextBoolean(this.#random, 0.3)) await this.#start();
+      if (round % 3 === 1) await this.#start();
       this.#checkSeats(tables);
       const runs = new Set(sim.openTabs.flatMap(({ room }) => room.run?.id ?? []));
-      const keys = tables.flat().map(({ id }) => id);
+      const keys = listNodes(tables.flat());
       for (const table of tables) for (const tab of table) await this.#return(tab, table);
       await sim.advanceWithPromises(40_000);
       this.#checkSeats(tables);
@@ -111,6 +118,12 @@ class SeatFuzzer {
       seats.length === students.length && students.every(({ id }) => seats.includes(id)),
       `the ${seats.length} seats are not those of the ${students.length} students`,
     );
+    const { spares = [], removed = [] } = this.#sim.host.room.document ?? {};
+    check(
+      'spares-follow-holder',
+      spares.every(({ node, holder }) => seats.includes(holder) || removed.includes(node)),
+      'a spare node has outlasted its holder’s key',
+    );
     const [before, now] = [describeTables(tables), describeTables(listGroupTabs(this.#sim))];
     check('stable-tables', now === before, `${before} became ${now}`);
   }
@@ -124,7 +137,7 @@ class SeatFuzzer {
       !runs.has(id) || voters.every((voter) => keys.includes(voter)),
       `a new key votes in ${id}`,
     );
-    const withDisks = table.filter((each) => voters.includes(each.id)).length;
+    const withDisks = listNodes(table).filter((node) => voters.includes(node)).length;
     if (2 * withDisks <= voters.length)
       check('no-inherited-vote', !(await this.#commits(tab)), `${id} commits with ${withDisks} disks`);
     await this.#sim.waitFor(tab.quorate.groups.restart());

@@ -6,13 +6,8 @@ import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane
 import { applyDocumentChange } from '../../src/room/document/apply-change.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
 import { createRoomDocument } from '../../src/room/document/document.js';
-import {
-  type RoomDocumentVersion,
-  type SignatureVerifier,
-  type Signer,
-  signFirstDocumentVersion,
-  signNextDocumentVersion,
-} from '../../src/room/document/signed.js';
+import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
+import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/room/document/signed.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
 import {
   encodeBroadcastStatement,

@@ -13,7 +13,8 @@ import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
-import { applyDocumentChange } from '../../src/room/document/apply-change.js';
+import { authoring } from '../../src/room/document/authoring.js';
+import { signFirstDocumentVersion } from '../../src/room/document/sign-document.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
@@ -26,7 +27,6 @@ import {
   type RoomDocumentVersion,
   type Signer,
   type StoredTab,
-  signFirstDocumentVersion,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
@@ -316,6 +316,7 @@ export class VirtualTab {
   /** Opens the room in a second page, which takes over the node while the current page is frozen. */
   takeOverFrozenPage(): void {
     if (!this.isFrozen) return;
+    for (const spare of this.#openSpares) spare.kill();
     this.#endPreviousPage();
     this.#previousPage = this.#page;
     this.#page = null;
@@ -364,6 +365,7 @@ export class VirtualTab {
     });
     return () => {
       isStopped = true;
+      if (this.#page?.scheduler !== scheduler) return;
       spare.#cancelApplication();
       const page = spare.#page;
       page?.room.leave(() => page.scheduler.after(1, () => spare.#end(page, false)));
@@ -451,7 +453,7 @@ export class VirtualTab {
       admission: ports.admission,
       mesh,
       loadOverlay: (done) => done(RoomGossipOverlay),
-      loadChanges: (done) => done(applyDocumentChange),
+      loadChanges: (done) => done(authoring),
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
       tabs: this.#tabs,

@@ -84,7 +84,8 @@ export async function findNodeName(page: Page, look: 'leader' | 'running'): Prom
 }
 
 export async function crashLeader(page: Page): Promise<void> {
-  await chooseFromNodeMenu(page, await findNodeName(page, 'leader'), /^Crash$/);
+  const name = await findNodeName(page, 'leader');
+  await chooseFromNodeMenu(page, name, new RegExp(`^Crash( ${name})?$`));
 }
 
 /** Pauses the run, and partitions the leader and one follower from the others. */

@@ -27,8 +27,16 @@ export class RateQuota {
   private readonly buckets: KeyedTokenBuckets;
   private readonly nowMs: () => number;
   private readonly report: (overrun: QuotaOverrun) => void;
+  /** Returns the member who is charged for a node. */
+  private readonly getMember: (node: NodeId) => NodeId;
 
-  constructor(limits: RateQuotaLimits, nowMs: () => number, report: (overrun: QuotaOverrun) => void) {
+  constructor(
+    limits: RateQuotaLimits,
+    nowMs: () => number,
+    report: (overrun: QuotaOverrun) => void,
+    getMember = (node: NodeId) => node,
+  ) {
+    this.getMember = getMember;
     this.limits = limits;
     this.buckets = new KeyedTokenBuckets(limits);
     this.nowMs = nowMs;
@@ -36,16 +44,17 @@ export class RateQuota {
   }
 
   /** Charges `cost` and returns true, or reports the member and returns false if its quota is used up. */
-  admit(member: NodeId, cost = 0): boolean {
+  admit(node: NodeId, cost = 0): boolean {
+    const member = this.getMember(node);
     if (this.buckets.available(member, this.nowMs()) <= 0) {
       this.report({ member, quota: this.limits.quota, isCertain: this.limits.isCertain });
       return false;
     }
-    if (cost > 0) this.charge(member, cost);
+    if (cost > 0) this.charge(node, cost);
     return true;
   }
 
-  charge(member: NodeId, cost: number): void {
-    this.buckets.charge(member, this.nowMs(), cost);
+  charge(node: NodeId, cost: number): void {
+    this.buckets.charge(this.getMember(node), this.nowMs(), cost);
   }
 }

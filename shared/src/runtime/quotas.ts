@@ -4,6 +4,7 @@ import {
   type QuotaOverrun,
   RateQuota,
   type RateQuotaLimits,
+  type RunId,
 } from '../core/index.js';
 import { computeEncodedLength } from '../wire/index.js';
 import type { RuntimeOptions } from './options.js';
@@ -42,12 +43,14 @@ export class NodeQuotas {
   private readonly options: RuntimeOptions;
   private readonly rates = new Map<keyof typeof limits, RateQuota>();
   private readonly reports = new KeyedTokenBuckets({ burst: 1, perSecond: 1 });
+  private run: RunId = '';
 
   constructor(options: RuntimeOptions) {
     this.options = options;
   }
 
-  reset(): void {
+  reset(run: RunId): void {
+    this.run = run;
     this.rates.clear();
   }
 
@@ -105,6 +108,8 @@ export class NodeQuotas {
         limits[name],
         () => clock.nowMs(),
         (overrun) => this.report(overrun),
+        (node) =>
+          this.options.membershipOf?.(this.run)?.spares?.find((spare) => spare.node === node)?.holder ?? node,
       );
       this.rates.set(name, rate);
     }

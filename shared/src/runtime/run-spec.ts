@@ -25,6 +25,8 @@ export type Membership = {
   readonly participants: readonly NodeId[] | null;
   /** Nodes that have been removed from the room, servers included. */
   readonly removed: readonly NodeId[];
+  /** Nodes that share the rate limits of the member who runs them. */
+  readonly spares?: readonly { readonly node: NodeId; readonly holder: NodeId }[];
 };
 
 /**

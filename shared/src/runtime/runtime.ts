@@ -46,7 +46,7 @@ export class Runtime implements NodeControl {
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
     if (this.node.closed) return;
     this.stopRun(spec.run);
-    this.node.quotas?.reset();
+    this.node.quotas?.reset(spec.run);
     this.node.recorder.openRun(spec.run);
     const run = new Run(spec, this.node);
     this.runs.set(spec.run, run);

@@ -26,12 +26,24 @@ export function encodeTicket({ code, host }: RoomId, ticket: UnsignedTicket): Ui
   return encodeStatement('ticket', [code, host, nodeId, name, watch, admittedMs, epoch]);
 }
 
-/** Returns the bytes that the host signs to appoint the co-hosts. */
+type Charter = Pick<RoomPolicy['charter'], 'version' | 'coHosts' | 'appointments'>;
+
+/** Returns the bytes that are signed to appoint the first `count` co-hosts, by default all. */
 export function encodeCharter(
   code: string,
-  { version, coHosts }: Pick<RoomPolicy['charter'], 'version' | 'coHosts'>,
+  { version, coHosts, appointments }: Charter,
+  count?: number,
 ): Uint8Array {
-  return encodeStatement('charter', [code, version, coHosts]);
+  return encodeStatement(appointments ? 'extensible charter' : 'charter', [
+    code,
+    version,
+    coHosts.slice(0, count),
+  ]);
+}
+
+/** Returns the number of co-hosts that the host has appointed itself. They come first in the list. */
+export function countHostAppointees({ coHosts, appointments = [] }: Charter): number {
+  return coHosts.length - appointments.length;
 }
 
 /** Returns the bytes that the host or a co-host signs for a version of the room document. */
@@ -41,18 +53,34 @@ export function encodePolicy(policy: Omit<RoomPolicy, 'signature'>): Uint8Array 
 }
 
 function listRules({ charter, ended, removed, admission }: Omit<RoomPolicy, 'signature'>): unknown[] {
-  const { locked, epoch, listed, formerCoHosts } = admission;
-  return [charter.version, charter.coHosts, ended, removed, locked, epoch, listed, formerCoHosts];
+  const { locked, epoch, listed, formerCoHosts, replaced = [] } = admission;
+  return [
+    charter.version,
+    charter.coHosts,
+    ended,
+    removed,
+    locked,
+    epoch,
+    listed,
+    formerCoHosts,
+    ...replaced,
+  ];
 }
 
 export function getTicketSignature(room: RoomId, ticket: Ticket): SignatureCheck {
   return [hexToBytes(ticket.issuer), encodeTicket(room, ticket), hexToBytes(ticket.signature)];
 }
 
-export function getPolicySignatures(policy: RoomPolicy): [SignatureCheck, SignatureCheck] {
+export function getPolicySignatures(policy: RoomPolicy): SignatureCheck[] {
   const { code, charter, key, signature } = policy;
   return [
-    [hexToBytes(charter.key), encodeCharter(code, charter), hexToBytes(charter.signature)],
+    ...[charter, ...(charter.appointments ?? [])].map(
+      (signer, i): SignatureCheck => [
+        hexToBytes(signer.key),
+        encodeCharter(code, charter, countHostAppointees(charter) + i),
+        hexToBytes(signer.signature),
+      ],
+    ),
     [hexToBytes(key), encodePolicy(policy), hexToBytes(signature)],
   ];
 }
@@ -63,6 +91,13 @@ export function findPolicyProblem(policy: RoomPolicy): string | null {
   if (deriveNodeIdFromHex(charter.key) !== host) return 'its charter belongs to another host';
   if (!isHostOrCoHost(policy, deriveNodeIdFromHex(key)))
     return 'its signer is neither the host nor a co-host';
+  const count = countHostAppointees(charter);
+  const isUnauthorised = charter.appointments?.some(
+    (signer, i) =>
+      count < 0 || !charter.coHosts.slice(0, count + i).includes(deriveNodeIdFromHex(signer.key)),
+  );
+  if (isUnauthorised) return 'a co-host was not appointed by an earlier one';
+  if (charter.coHosts.some((node) => removed.includes(node))) return 'it removes a co-host';
   if (ended && key !== charter.key) return 'only the host can end a room';
   return removed.includes(host) ? 'it removes the host' : null;
 }

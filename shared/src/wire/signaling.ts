@@ -37,6 +37,7 @@ export const signalingLimits = {
   maxMembers: 256,
   maxCoHosts: 8,
   maxFormerCoHosts: 32,
+  maxReplacedInPolicy: 32,
   maxIceServers: 16,
 } as const;
 
@@ -151,7 +152,17 @@ export const AdmissionRulesSchema = fields({
   listed: nodeIds(signalingLimits.maxMembers),
   /** The tickets that these tabs have issued remain valid for `listed` members. */
   formerCoHosts: nodeIds(signalingLimits.maxFormerCoHosts),
+  /** The latest keys that have lost their seat to a claim. It only explains a refusal. */
+  replaced: v.exactOptional(nodeIds(signalingLimits.maxReplacedInPolicy)),
 });
+
+/**
+ * One entry for each co-host at the end of a charter's list that the host has not signed: an earlier co-host's
+ * signature on the list up to that one. It is absent unless the host lets co-hosts appoint others.
+ */
+export const AppointmentsSchema = v.exactOptional(
+  v.pipe(v.array(fields({ key: hex(32), signature: hex(64) })), v.maxLength(signalingLimits.maxCoHosts)),
+);
 
 /**
  * The part of a version of the room document that decides who is a member. The version's signature covers the
@@ -165,6 +176,7 @@ export const RoomPolicySchema = fields({
     version: counter,
     key: hex(32),
     coHosts: nodeIds(signalingLimits.maxCoHosts),
+    appointments: AppointmentsSchema,
     signature: hex(64),
   }),
   version: counter,

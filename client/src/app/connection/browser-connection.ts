@@ -302,7 +302,8 @@ export class BrowserConnection implements RoomConnection {
     );
     // The address names the room, so the reloaded page applies for a new ticket.
     if (why === 'expired') return window.location.reload();
-    this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
+    const code = this.#room?.admission.isReplaced ? 'seat-moved' : why;
+    this.problem.value = { code, message: '', atMs: why === 'ended' ? changedAtMs : null };
     this.page.value = 'error';
     if (why === 'removed') await this.#leaveRoom();
   }

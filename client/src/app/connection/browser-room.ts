@@ -70,7 +70,7 @@ const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
 
 const loadChanges: RoomOptions['loadChanges'] = (done) => {
   import('./hosting.js').then(
-    ({ applyDocumentChange }) => done(applyDocumentChange),
+    ({ authoring }) => done(authoring),
     (cause: unknown) => done(new QuorateError('load-failed', String(cause))),
   );
 };

@@ -8,7 +8,8 @@ import type { UnclaimedIdentity } from '../../node/index.js';
 import { signTicket } from '../../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/signatures.js';
 import type { RoomDocument } from '../../room/document/document.js';
-import { type RoomDocumentVersion, signFirstDocumentVersion } from '../../room/document/signed.js';
+import { signFirstDocumentVersion } from '../../room/document/sign-document.js';
+import type { RoomDocumentVersion } from '../../room/document/signed.js';
 import type { Room } from '../../room/index.js';
 import { createFailureLogger } from '../../room/tools/done.js';
 import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
@@ -16,7 +17,7 @@ import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
 /* The parts of a connection that only a tab that signs tickets or documents needs. They are not in a student's first download. */
 
 export { issueTicket } from '../../room/admission/issue-ticket.js';
-export { applyDocumentChange } from '../../room/document/apply-change.js';
+export { authoring } from '../../room/document/authoring.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
 export async function createHost(

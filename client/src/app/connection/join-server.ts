@@ -127,7 +127,8 @@ async function join(
   } catch (error) {
     if (!(mayContinueOffline && error instanceof SignalingError && transientErrorCodes.has(error.code))) {
       unsubscribe();
-      throw error;
+      await offered;
+      throw admission.isReplaced ? new QuorateError('seat-moved', '') : error;
     }
   }
   await offered;

@@ -25,7 +25,7 @@ import { Overview } from './overview/Overview.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { loadQuestions } from './results/results.js';
 import { listUnsavedResults } from './results/results-csv.js';
-import { ClaimPrompt, EmptyDiskNotice } from './seats/SeatNotices.js';
+import { ClaimPrompt, EmptyDiskNotice, NamesakePrompt } from './seats/SeatNotices.js';
 import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
@@ -40,6 +40,7 @@ export const groups: Feature = {
         <>
           {group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />}
           {!navigation.isProjector && <ClaimPrompt />}
+          {!navigation.isProjector && <NamesakePrompt />}
           <EmptyDiskNotice />
         </>
       );

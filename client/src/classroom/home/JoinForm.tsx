@@ -13,11 +13,11 @@ const maxNameLength = 32;
 const requiredField = { required: true, autocomplete: 'off', spellcheck: false } as const;
 
 /** Asks for a room code, and then for a name. Submitting it moves the focus to the first empty field, if any. */
-export function JoinForm() {
+export function JoinForm({ initialCode }: { readonly initialCode?: string }) {
   const stores = useStores();
   const text = homeText.value;
   const { invitedTo } = requireConnection(stores.connection);
-  const [code, setCode] = useState(invitedTo?.room ?? '');
+  const [code, setCode] = useState(initialCode ?? invitedTo?.room ?? '');
   const [name, setName] = useState(loadParticipantName);
   const codeField = useRef<HTMLInputElement>(null);
   const nameField = useRef<HTMLInputElement>(null);

@@ -62,9 +62,9 @@ export const errorPageText = defineText('errorPage', {
     ended: 'This room has ended',
     removed: 'This tab was removed',
     superseded: 'You continued in another tab',
+    'seat-moved': 'Your seat is in another browser',
+    'unknown-room': 'Room not found',
   },
-  replaced:
-    'This also happens if you took your seat to another browser. To bring it back, join as a new node.',
   continueHere: 'Continue here',
   addNode: 'Add a second node',
   home: 'Home page',

@@ -35,6 +35,7 @@ export function RoomNotices() {
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
       {!showsLessonOrLab(room) && <NewRunNotice />}
+      {!showsLessonOrLab(room) && <PausedByNotice />}
       <SignalingNotice />
       <ReopenedRoomPrompt />
     </>
@@ -193,8 +194,9 @@ function ReopenedRoomPrompt() {
   );
 }
 
-/** How long the notice of a new run stays, in ms. */
-const newRunNoticeMs = 8_000;
+/** How long the notice of a new run or a pause stays, in ms. */
+const noticeMs = 8_000;
+const briefPauseMs = 500;
 
 /** Names whoever replaced the run that this tab was showing. */
 function NewRunNotice() {
@@ -208,7 +210,7 @@ function NewRunNotice() {
     if (run === null) return undefined;
     setShown(lastActivity.current === activity);
     lastActivity.current = activity;
-    const timer = setTimeout(() => setShown(false), newRunNoticeMs);
+    const timer = setTimeout(() => setShown(false), noticeMs);
     return () => clearTimeout(timer);
   }, [run]);
   const by = getRoomInfo(room)?.lastStartedBy ?? null;
@@ -224,6 +226,32 @@ function NewRunNotice() {
         <Sentence
           text={actionText.value.startedBy(markUpNodeName(roster.nameOf(by)), getProtocolName(protocol))}
         />
+      </p>
+    </Notice>
+  );
+}
+
+/** Names whoever else has just paused the run. */
+function PausedByNotice() {
+  const { cluster, room, roster, navigation } = useStores();
+  const by = getRoomInfo(room)?.pausedBy ?? null;
+  const isPaused = by !== null && cluster.status.value.paused;
+  // Firing a timer pauses the run for a moment.
+  const isDue = useSustainedCondition(isPaused, briefPauseMs);
+  const isOld = useSustainedCondition(isPaused, noticeMs);
+  if (
+    !isPaused ||
+    !isDue ||
+    isOld ||
+    by === roster.self?.id ||
+    navigation.isProjector ||
+    getAssignment(room)?.paused
+  )
+    return null;
+  return (
+    <Notice>
+      <p>
+        <Sentence text={actionText.value.pausedBy(markUpNodeName(roster.nameOf(by)))} />
       </p>
     </Notice>
   );

@@ -47,6 +47,13 @@ export class Admission {
     return this.#policy;
   }
 
+  /** Whether this tab's key was revoked because its student has continued with another. */
+  get isReplaced(): boolean {
+    return (
+      this.isRevoked(this.ticket) && this.#policy.admission.replaced?.includes(this.ticket.nodeId) === true
+    );
+  }
+
   isRevoked(ticket: Ticket): boolean {
     return isTicketRevoked(this.#policy, ticket);
   }

@@ -2,7 +2,9 @@ import { Throttle } from '@quorate/shared/core';
 import { listIssuers } from '@quorate/shared/wire';
 import { dealToGroups, findGroupOf, getGroupCapacity } from '../../api/seating.js';
 import type { DocumentChange } from '../document/changes.js';
+import { checkDocumentChangePermission } from '../document/permissions.js';
 import { maxCoHosts } from '../document/signed.js';
+import { ClaimChecker } from '../groups/claim-checker.js';
 import { listPossibleSeats } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { listStudents } from './groups.js';
@@ -10,12 +12,15 @@ import { listStudents } from './groups.js';
 const checkEveryMs = 250;
 
 /**
- * Makes the changes for which nobody presses a button. The host's tab deals arriving students to groups. If the
- * host is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
+ * Makes the changes for which nobody presses a button. The acting host deals arriving students to groups. If it
+ * is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
  */
 export function maintainGroups(room: Room): void {
+  const claims = new ClaimChecker(room);
+  room.lazyCommands.checkClaim = (change, by) => claims.check(change, by);
   let isChanging = false;
   const check = (): void => {
+    claims.recordTablemates();
     const change = isChanging
       ? null
       : (seatArrivals(room) ?? revokeReplacedCoHost(room) ?? appointTablemate(room));
@@ -53,23 +58,33 @@ function seatArrivals(room: Room): DocumentChange | null {
 }
 
 /** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */
-function revokeReplacedCoHost({ document, isHost, admission, holders }: Room): DocumentChange | null {
-  if (!isHost || document === null) return null;
-  const { charter, admission: rules } = admission.policy;
+function revokeReplacedCoHost({ roomVersion, self, isActingHost, holders }: Room): DocumentChange | null {
+  if (!isActingHost || roomVersion === null) return null;
+  const { charter, document } = roomVersion;
   for (const { node } of document.replaced) {
-    if (charter.coHosts.includes(node)) return { kind: 'dismiss', node, holders: holders.listIds() };
-    if (rules.formerCoHosts.includes(node) && !document.removed.includes(node))
+    const dismissal = { kind: 'dismiss', node } as const;
+    if (charter.coHosts.includes(node)) {
+      if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
+        return { ...dismissal, holders: holders.listIds() };
+    } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
       return { kind: 'remove', nodes: [node], holders: holders.listIds() };
   }
   return null;
 }
 
-function appointTablemate({ document, self, isHost, admission: { policy } }: Room): DocumentChange | null {
-  const work = document?.groupWork;
-  if (!isHost || !work?.includesHost || policy.charter.coHosts.length >= maxCoHosts) return null;
-  // A co-host that the host has dismissed is not appointed again.
+function appointTablemate({
+  roomVersion,
+  self,
+  isActingHost,
+  reachability,
+  admission: { policy },
+}: Room): DocumentChange | null {
+  const work = roomVersion?.document.groupWork;
+  if (!isActingHost || !work?.includesHost || policy.charter.coHosts.length >= maxCoHosts) return null;
+  if (checkDocumentChangePermission(roomVersion, self, { kind: 'appoint' }) !== null) return null;
+  // A dismissed co-host is not appointed again.
   const node = findGroupOf(work.groups, self)?.members.find(
-    (member) => !listIssuers(policy).includes(member),
+    (member) => reachability.isPresent(member) && !listIssuers(policy).includes(member),
   );
   return node === undefined ? null : { kind: 'appoint', node };
 }

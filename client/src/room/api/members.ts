@@ -1,7 +1,7 @@
 import { QuorateError } from '../../api/error.js';
 import type { MemberInfo, MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
+import { checkDocumentChangePermission, createPermissionDeniedError } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import { findSpare } from '../document/spares.js';
 import type { Room } from '../room.js';
@@ -48,10 +48,12 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
         .map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
       const { document, admission } = requireSigner();
       // Without a teacher, every member is a co-host.
-      if (document?.groupWork?.includesHost)
-        for (const node of admission.policy.charter.coHosts.filter((id) => nodes.includes(id)))
-          await change({ kind: 'dismiss', node, holders: listHolders() });
-      await change({ kind: 'remove', nodes, holders: listHolders() });
+      const coHosts = document?.groupWork?.includesHost ? admission.policy.charter.coHosts : [];
+      const dismissed = coHosts.filter((id) => nodes.includes(id));
+      for (const node of dismissed) await change({ kind: 'dismiss', node, holders: listHolders() });
+      // A co-host could have recorded a second key as someone else's spare, which no list of members shows.
+      const spares = dismissed.length > 0 ? listIdleSpares(requireSigner()) : [];
+      await change({ kind: 'remove', nodes: [...spares, ...nodes], holders: listHolders() });
     },
     waiting: () =>
       requireSigner()
@@ -70,6 +72,14 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
   };
 }
 
+function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: string): boolean {
+  if (!policy.charter.coHosts.includes(node)) return node !== policy.host;
+  return (
+    roomVersion?.document.groupWork?.includesHost === true &&
+    checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null
+  );
+}
+
 function listMembers(room: Room): MemberInfo[] {
   const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
   return room.holders
@@ -81,5 +91,11 @@ function listMembers(room: Room): MemberInfo[] {
       watching: watch,
       admittedMs: admittedMs === 0 ? null : admittedMs,
       connected: room.reachability.isPresent(id),
+      removable: isRemovable(room, id),
     }));
+}
+
+function listIdleSpares({ document, run }: Room): string[] {
+  const others = [...(document?.removed ?? []), ...(run?.servers ?? [])];
+  return document?.spares.map(({ node }) => node).filter((node) => !others.includes(node)) ?? [];
 }

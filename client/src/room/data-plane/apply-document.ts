@@ -22,6 +22,7 @@ export function applyDocumentToNode(settings: NodeSettings, document: RoomDocume
   settings.setMembership(run.id, {
     servers: run.servers,
     retired: run.retired,
+    spares: document.spares.filter(({ node }) => run.servers.includes(node)),
     participants: listParticipants(document, run, protocol),
     // A broadcast has no list of participants from which a lesson could omit a node.
     removed: [

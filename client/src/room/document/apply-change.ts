@@ -1,6 +1,6 @@
 import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { maxFaults } from '@quorate/shared/faults';
-import { computeEncodedLength, isHostOrCoHost } from '@quorate/shared/wire';
+import { computeEncodedLength, countHostAppointees, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -26,6 +26,7 @@ import { applyGroupChange } from './group-changes.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
+import { getCurrentKey } from './replaced-keys.js';
 import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
 import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
@@ -49,12 +50,12 @@ export function applyDocumentChange(
   nowMs: number,
   requester = signer,
 ): AppliedChange {
-  const { document, charter } = version;
+  const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = computeChangedFields(version, change, signer, requester);
   assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll, groupWork, spares } = { ...document, ...fields };
-  const coHosts = changeCoHosts(charter.coHosts, document, change);
+  const coHosts = changeCoHosts(version, change, signer);
   if (
     spares.some(
       ({ node }) => [document.host, ...coHosts].includes(node) || findGroupOf(groupWork?.groups ?? [], node),
@@ -102,7 +103,7 @@ function computeChangedFields(
     case 'retireServers':
       return { runs: retireServers(document, change) };
     case 'pause':
-      return { runs: pauseOrResume(document, change) };
+      return { runs: pauseOrResume(document, change, requester) };
     case 'breakpoints':
       return { runs: limitGrowth(document, changeBreakpoints(document, change)) };
     case 'breakpointHit':
@@ -271,12 +272,13 @@ function changeSpeed(
 function pauseOrResume(
   document: RoomDocument,
   { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
+  pausedBy: NodeId,
 ): Runs {
   const { poll } = document;
   if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
   const run = requireRun(document, id);
-  if (paused) return updateRun(document.runs, id, { paused, stoppedAt: reason ?? null });
+  if (paused) return updateRun(document.runs, id, { paused, pausedBy, stoppedAt: reason ?? null });
   if (until === null) return upsertRun(document.runs, resumeRun(run));
   const breakpoint = {
     action: 'pause',
@@ -355,12 +357,21 @@ function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDoc
 }
 
 function changeCoHosts(
-  coHosts: readonly NodeId[],
-  { host, removed }: RoomDocument,
+  { charter, document }: RoomDocumentVersion,
   change: DocumentChange,
+  signer: NodeId,
 ): readonly NodeId[] {
+  if (change.kind !== 'appoint' && change.kind !== 'dismiss') return charter.coHosts;
+  const { host, removed, groupWork } = document;
+  // The host must not endorse a key that a co-host has appointed and that nobody sees at the table.
+  const coHosts = charter.coHosts.filter(
+    (id, i) =>
+      signer !== host ||
+      i < countHostAppointees(charter) ||
+      findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, id)),
+  );
   if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
-  if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
+  if (change.node === host || coHosts.includes(change.node)) return coHosts;
   if (removed.includes(change.node))
     throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
   if (coHosts.length >= maxCoHosts)

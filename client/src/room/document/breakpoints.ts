@@ -37,7 +37,7 @@ export function resumeRun(run: RunEntry): RunEntry {
   const breakpoints = run.breakpoints.filter(
     ({ breakpoint, hitBy }) => hitBy === null && breakpoint.untilResume !== true,
   );
-  return { ...run, breakpoints, paused: false, stoppedAt: null };
+  return { ...run, breakpoints, paused: false, pausedBy: null, stoppedAt: null };
 }
 
 /** Returns whether a breakpoint keeps the run's traces, summaries and evidence in the tabs that produce them. */

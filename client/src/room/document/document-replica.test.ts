@@ -1,4 +1,4 @@
-import { applyDocumentChange } from './apply-change.js';
+import { authoring } from './authoring.js';
 
 // @module-tag seeded
 
@@ -17,12 +17,8 @@ import { Listeners } from '../../net/index.js';
 import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from './changes.js';
 import { RoomDocumentReplica } from './room-replica.js';
-import {
-  compareDocumentVersions,
-  type RoomDocumentVersion,
-  type Signer,
-  signFirstDocumentVersion,
-} from './signed.js';
+import { signFirstDocumentVersion } from './sign-document.js';
+import { compareDocumentVersions, type RoomDocumentVersion, type Signer } from './signed.js';
 
 const [host, ada, jun, eve] = [createSigner(), createSigner(), createSigner(), createSigner()];
 const first = openTestRoom(host);
@@ -56,7 +52,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
   const replica = new RoomDocumentReplica({
-    loadChanges: (done) => done(applyDocumentChange),
+    loadChanges: (done) => done(authoring),
     code: testRoomCode,
     self,
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.

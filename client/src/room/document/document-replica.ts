@@ -5,7 +5,8 @@ import { FairTaskQueue, Listeners } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
-import type { AppliedChange, applyDocumentChange } from './apply-change.js';
+import type { AppliedChange } from './apply-change.js';
+import type { Authoring } from './authoring.js';
 import type { DocumentChange } from './changes.js';
 import { countChangesBySigner, type RoomDocument } from './document.js';
 import { checkDocumentChangePermission, createPermissionDeniedError, isController } from './permissions.js';
@@ -51,10 +52,7 @@ const propagationMs = 5_000;
  */
 const maxTrackedPeers = 256;
 
-type ApplyChange = typeof applyDocumentChange;
-
-/** Provides `applyDocumentChange`, which is not in the first download because a tab needs it only to sign. */
-export type ChangeLoader = (done: (apply: ApplyChange | QuorateError) => void) => void;
+export type ChangeLoader = (done: (authoring: Authoring | QuorateError) => void) => void;
 
 export type DocumentReplicaOptions = {
   readonly loadChanges: ChangeLoader;
@@ -153,7 +151,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   protected abstract sign(
     signer: Signer,
     base: Version,
-    next: AppliedChange,
+    next: AppliedChange & Authoring,
     done: (version: Version | null) => void,
   ): void;
 
@@ -225,15 +223,15 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
           ended();
         }
       };
-      this.#options.loadChanges((apply) =>
-        apply instanceof QuorateError ? finish(apply) : this.#make(apply, change, by, maxAttempts, finish),
+      this.#options.loadChanges((code) =>
+        code instanceof QuorateError ? finish(code) : this.#make(code, change, by, maxAttempts, finish),
       );
     };
     if (!this.#changing.add(make, by))
       done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(apply: ApplyChange, change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
+  #make(code: Authoring, change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
     if (base === null || signer === null) return done(createPermissionDeniedError());
@@ -246,14 +244,14 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return done(new QuorateError('busy', 'This tab can no longer sign changes. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => apply(whole, change, self, dateMs(), by));
+    const next = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
     if (next instanceof QuorateError) return done(next);
-    this.sign(signer, base, next, (version) => {
+    this.sign(signer, base, { ...next, ...code }, (version) => {
       if (!version?.signed)
         return done(
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
         );
-      if (this.#version !== base) return this.#make(apply, change, by, triesLeft - 1, done);
+      if (this.#version !== base) return this.#make(code, change, by, triesLeft - 1, done);
       if (
         version.signed.body.length >
         Math.min(this.maxBytes, by === self ? Infinity : maxDocumentBytesForStudents)

@@ -80,6 +80,7 @@ export const RunEntrySchema = v.object({
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The tab that requested the run. */
   startedBy: v.optional(NodeIdSchema),
+  pausedBy: v.optional(v.nullable(NodeIdSchema)),
   running: v.boolean(),
   speed: RunSpeedSchema,
   paused: v.boolean(),
@@ -226,6 +227,7 @@ export function getRoomSettings(
   | 'signalingEnabled'
   | 'lastProtocol'
   | 'lastStartedBy'
+  | 'pausedBy'
   | 'lesson'
   | 'groupWork'
 > {
@@ -237,6 +239,7 @@ export function getRoomSettings(
     signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
     lastStartedBy: document?.runs.at(-1)?.startedBy ?? null,
+    pausedBy: document?.runs.at(-1)?.pausedBy ?? null,
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,
   };

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
+import { countHostAppointees } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -128,6 +129,7 @@ export function checkDocumentChangePermission(
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId; readonly claim?: SeatClaim },
 ): PermissionDenial {
   if (version !== null && change.claim && mayAnswerAsTablemate(version, node, change.claim)) return null;
+  if (version !== null && mayChangeCoHosts(version, node, change)) return null;
   if (change.kind === 'assign' && mayChooseActivity(version, node, change)) return null;
   if (version?.document.group !== undefined) {
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
@@ -161,7 +163,19 @@ function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat
   return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
 }
 
-/** In a study group, every member chooses the activity, even one that the host was not there to appoint. */
+/** If the charter allows it, a co-host can appoint others, and dismiss later ones that the host has not appointed. */
+function mayChangeCoHosts(
+  { charter }: RoomDocumentVersion,
+  by: NodeId,
+  { kind, node = '' }: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
+): boolean {
+  const rank = charter.coHosts.indexOf(by);
+  if (!charter.appointments || rank < 0) return false;
+  const isJunior = charter.coHosts.includes(node, Math.max(rank + 1, countHostAppointees(charter)));
+  return kind === 'appoint' || (kind === 'dismiss' && isJunior);
+}
+
+/** In a study group, every member chooses the activity, even one that is not a co-host. */
 function mayChooseActivity(version: RoomDocumentVersion | null, node: NodeId, change: object): boolean {
   const work = version?.document.groupWork;
   const isMember =

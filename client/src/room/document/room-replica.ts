@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { AppliedChange } from './apply-change.js';
+import type { Authoring } from './authoring.js';
 import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
 import {
   compareDocumentVersions,
@@ -7,7 +8,6 @@ import {
   type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
-  signNextDocumentVersion,
   verifyDocumentSignatures,
 } from './signed.js';
 
@@ -51,9 +51,9 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   protected override sign(
     signer: Signer,
     base: RoomDocumentVersion,
-    { document, coHosts }: AppliedChange,
+    { document, coHosts, signRoomDocument }: AppliedChange & Authoring,
     done: (version: RoomDocumentVersion | null) => void,
   ): void {
-    signNextDocumentVersion(signer, base, document, coHosts, done);
+    signRoomDocument(signer, base, document, coHosts, done);
   }
 }

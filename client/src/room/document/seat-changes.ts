@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isHostOrCoHost } from '@quorate/shared/wire';
+import { isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -30,36 +30,61 @@ export function answerClaim(
   requester: NodeId,
 ): Partial<RoomDocument> {
   const { document, policy } = version;
-  const work = requireGroupWork(document);
-  const group = findGroupOf(work.groups, seat);
   // Several tablemates may confirm at once.
   if (isConfirmed && document.replaced.some((key) => key.node === seat && key.by === node)) return {};
+  const work = document.groupWork;
+  if (work === null) return isConfirmed && seat !== null ? replaceStudent(version, seat, node, holders) : {};
+  const group = findGroupOf(work.groups, seat);
   if (group === undefined || !work.claims?.some((claim) => claim.node === node && claim.seat === seat))
     throw new QuorateError('conflict', 'That claim has been answered or withdrawn.');
   if (!isConfirmed) return { groupWork: { ...work, claims: listOtherClaims(work, node) } };
   const isTrusted = isHostOrCoHost(policy, requester);
   const groupWork = isTrusted ? addCheckpoint(work, group.number, checkpoint) : work;
   const next = replaceKey({ ...document, groupWork }, seat, node);
-  // Only the host can take away a co-host's role. See `maintainGroups`.
+  // A co-host must be dismissed first. See `maintainGroups`.
   if (isHostOrCoHost(policy, seat)) return next;
   return { ...next, ...removeMembers({ ...version, document: next }, [seat], holders) };
 }
 
+/** In a room without groups, a teacher can confirm that a new key is an absent student's. It needs no claim. */
+function replaceStudent(
+  version: RoomDocumentVersion,
+  former: NodeId,
+  current: NodeId,
+  holders: readonly NodeId[],
+): RoomDocument {
+  const { document } = version;
+  if (
+    former === current ||
+    [former, current].some((id) => document.removed.includes(id) || findSpare(document, id))
+  )
+    throw new QuorateError('conflict', 'One of those tabs is not a member.');
+  const next = replaceKey(document, former, current);
+  return { ...next, ...removeMembers({ ...version, document: next }, [former], holders) };
+}
+
 /** Drops the claims and the replaced keys that a change of the seating or a removal has made obsolete. */
-export function pruneSeats(document: RoomDocument): Pick<RoomDocument, 'groupWork' | 'replaced'> {
-  const { groupWork: work, replaced, removed } = document;
+export function pruneSeats(
+  document: RoomDocument,
+): Pick<RoomDocument, 'groupWork' | 'replaced' | 'admission'> {
+  const { groupWork: work, admission, removed } = document;
+  const replaced = document.replaced.filter(
+    ({ node, by }) => !hasSeat(document, node) && !removed.includes(by),
+  );
+  const latest = replaced.slice(-signalingLimits.maxReplacedInPolicy).map(({ node }) => node);
   return {
+    admission: latest.length > 0 || admission.replaced ? { ...admission, replaced: latest } : admission,
     groupWork: work?.claims
       ? { ...work, claims: work.claims.filter((claim) => isClaimValid(document, claim)) }
       : work,
-    replaced: replaced.filter(({ node, by }) => !hasSeat(document, node) && !removed.includes(by)),
+    replaced,
   };
 }
 
 /** Transfers a seat, with everything that the teacher has imposed on its student or would undo by removing them. */
 function replaceKey(document: RoomDocument, former: NodeId, current: NodeId): RoomDocument {
-  const { names, speedOverride, replaced } = document;
-  const { groups, assignment, ...work } = requireGroupWork(document);
+  const { names, speedOverride, replaced, groupWork: work } = document;
+  const assignment = work?.assignment ?? null;
   const swap = (id: NodeId): NodeId => (id === former ? current : id);
   const swapNode = <Entry extends { node: NodeId }>(entry: Entry) => ({ ...entry, node: swap(entry.node) });
   return {
@@ -69,9 +94,9 @@ function replaceKey(document: RoomDocument, former: NodeId, current: NodeId): Ro
     replaced: [...replaced, { node: former, by: current }]
       .map(({ node, by }) => ({ node, by: swap(by) }))
       .slice(-maxReplacedKeys),
-    groupWork: {
+    groupWork: work && {
       ...work,
-      groups: groups.map(({ number, members }) => ({ number, members: members.map(swap) })),
+      groups: work.groups.map(({ number, members }) => ({ number, members: members.map(swap) })),
       assignment: assignment && { ...assignment, formerSeats: assignment.formerSeats?.map(swapNode) ?? [] },
     },
   };

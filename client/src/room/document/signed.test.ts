@@ -1,9 +1,10 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
 // @module-tag seeded
 
 import { isDeepStrictEqual } from 'node:util';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
-import { encodePolicy, encodeValue } from '@quorate/shared/wire';
+import { encodeCharter, encodePolicy, encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
@@ -16,6 +17,7 @@ import {
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
 import type { RoomDocument } from './document.js';
+import { signFirstDocumentVersion, signNextDocumentVersion } from './sign-document.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -24,8 +26,6 @@ import {
   type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
-  signFirstDocumentVersion,
-  signNextDocumentVersion,
   verifyDocumentSignatures,
 } from './signed.js';
 
@@ -197,4 +197,35 @@ test('rejects a co-host list (charter) that is not signed by the host', async ()
     signNextDocumentVersion(ada, appointed, next, [ada.node, eve.node], done),
   );
   expect(await isAccepted(bad.signed)).toBe(false);
+});
+
+test('rejects a version in which a co-host removes another', async () => {
+  const both = signChange(appointed, host, { kind: 'appoint', node: eve.node });
+  expect(await isAccepted(forge(both, eve, { removed: [ada.node] }))).toBe(false);
+});
+
+describe('a charter that a co-host has extended', () => {
+  const seating = { size: 4, seating: 'dealt', includesHost: true, groups: [] } as const;
+  const extensible = signChange(signChange(first, host, { kind: 'setSeating', seating }), host, {
+    kind: 'appoint',
+    node: ada.node,
+  });
+
+  /** Returns a version that Eve signs after `signer` has appointed her under `key`. */
+  function extend(base: RoomDocumentVersion, signer: Signer, key = signer.publicKey): SignedDocument {
+    const list = { ...base.charter, coHosts: [ada.node, eve.node], appointments: [] };
+    const signature = bytesToHex(createFakeSignature(signer.publicKey, encodeCharter(testRoomCode, list)));
+    const charter = { ...list, appointments: [{ key: bytesToHex(key), signature }] };
+    return forge({ ...base, charter, signed: { ...base.signed, charter: encodeValue(charter) } }, eve, {});
+  }
+
+  test('is accepted only in a room without a teacher', async () => {
+    expect(await isAccepted(extend(extensible, ada))).toBe(true);
+    expect(await isAccepted(extend(appointed, ada))).toBe(false);
+  });
+
+  test('needs the signature of an earlier co-host', async () => {
+    expect(await isAccepted(extend(extensible, eve))).toBe(false);
+    expect(await isAccepted(extend(extensible, eve, ada.publicKey))).toBe(false);
+  });
 });

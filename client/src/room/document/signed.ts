@@ -1,12 +1,10 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { CounterSchema, equalBytes, maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { CounterSchema, equalBytes, type NodeId } from '@quorate/shared/core';
 import {
+  AppointmentsSchema,
   comparePolicies,
   decodeValue,
-  encodeCharter,
-  encodePolicy,
-  encodeValue,
   findPolicyProblem,
   getPolicySignatures,
   NodeIdSchema,
@@ -33,7 +31,7 @@ const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 /**
  * A signed version of the room document, as tabs exchange it. It has two parts:
  *
- * - The charter lists the host and co-hosts, and is signed by the host.
+ * - The charter lists the host and co-hosts, and is signed by the host. Without a teacher, co-hosts can extend it.
  * - The document refers to that charter, and is signed by the host or a co-host.
  *
  * The second signature covers the document's `RoomPolicy`, which contains the digest of the transmitted bytes.
@@ -57,6 +55,7 @@ const CharterSchema = v.object({
   /** The host's public key, which is the root of trust for the room. */
   key: bytesOf(32),
   coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
+  appointments: AppointmentsSchema,
 });
 export type HostSignedCoHostList = v.InferOutput<typeof CharterSchema>;
 
@@ -96,8 +95,6 @@ export type SignatureVerifier = (
   done: (isValid: boolean) => void,
 ) => void;
 
-type OnSigned = (version: RoomDocumentVersion | null) => void;
-
 /**
  * Thrown when a document version fails validation. The message is sent back to the peer that sent the
  * version.
@@ -119,6 +116,7 @@ export function extractPolicy(
       version: charter.version,
       key: bytesToHex(charter.key),
       coHosts: charter.coHosts,
+      ...(charter.appointments && { appointments: charter.appointments }),
       signature: bytesToHex(charterSignature),
     },
     version,
@@ -149,46 +147,15 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
   return { signed, charter, document, policy, signer: deriveNodeId(signed.key), digest: policy.digest };
 }
 
-/**
- * Verifies a document version's two signatures: the host's on the list of co-hosts (the charter), and the
- * signer's on the document.
- */
+/** Verifies the signatures on a version's list of co-hosts (the charter), and the signer's on the document. */
 export function verifyDocumentSignatures(
   { policy }: Pick<RoomDocumentVersion, 'policy'>,
   verify: SignatureVerifier,
   done: (isValid: boolean) => void,
 ): void {
-  const [ofCharter, ofPolicy] = getPolicySignatures(policy);
-  verify(...ofCharter, (isValid) => (isValid ? verify(...ofPolicy, done) : done(false)));
-}
-
-/** Signs a room's first version as its host. Calls `done` with null if signing fails. */
-export function signFirstDocumentVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
-  const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
-  signAll(signer, charter, document, done);
-}
-
-/**
- * Signs the document version that follows `base`, and calls `done` with null if signing fails. Only the host
- * can change `coHosts`, because that list carries the host's signature.
- */
-export function signNextDocumentVersion(
-  signer: Signer,
-  base: RoomDocumentVersion,
-  document: RoomDocument,
-  coHosts: readonly NodeId[],
-  done: OnSigned,
-): void {
-  const isSame =
-    coHosts.length === base.charter.coHosts.length &&
-    coHosts.every((id, i) => id === base.charter.coHosts[i]);
-  // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
-  // charter.
-  const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
-  if (isSame && !mustRenumber) return signDocument(signer, base.charter, base.signed, document, done);
-  const version = nextCounterValue(base.charter.version);
-  const first = mustRenumber ? { ...document, version: 1 } : document;
-  signAll(signer, { ...base.charter, version, coHosts: [...coHosts] }, first, done);
+  const verifyAll = ([first, ...rest] = getPolicySignatures(policy)): void =>
+    first ? verify(...first, (isValid) => (isValid ? verifyAll(rest) : done(false))) : done(true);
+  verifyAll();
 }
 
 /**
@@ -197,50 +164,6 @@ export function signNextDocumentVersion(
  */
 export function compareDocumentVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
   return comparePolicies(a.policy, b.policy);
-}
-
-type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
-
-function signAll(
-  signer: Signer,
-  charter: HostSignedCoHostList,
-  document: RoomDocument,
-  done: OnSigned,
-): void {
-  const bytes = encodeValue(charter);
-  signer.sign(encodeCharter(charter.code, charter), (signature) => {
-    if (signature === null) return done(null);
-    signDocument(signer, charter, { charter: bytes, charterSignature: signature.slice() }, document, done);
-  });
-}
-
-function signDocument(
-  signer: Signer,
-  coHostList: HostSignedCoHostList,
-  { charter, charterSignature }: SignedCharter,
-  document: RoomDocument,
-  done: OnSigned,
-): void {
-  const body = encodeValue({ charter: sha256(charter), document });
-  const parts = { charter, charterSignature, body, key: signer.publicKey };
-  signer.sign(encodePolicy(extractPolicy(parts, coHostList, document)), (signature) => {
-    if (signature === null) return done(null);
-    done(decodeOwnVersion({ ...parts, signature: signature.slice() }, document.code));
-  });
-}
-
-/**
- * Decodes a room document that this tab has just signed. If it is invalid, returns null instead of throwing,
- * because an exception would block all later changes.
- */
-function decodeOwnVersion(signed: SignedDocument, code: string): RoomDocumentVersion | null {
-  try {
-    return decodeDocumentVersion(signed, code);
-  } catch (error) {
-    if (!(error instanceof InvalidDocumentVersionError)) throw error;
-    console.warn(`The changed room document is invalid: ${error.message}`);
-    return null;
-  }
 }
 
 /** Decodes and validates one signed part of a version. Throws `InvalidDocumentVersionError`. */

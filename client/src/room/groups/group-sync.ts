@@ -96,9 +96,13 @@ export class GroupSync {
       ([node]) => findSpare(document.version?.document, node)?.holder !== self,
     );
     if (links.some(([, { state }]) => isWorkingLinkState(state))) return false;
+    // The silence of a tab that has also left the server says nothing about this tab's network either.
+    const isListed = (node: NodeId): boolean => reachability.members.some(({ nodeId }) => nodeId === node);
     return (
       reachability.server !== 'online' ||
-      links.some(([node, { state }]) => state === 'silent' || reachability.hasFailedLink(node))
+      links.some(
+        ([node, { state }]) => (state === 'silent' && isListed(node)) || reachability.hasFailedLink(node),
+      )
     );
   }
 

@@ -7,9 +7,25 @@ export function findClaim({ claims }: GroupWork, node: string): SeatClaim | unde
   return claims?.find((claim) => claim.node === node);
 }
 
+function nameOf({ chosenName, name }: TabInfo): string {
+  return normalizeNameForComparison(chosenName ?? name);
+}
+
+/** Returns a present tab whose name got a suffix because an absent student has it, and that student. */
+export function findReturningStudent(tabs: readonly TabInfo[]): { node: string; seat: string } | undefined {
+  const students = tabs.filter(
+    (tab) => !(tab.host || tab.coHost || tab.watching || tab.holder || tab.replacedBy),
+  );
+  for (const tab of students.toReversed()) {
+    if (tab.presence !== 'here' || tab.chosenName === undefined) continue;
+    const absent = students.find((each) => each.presence === 'crashed' && nameOf(each) === nameOf(tab));
+    if (absent) return { node: tab.id, seat: absent.id };
+  }
+  return undefined;
+}
+
 /** Returns the seated tabs that have the same name as `node`, or have replaced it. */
 function listNamesakes({ groups }: GroupWork, tabs: readonly TabInfo[], node: string): TabInfo[] {
-  const nameOf = ({ chosenName, name }: TabInfo): string => normalizeNameForComparison(chosenName ?? name);
   const own = tabs.find(({ id }) => id === node);
   return tabs.filter(
     (tab) => own && findGroupOf(groups, tab.id) && (tab.id === own.replacedBy || nameOf(tab) === nameOf(own)),

@@ -11,6 +11,7 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { initialProgress } from '../../api/labs.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
 import type { DocumentChange } from '../document/changes.js';
+import { findReturningStudent } from './seat-claims.js';
 
 async function startClass(activity = raftActivity) {
   const sim = createSimulatedRoom(8, 1, { isFast: true });
@@ -65,6 +66,33 @@ describe('a student who returns without their key', () => {
       ]);
     await sim.waitFor(ada.quorate.groups.restart());
     expect(ada.room.run?.voters).toEqual([ada.id, jun.id, kim.id]);
+  });
+
+  test('replaces their former tab in a room without groups, if the teacher confirms', async () => {
+    const sim = createSimulatedRoom(3, 1, { isFast: true });
+    const [teacher, ada, seat] = [sim.host.quorate, sim.tab(1), sim.tab(1).id];
+    ada.close();
+    ada.clearStorage();
+    ada.open();
+    sim.advance(3_000);
+    const claim = { node: ada.id, seat };
+    expect(findReturningStudent(teacher.room().tabs)).toEqual(claim);
+    await expect(sim.waitFor(ada.quorate.groups.answerClaim(claim, true))).rejects.toMatchObject({
+      code: 'not-host',
+    });
+    await sim.waitFor(teacher.groups.answerClaim(claim, true));
+    expect(
+      teacher
+        .room()
+        .tabs.map(({ name }) => name)
+        .sort(),
+    ).toEqual(sim.tabs.map(({ name }) => name).sort());
+    expect(sim.host.room.admission.policy).toMatchObject({
+      removed: [seat],
+      admission: { replaced: [seat] },
+    });
+    await sim.waitFor(teacher.members.remove(ada.id));
+    expect(sim.host.room.admission.policy.admission.replaced).toEqual([]);
   });
 
   test('is not dealt a second seat at the start', async () => {
@@ -141,6 +169,16 @@ describe('a claim', () => {
     expect(teacher.members.list()).toHaveLength(holders);
     ada.open();
     expect(ada.refusal).toBe('removed');
+  });
+
+  test('cannot be confirmed by someone who sat down after the student had left', async () => {
+    const { sim, ada, outsider, newcomer, teacher, forge, confirmation, firstSeat } = await startClass(lab);
+    ada.close();
+    sim.advance(1_000);
+    await sim.waitFor(teacher.groups.join(1, outsider.id));
+    await claimSeat(sim, newcomer, ada.id);
+    forge(outsider, confirmation);
+    expect(firstSeat()).toBe(ada.id);
   });
 
   test('cannot take the seat of a student who has come back', async () => {

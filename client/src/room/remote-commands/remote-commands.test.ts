@@ -15,7 +15,7 @@ import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import { RoomQuotas } from '../control-plane/room-quotas.js';
-import { applyDocumentChange } from '../document/apply-change.js';
+import { authoring } from '../document/authoring.js';
 import type { DocumentChange } from '../document/changes.js';
 import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
@@ -64,7 +64,7 @@ function openTab(
     crash: () => done.push('crash'),
   };
   const document = new RoomDocuments({
-    loadChanges: (done) => done(applyDocumentChange),
+    loadChanges: (done) => done(authoring),
     code: testRoomCode,
     self,
     signer,
@@ -95,7 +95,7 @@ function openTab(
         return 'sent';
       },
     },
-    reachability: { hasMemberList: true, isInScope: () => true, isPresent: (node) => tabs.has(node) },
+    reachability: { isPresent: (node) => tabs.has(node) },
     links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
     dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
   });

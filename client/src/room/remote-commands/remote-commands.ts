@@ -58,7 +58,7 @@ export type RemoteCommandsDependencies = {
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
-  readonly reachability: Pick<Reachability, 'isPresent' | 'hasMemberList' | 'isInScope'>;
+  readonly reachability: Pick<Reachability, 'isPresent'>;
   readonly roster: Pick<Roster, 'get'>;
   readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
@@ -84,6 +84,11 @@ export class RemoteCommands {
   /** The code that executes these commands is not in the first download, and replaces this function. */
   executeSpareCommand = (_from: NodeId, _command: SpareCommand, done: DoneCallback): void =>
     done(new QuorateError('busy', 'This tab is still loading.'));
+  /** Refuses claims to seats until a `ClaimChecker` has been loaded and replaces this function. */
+  checkClaim = ({ kind }: DocumentChange, _by: NodeId): QuorateError | null =>
+    kind === 'claimSeat' || kind === 'answerClaim'
+      ? new QuorateError('busy', 'This tab is still loading.')
+      : null;
   readonly #context: RemoteCommandsDependencies;
   readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
@@ -114,7 +119,7 @@ export class RemoteCommands {
     if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
     if (dataPlane.nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer.'));
-    const obstacle = this.#checkClaim(change);
+    const obstacle = this.checkClaim(change, self);
     if (obstacle !== null) return done(obstacle);
     const isOfGroup = document.group !== null && isActivityChange(change);
     if (isOfGroup && this.#context.groupSync.isCutOff)
@@ -244,7 +249,7 @@ export class RemoteCommands {
 
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
     const { self, document } = this.#context;
-    const obstacle = command.type === 'change' ? this.#checkClaim(command.change) : null;
+    const obstacle = command.type === 'change' ? this.checkClaim(command.change, from) : null;
     if (obstacle !== null) return done(obstacle);
     if (command.type === 'change') return document.change(command.change, from, done);
     if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
@@ -258,21 +263,6 @@ export class RemoteCommands {
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);
     else this.#applyToNode(from, action, done);
-  }
-
-  /** Checks what the document does not show about a claim: that the claimant has a node, and the seat's tab is absent. */
-  #checkClaim(change: DocumentChange): QuorateError | null {
-    const { reachability, roster } = this.#context;
-    if (change.kind === 'claimSeat' && roster.get(change.node)?.ticket.watch !== false)
-      return new QuorateError('watching', 'An observer cannot join a group.');
-    const seat =
-      change.kind === 'claimSeat'
-        ? change.seat
-        : change.kind === 'answerClaim' && change.isConfirmed && change.claim.seat;
-    if (!seat) return null;
-    if (!reachability.hasMemberList && !reachability.isInScope(seat))
-      return new QuorateError('unreachable', 'The server is not connected.');
-    return reachability.isPresent(seat) ? new QuorateError('not-allowed', 'That student is present.') : null;
   }
 
   #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {

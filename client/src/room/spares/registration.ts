@@ -39,7 +39,7 @@ export function registerSpare(room: Room, slot: number, spare: Signer, done: Don
     return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present.'));
   spare.sign(encodeSpareConsent(policy.host, room.self), (signature) => {
     if (signature === null) return done(new QuorateError('internal', 'The spare node could not sign.'));
-    room.spareCommands.sendSpareCommand(
+    room.lazyCommands.sendSpareCommand(
       teacher,
       { type: 'addSpare', slot, key: spare.publicKey, signature: signature.slice() },
       done,

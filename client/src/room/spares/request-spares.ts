@@ -32,7 +32,7 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
       return done(new QuorateError('unreachable', 'The tab that holds the spare nodes does not respond.'));
     if (scheduler.now() >= repeatAtMs) {
       repeatAtMs = scheduler.now() + waitMs.repeat;
-      room.spareCommands.sendSpareCommand(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {
+      room.lazyCommands.sendSpareCommand(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {
         reply = error;
       });
     }

@@ -28,7 +28,7 @@ export class SpareKeeper {
   start(): void {
     const room = this.#room;
     const registrar = new SpareRegistrar(room);
-    room.spareCommands.executeSpareCommand = (from, command, done) =>
+    room.lazyCommands.executeSpareCommand = (from, command, done) =>
       command.type === 'addSpare'
         ? registrar.receive(from, command, done)
         : done(this.#accept(from, command.lastSlot));

@@ -20,9 +20,9 @@ async function commit(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
   expect(await sim.waitFor(submitting)).toMatchObject({ ok: true });
 }
 
-/** Starts a cluster without a teacher, which `people` join one after another. One more tab stays closed. */
+/** Starts a cluster without a teacher, which `people` join one after another. Two more tabs stay closed. */
 async function startCluster(people: number): Promise<SimulatedRoom> {
-  const sim = new SimulatedRoom(people + 1, 1, { hasSpares: true });
+  const sim = new SimulatedRoom(people + 2, 1, { hasSpares: true });
   sim.host.open();
   sim.advance(100);
   await sim.waitFor(sim.host.quorate.groups.split(maxGroupMembers, { includesHost: true }));
@@ -33,6 +33,14 @@ async function startCluster(people: number): Promise<SimulatedRoom> {
   }
   sim.advance(1_000);
   return sim;
+}
+
+/** Opens the tab of a newcomer while a member is absent, and waits until it is a co-host. */
+async function joinLate(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
+  tab.open();
+  await sim.advanceWithPromises(3_000);
+  await sim.waitFor(tab.quorate.groups.claimSeat(null));
+  sim.advanceUntil(() => tab.room.isSigner && tab.room.groupSync.coordinator !== null);
 }
 
 describe('a cluster without a teacher', () => {
@@ -80,12 +88,63 @@ describe('a cluster without a teacher', () => {
     await sim.waitFor(jun.quorate.groups.restart({ protocol: 'pbft' }));
     await commit(sim, jun);
     expect(listOpenSpares(jun)).toHaveLength(1);
-    fifth.open();
-    sim.advanceUntil(() => jun.room.reachability.peers.has(fifth.id) && fifth.room.document !== null);
-    await sim.waitFor(fifth.quorate.groups.claimSeat(null));
-    sim.advanceUntil(() => fifth.room.groupSync.coordinator !== null);
+    await joinLate(sim, fifth);
     await sim.waitFor(fifth.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
     expect(jun.quorate.room().groupWork?.assignment?.activity.kind).toBe('lab');
+  });
+
+  it('continues after everyone who has met its founder has left', async () => {
+    const sim = await startCluster(2);
+    const [jun, kim, lea] = [sim.tab(1), sim.tab(2), sim.tab(3)];
+    sim.host.close();
+    await joinLate(sim, kim);
+    jun.close();
+    await joinLate(sim, lea);
+    kim.close();
+    sim.advance(1_000);
+    await sim.waitFor(lea.quorate.groups.restart({ protocol: 'pbft' }));
+    await commit(sim, lea);
+    sim.host.open();
+    await sim.advanceWithPromises(10_000);
+    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
+    sim.advance(1_000);
+    expect(lea.room.admission.policy.charter.coHosts).toEqual([kim.id, lea.id]);
+  });
+
+  it('lets a member remove only those who came later and after the founder had left', async () => {
+    const sim = await startCluster(2);
+    const [jun, eve, lea] = [sim.tab(1), sim.tab(2), sim.tab(3)];
+    sim.host.close();
+    for (const tab of [eve, lea]) await joinLate(sim, tab);
+    for (const { id } of [jun, eve])
+      await expect(sim.waitFor(lea.quorate.members.remove(id))).rejects.toMatchObject({ code: 'not-host' });
+    await sim.waitFor(jun.quorate.members.remove(eve.id));
+    sim.advance(2_000);
+    expect([eve.endReason, lea.room.isSigner]).toEqual(['removed', true]);
+  });
+
+  it('continues at once when only the server has seen the other member’s tab close', async () => {
+    const sim = await startCluster(2);
+    const jun = sim.tab(1);
+    sim.host.kill();
+    sim.advanceUntil(() => jun.mesh.links().get(sim.host.id)?.state === 'silent');
+    sim.advance(1_000);
+    expect(jun.room.groupSync.isCutOff).toBe(true);
+    jun.room.setMembers([jun.room.admission.ticket]);
+    expect(jun.room.groupSync.isCutOff).toBe(false);
+  });
+
+  it('revokes the hidden keys of a member whom the founder removes', async () => {
+    const sim = await startCluster(2);
+    const [eve, coHost, node] = [sim.tab(1), sim.tab(2).id, sim.tab(3).id];
+    const spare = { node, holder: sim.host.id, slot: 7 };
+    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'addSpare', spare, holders: [] }, done)));
+    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'appoint', node: coHost }, done)));
+    sim.advance(1_000);
+    await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+    const { charter, removed } = sim.host.room.admission.policy;
+    expect(charter.coHosts).toEqual([]);
+    expect(removed).toContain(node);
   });
 
   it('lets the founder remove a member', async () => {

@@ -34,5 +34,8 @@ export const action: typeof actionText.value = {
     stepBack: '이전 이벤트로',
     goToNow: '현재로',
   },
+  crash: (name) => `${name} 다운시키기`,
+  restart: (name) => `${name} 재시작`,
+  pausedBy: (name) => `${name} 님이 클러스터를 일시정지했습니다.`,
   startedBy: (name, protocol) => `${name} 님이 ${protocol} 실행을 새로 시작했습니다.`,
 };

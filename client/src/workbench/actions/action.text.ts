@@ -35,5 +35,8 @@ export const actionText = defineText('action', {
     stepBack: 'previous event',
     goToNow: 'back to now',
   },
+  crash: (name: string) => `Crash ${name}`,
+  restart: (name: string) => `Restart ${name}`,
+  pausedBy: (name: string) => `${name} paused the cluster.`,
   startedBy: (name: string, protocol: string) => `${name} started a new run of ${protocol}.`,
 });

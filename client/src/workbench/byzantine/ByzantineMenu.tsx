@@ -5,6 +5,7 @@ import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { Menu, Submenu } from '../../ui/Menu.js';
 import { ActionButton } from '../actions/action.js';
+import { actionText } from '../actions/action.text.js';
 import { crashOrRestart } from '../inspector/node-actions.js';
 import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
@@ -108,7 +109,7 @@ function PrimaryHint() {
     <>
       <hr />
       <p class="hint">{text.onlyPrimary(primary.name, next)}</p>
-      <ActionButton action={crashOrRestart(primary)}>{text.crash(primary.name)}</ActionButton>
+      <ActionButton action={crashOrRestart(primary)}>{actionText.value.crash(primary.name)}</ActionButton>
     </>
   );
 }

@@ -33,7 +33,6 @@ export const byzantine: typeof byzantineText.value = {
   keepSecret: '비밀로 하기',
   onlyPrimary: (primary, next) =>
     `제안은 프라이머리만 합니다. ${appendKoreanParticle(primary, '이/가')} 다운되고 명령이 타임아웃되면 ${appendKoreanParticle(next, '이/가')} 이어받습니다.`,
-  crash: (name) => `${name} 다운시키기`,
   backups: { equivocating: '노드 절반에게 다른 명령에 대한 표를 보냅니다.' },
   broadcasts: {
     equivocating: '노드 절반에게 같은 브로드캐스트를 다른 내용으로 보냅니다.',

@@ -40,7 +40,6 @@ export const byzantineText = defineText('byzantine', {
   keepSecret: 'Keep it secret',
   onlyPrimary: (primary: string, next: string) =>
     `Only the primary proposes. If ${primary} crashes and a command times out, ${next} takes over.`,
-  crash: (name: string) => `Crash ${name}`,
   /** Descriptions for a PBFT backup, which can only vote. */
   backups: { equivocating: 'Sends half of the nodes a vote for a different command.' } as {
     readonly [strategy: string]: string;

@@ -34,8 +34,9 @@ import { faultsText, messageText } from './text.js';
 /** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
 export function crashOrRestart(member: Member): Action {
   const isRestart = !isNodeShownAsRunning(member.look);
+  const verb = isRestart ? 'restart' : 'crash';
   return {
-    label: () => faultsText.value[isRestart ? 'restart' : 'crash'],
+    label: () => (member.isSelf ? faultsText.value[verb] : actionText.value[verb](member.name)),
     kind: () => (isRestart ? 'main' : 'plain'),
     isAvailable: (stores) => canCrash(stores, member),
     disabledReason: () => (isRestart ? cannotRestartReason(member) : null),

@@ -9,6 +9,7 @@ export const errors: typeof errorsText.value = {
   'not-allowed': '호스트가 허용하지 않았습니다.',
   removed: '호스트가 이 탭을 방에서 내보냈습니다. 호스트가 다시 들여보내면 다시 시도하세요.',
   ended: '호스트가 이 방을 종료했습니다.',
+  'seat-moved': '자리를 되찾으려면 새 노드로 들어가세요.',
   'network-check-room': '네트워크 점검용 코드입니다. 주소 끝에 /check를 붙여 열고 거기에 입력하세요.',
   'bad-link': '링크의 호스트 키가 잘렸습니다. 링크를 다시 복사하세요.',
   'no-server': '이 페이지 사본에는 쓸 수 있는 서버가 없습니다. 설치한 사람에게 알려 주세요.',

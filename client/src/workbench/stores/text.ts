@@ -10,6 +10,7 @@ export const errorsText = defineText('errors', {
   'not-allowed': 'The host does not allow this.',
   removed: 'The host removed this tab from the room. Ask to be readmitted, then try again.',
   ended: 'The host has ended this room.',
+  'seat-moved': 'To bring it back here, join as a new node.',
   'network-check-room':
     'This code is for a network check. Add /check to the address, and enter the code there.',
   'bad-link': 'The host key in this link is incomplete. Copy the link again.',

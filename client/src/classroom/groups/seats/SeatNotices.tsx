@@ -1,5 +1,6 @@
 import { labsText } from '../../../activities/lab/text.js';
 import type { SeatClaim } from '../../../api/groups.js';
+import { findReturningStudent } from '../../../room/groups/seat-claims.js';
 import { Notice } from '../../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { useStores } from '../../../workbench/stores/index.js';
@@ -9,6 +10,7 @@ import {
   getGroupLabId,
   getOwnGroup,
   getRoomInfo,
+  getTabs,
 } from '../../../workbench/stores/room.js';
 import { restartCluster } from '../actions.js';
 import { getMemberName } from '../names.js';
@@ -43,6 +45,19 @@ export function ClaimPrompt() {
   );
 }
 
+/** In a room without groups, asks a teacher whether a newcomer is the absent student with the same name. */
+export function NamesakePrompt() {
+  const { room } = useStores();
+  const claim = canManageRoom(room) && !getRoomInfo(room)?.groupWork && findReturningStudent(getTabs(room));
+  if (!claim) return null;
+  return (
+    <Notice key={claim.node}>
+      <p>{seatsText.value.namesake(getMemberName(room, claim.node), getMemberName(room, claim.seat))}</p>
+      <ActionButton action={answerClaim(claim, true)} />
+    </Notice>
+  );
+}
+
 /** Explains to a student who has returned with a new key why their node does not vote, and offers a new run. */
 export function EmptyDiskNotice() {
   const { cluster, room, roster } = useStores();
@@ -55,7 +70,9 @@ export function EmptyDiskNotice() {
       <p>
         {seatsText.value.emptyDisk} {isPlaying && labsText.value.seeMenu}
       </p>
-      {getGroupLabId(room) === null && <ActionButton action={restartCluster} />}
+      {getCurrentGroup(room) !== null && getGroupLabId(room) === null && (
+        <ActionButton action={restartCluster} />
+      )}
     </Notice>
   );
 }

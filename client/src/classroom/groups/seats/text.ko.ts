@@ -11,6 +11,8 @@ export const seats: typeof seatsText.value = {
   askHost: '방이 잠겨 있습니다. 호스트에게 이 코드를 보여 주고 확인을 받으세요.',
   request: (name, code) =>
     `${name} 님이 다른 브라우저로 돌아왔나요? 그 화면에 ${code} 코드가 보일 때만 확인하세요.`,
+  namesake: (newcomer, absent) =>
+    `${newcomer} 님이 탭을 닫은 ${absent} 님과 같은 학생인가요? 확인하면 새 탭이 이전 탭을 대신합니다.`,
   confirm: '확인',
   decline: '거절',
   emptyDisk:

@@ -11,6 +11,8 @@ export const seatsText = defineText('seats', {
   askHost: 'The room is locked, so ask the host to confirm. Show them this code:',
   request: (name: string, code: string) =>
     `Is ${name} back in another browser? Confirm only if their screen shows ${code}.`,
+  namesake: (newcomer: string, absent: string) =>
+    `Is ${newcomer} the same student as ${absent}, whose tab is closed? Confirm to replace that tab.`,
   confirm: 'Confirm',
   decline: 'Decline',
   emptyDisk:

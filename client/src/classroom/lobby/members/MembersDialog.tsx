@@ -8,7 +8,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs, isHost, isStudyGroup } from '../../../workbench/stores/room.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';
@@ -38,7 +38,7 @@ function listRows(room: Stores['room']): Row[] {
         tab === undefined && !seated.includes(member.id) && (member.connected || !member.watching);
       const role = tab?.host
         ? commonText.value.host
-        : tab?.coHost && !(isStudyGroup(room) && isHost(room))
+        : tab?.coHost && !member.removable
           ? roomControlText.value.coHost
           : null;
       return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
