@@ -97,7 +97,7 @@ test('a student takes their seat back from another browser, and votes in the nex
   await expect(jun.getByText(/Is Ada back/)).toContainText(await back.locator('main .mono').innerText());
   await press(jun, 'Confirm');
   const notice = back.getByRole('status').filter({ hasText: 'You have your seat back' });
-  await notice.getByRole('button', { name: 'Start a new run' }).click();
+  await notice.getByRole('button', { name: 'Start over with everyone' }).click();
   await back.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
   expect((await new Tab(jun).room()).group?.members).toHaveLength(3);
   await privateWindow.close();

@@ -13,6 +13,8 @@ import {
 import { getItemOrThrow, openTab, waitForJoin } from '../support/tabs.js';
 
 const patiently = { timeout: 60_000 };
+// Each test starts several clusters, and waits for their elections.
+test.describe.configure({ timeout: 300_000 });
 
 // Playwright disables the pop-up blocker by default.
 test.use({
@@ -40,7 +42,7 @@ async function commit(page: Page, value: string, node: string): Promise<void> {
 
 async function switchToPbft(page: Page, mustConfirm = false): Promise<void> {
   await page.getByLabel('Protocol: Raft').click();
-  await page.getByRole('banner').getByText('PBFT', { exact: true }).click();
+  await press(page, 'PBFT');
   if (mustConfirm) await press(page, 'Erase and start PBFT');
   await expect(getNodeRows(page).filter({ hasText: 'backup' })).toHaveCount(3, patiently);
 }
@@ -113,6 +115,25 @@ test('a lone visitor can do the same in Firefox @full', async ({ server }) => {
   } finally {
     await browser.close();
   }
+});
+
+test('a spare’s tab explains why the cluster went down with the first tab, and reopens that @full', async ({
+  page,
+  context,
+  server,
+}) => {
+  await startCluster(page, server.url);
+  await commit(page, 'pizza', 'Iris');
+  const opening = context.waitForEvent('page');
+  await page
+    .getByRole('status')
+    .getByRole('button', { name: /^Move \w+ to a tab/ })
+    .click();
+  const tab = await opening;
+  await expect(getLog(tab, 'Ada')).toContainText('pizza', patiently);
+  await page.close();
+  await press(tab, 'Reopen Ada’s tab');
+  await commit(tab, 'tea', 'Nele');
 });
 
 test('four friends change the protocol and admit a fifth without the founder, and the fifth admits a sixth @full', async ({

@@ -176,6 +176,10 @@ export type MemberInfo = {
   readonly connected: boolean;
   /** Whether this tab may remove the member. */
   readonly removable: boolean;
+  /** Number of the member's spare nodes that are connected. */
+  readonly spares: number;
+  /** The member who confirmed this key's claim to a seat, or null if it made none. */
+  readonly confirmedBy: string | null;
 };
 
 /** Manages the room's members. In a class, only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */

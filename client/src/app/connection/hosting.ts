@@ -40,6 +40,7 @@ export function assignFirstCluster(document: RoomDocument): RoomDocument {
   const activity = { kind: 'protocol', protocol: 'raft', options: getTextbookOptions('raft') } as const;
   return {
     ...document,
+    presets: document.presets && { ...document.presets, allowFreeText: true },
     speed: chosenSpeed.peek(),
     groupWork: {
       size: maxGroupMembers,

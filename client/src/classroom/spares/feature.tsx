@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks';
 import { isTabResponding } from '../../api/availability.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { spareNames } from '../../room/index.js';
@@ -7,6 +8,7 @@ import { Menu, Submenu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
+import { actionText } from '../../workbench/actions/action.text.js';
 import { switchProtocol } from '../../workbench/actions/switch-protocol.js';
 import type { Feature } from '../../workbench/feature.js';
 import { getClusterMembers } from '../../workbench/members.js';
@@ -32,7 +34,14 @@ export const spares: Feature = {
         </p>
       ),
     notices: ({ room }) =>
-      getCurrentGroup(room)?.own === true && !showsLessonOrLab(room) && <NewcomerNotice />,
+      getCurrentGroup(room) !== null &&
+      !showsLessonOrLab(room) && (
+        <>
+          {getCurrentGroup(room)?.own && <NewcomerNotice />}
+          <AbsentHolderNotice />
+          <CloseTabHint />
+        </>
+      ),
   },
 };
 
@@ -69,6 +78,8 @@ function MoveMenu({ spares }: { readonly spares: readonly Member[] }) {
 
 /** Time in which a run that nobody has used is replaced automatically. */
 const automaticStartMs = 3_000;
+/** Time to read the narration before a notice covers it. */
+const noticeDelayMs = 3_000;
 
 function NewcomerNotice() {
   const { cluster, roster } = useStores();
@@ -86,7 +97,73 @@ function NewcomerNotice() {
   return (
     <Notice key={names}>
       <p>{text.newcomers(names)}</p>
-      <ActionButton action={{ ...switchProtocol(protocol), label: () => text.newRun, kind: () => 'main' }} />
+      <ActionButton
+        action={{
+          ...switchProtocol(protocol),
+          label: () => actionText.value.startOverWithEveryone,
+          kind: () => 'main',
+        }}
+      />
+    </Notice>
+  );
+}
+
+/** Explains why several nodes went down at once. A spare's own tab can reopen its holder's, which is in this browser. */
+function AbsentHolderNotice() {
+  const { cluster, room, roster } = useStores();
+  const { protocol, voters } = cluster.status.value;
+  const lost = roster.tabs.filter(
+    (tab) => tab.holder && !tab.hasOwnTab && voters.includes(tab.id) && !isTabResponding(tab),
+  );
+  const holder = roster.tab(lost[0]?.holder ?? '');
+  const isDue = useSustainedCondition(Boolean(holder && !isTabResponding(holder)), noticeDelayMs);
+  if (!isDue || !holder || holder.replacedBy || protocol === null) return null;
+  const text = sparesText.value;
+  const reopen: Action = {
+    label: () => text.reopen(holder.name),
+    perform: async ({ connection }) => {
+      // The holder may have been renamed since its identity was stored.
+      const stored = (await connection?.storedIdentities())?.find(({ nodeId }) => nodeId === holder.id);
+      window.open(
+        formatRoute('join', { ...getInvitation(room), name: stored?.name ?? holder.name }),
+        '_blank',
+        'noopener',
+      );
+    },
+  };
+  return (
+    <Notice>
+      <p>{text.lost(lost.map(({ name }) => name).join(', '), holder.name)}</p>
+      <ActionButton
+        action={
+          roster.self?.holder
+            ? reopen
+            : { ...switchProtocol(protocol), label: () => text.startWithout(holder.name) }
+        }
+      />
+    </Notice>
+  );
+}
+
+/** Suggests the next experiment to a lone visitor, between the first commit and their next action. */
+function CloseTabHint() {
+  const stores = useStores();
+  const members = getClusterMembers(stores);
+  const { committed, uncommitted } = stores.viewStore.now.value.narration;
+  const isUntouched = members.every(
+    ({ isSelf, tab, look }) => look !== 'crashed' && (isSelf || (tab?.holder && !tab.hasOwnTab)),
+  );
+  const isApt = isUntouched && committed.size === 1 && uncommitted.size === 0;
+  const isDue = useSustainedCondition(isApt, noticeDelayMs) && isApt;
+  const state = useRef<'waiting' | 'shown' | 'over'>('waiting');
+  if (state.current === (isDue ? 'waiting' : 'shown')) state.current = isDue ? 'shown' : 'over';
+  // Moving restarts a node, which would depose the leader.
+  const spare = members.find(({ isSelf, look }) => !isSelf && look !== 'leader');
+  if (state.current !== 'shown' || spare === undefined) return null;
+  return (
+    <Notice>
+      <p>{sparesText.value.hint}</p>
+      <ActionButton action={moveToTab(spare)}>{sparesText.value.moveNamed(spare.name)}</ActionButton>
     </Notice>
   );
 }

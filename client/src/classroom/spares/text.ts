@@ -6,8 +6,11 @@ export const sparesText = defineText('spares', {
     'These nodes run inside your tab until people replace them. Give one its own tab, and close that tab to crash it.',
   move: 'Move to a tab',
   moveNamed: (name: string) => `Move ${name} to a tab`,
-  ownTab: (name: string) => `This tab is the node ${name}. Close it to crash ${name}.`,
+  ownTab: (name: string) => `${name} has restarted in this tab, from its disk. Close the tab to crash it.`,
+  hint: 'Next, give a node its own tab, and close it.',
+  lost: (names: string, holder: string) => `${names} ran inside ${holder}’s tab, and went down with it.`,
+  reopen: (holder: string) => `Reopen ${holder}’s tab`,
+  startWithout: (holder: string) => `Start over without ${holder}`,
   unused: 'The cluster does not need this spare node now. You can close the tab.',
   newcomers: (names: string) => `${names} can submit, but can’t vote in this run. A new run erases the logs.`,
-  newRun: 'Start over with everyone',
 });

@@ -93,7 +93,7 @@ export const pbftText = defineText('pbft', {
   },
   electedWhy: (node: string, epoch: number, _: number, of: number) =>
     epoch === 0
-      ? `It is the primary of view 0. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`
+      ? `This is view 0. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`
       : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
   noLeaderWhy: 'A view change replaces the primary when a pending request times out.',
   leaderChanges: {

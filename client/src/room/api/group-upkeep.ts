@@ -23,7 +23,10 @@ export function maintainGroups(room: Room): void {
     claims.recordTablemates();
     const change = isChanging
       ? null
-      : (seatArrivals(room) ?? revokeReplacedCoHost(room) ?? appointTablemate(room));
+      : (declineObsoleteClaim(room) ??
+        seatArrivals(room) ??
+        revokeReplacedCoHost(room) ??
+        appointTablemate(room));
     if (change === null) return;
     isChanging = true;
     room.change(change, (error) => {
@@ -37,6 +40,22 @@ export function maintainGroups(room: Room): void {
     if (room.document?.groupWork) checking.request();
   });
   checking.request();
+}
+
+/** A claim ends when the seat's student returns. It could otherwise be confirmed during their next reload. */
+function declineObsoleteClaim({ document, isActingHost, reachability }: Room): DocumentChange | null {
+  const claim = document?.groupWork?.claims?.find(
+    ({ seat }) => seat !== null && reachability.isConfirmed(seat),
+  );
+  return isActingHost && claim?.seat
+    ? {
+        kind: 'answerClaim',
+        claim: { ...claim, seat: claim.seat },
+        isConfirmed: false,
+        holders: [],
+        checkpoint: null,
+      }
+    : null;
 }
 
 function seatArrivals(room: Room): DocumentChange | null {

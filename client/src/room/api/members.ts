@@ -3,7 +3,7 @@ import type { MemberInfo, MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import { checkDocumentChangePermission, createPermissionDeniedError } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
-import { findSpare } from '../document/spares.js';
+import { findSpare, listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
 import { assertNameIsFree, checkDisplayName } from './checks.js';
@@ -80,6 +80,11 @@ function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: s
   );
 }
 
+function findConfirmer({ document }: Room, node: string): string | null {
+  const confirmer = document?.replaced.findLast(({ by }) => by === node)?.confirmedBy;
+  return confirmer === undefined ? null : getCurrentKey(document, confirmer);
+}
+
 function listMembers(room: Room): MemberInfo[] {
   const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
   return room.holders
@@ -92,6 +97,8 @@ function listMembers(room: Room): MemberInfo[] {
       admittedMs: admittedMs === 0 ? null : admittedMs,
       connected: room.reachability.isPresent(id),
       removable: isRemovable(room, id),
+      spares: listSpares(room.document, [id]).filter(({ node }) => room.reachability.isPresent(node)).length,
+      confirmedBy: findConfirmer(room, id),
     }));
 }
 

@@ -38,7 +38,11 @@ export function applyAdmissionChange(
     case 'admit': {
       const listed = union(admission.listed, [change.node]);
       if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');
-      return { admission: { ...admission, listed }, removed: without(removed, [change.node]) };
+      return {
+        admission: { ...admission, listed },
+        removed: without(removed, [change.node]),
+        replaced: document.replaced.filter(({ node }) => node !== change.node),
+      };
     }
     case 'addSpare':
       return addSpare(version, change.spare, change.holders);
@@ -59,6 +63,8 @@ function addSpare(
   const { node, holder, slot } = spare;
   // The holder may have been removed while this change was queued.
   if (document.removed.includes(holder)) throw createPermissionDeniedError();
+  if (findSpare(document, holder) || listSpares(document, [node]).length > 0)
+    throw new QuorateError('not-allowed', 'A spare node cannot hold spare nodes.');
   const replaced = listSpares(document, [holder]).flatMap((each) =>
     each.slot === slot && each.node !== node ? each.node : [],
   );
@@ -69,6 +75,15 @@ function addSpare(
     spares: findSpare(next, node) ? next.spares : [...next.spares, spare],
     admission: admission.locked ? { ...admission, listed: union(admission.listed, [node]) } : admission,
   };
+}
+
+/** Keeps the spares of students who are not working in a group out of a locked room. They can be registered again. */
+export function unlistIdleSpares(document: RoomDocument, coHosts: readonly NodeId[]): RoomDocument {
+  const { host, groupWork, admission, spares } = document;
+  const working = groupWork?.assignment ? groupWork.groups.flatMap(({ members }) => members) : [];
+  const entitled = [host, ...coHosts, ...working];
+  const idle = spares.flatMap(({ node, holder }) => (entitled.includes(holder) ? [] : node));
+  return { ...document, admission: { ...admission, listed: without(admission.listed, idle) } };
 }
 
 /** Returns rules under which all existing tickets expire, except those of the listed members and of `holders`. */

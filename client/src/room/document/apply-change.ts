@@ -6,7 +6,7 @@ import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
 import { assertNoGroupWork, assertNothingRunning } from './activity-checks.js';
-import { applyAdmissionChange } from './admission-changes.js';
+import { applyAdmissionChange, unlistIdleSpares } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import {
@@ -67,7 +67,7 @@ export function applyDocumentChange(
     document: {
       ...document,
       ...fields,
-      ...pruneSeats({ ...document, ...fields }),
+      ...pruneSeats(unlistIdleSpares({ ...document, ...fields }, coHosts)),
       poll: getPollIfRunActive({ runs, poll }),
       version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
@@ -139,10 +139,11 @@ function computeChangedFields(
       return claimSeat(document, change);
     case 'answerClaim':
       return answerClaim(version, change, requester);
+    case 'assign':
+      return applyGroupChange(document, keepSeatingForStudent(version, change, requester));
     case 'setSeating':
     case 'seat':
     case 'join':
-    case 'assign':
     case 'pauseGroups':
     case 'moveGroups':
     case 'setLab':
@@ -152,6 +153,16 @@ function computeChangedFields(
     default:
       return changeSettings(version, change);
   }
+}
+
+/** A study group's member who is not a co-host may choose the activity, but not who sits where. */
+function keepSeatingForStudent(
+  { document, policy }: RoomDocumentVersion,
+  change: ChangeOf<'assign'>,
+  by: NodeId,
+): ChangeOf<'assign'> {
+  if (change.start === null || document.groupWork === null || isHostOrCoHost(policy, by)) return change;
+  return { ...change, start: { ...change.start, groups: document.groupWork.groups } };
 }
 
 type SettingsChange = ChangeOf<

@@ -95,7 +95,7 @@ type Incoming<Version extends AnyVersion> = {
   readonly firstOfferMs: number;
 };
 
-type OwnChange = { readonly number: number; readonly change: DocumentChange };
+type OwnChange = { readonly number: number; readonly change: DocumentChange; readonly by: NodeId };
 
 /**
  * This tab's replica of a signed document: the room's or a group's. It adopts newer signed
@@ -264,7 +264,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
             'The document has run out of version numbers. The host must appoint another co-host, or start the groups again.',
           ),
         );
-      this.#own = [...this.#own, { number: countChangesBySigner(next.document, self), change }].slice(
+      this.#own = [...this.#own, { number: countChangesBySigner(next.document, self), change, by }].slice(
         -maxOwnChanges,
       );
       // A subscriber that throws must not block later changes, such as a removal.
@@ -363,12 +363,14 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       const what = forgotten === 1 ? 'a change' : `${forgotten} changes`;
       this.#note('lost', version.signer, `${what} made here before this page was opened`);
     }
-    for (const { change } of lost) {
+    for (const { change, by } of lost) {
       if (!this.#reapplications.tryConsume(version.signer, this.#options.dateMs())) {
         this.#note('conflict', version.signer, `${change.kind}: It was overwritten too often.`);
         continue;
       }
-      this.change(change, self, (error) => {
+      // The effect of these changes depends on who has requested them.
+      const requester = ['assign', 'answerClaim'].includes(change.kind) ? by : self;
+      this.change(change, requester, (error) => {
         if (error !== null) this.#note('conflict', version.signer, `${change.kind}: ${error.message}`);
       });
     }

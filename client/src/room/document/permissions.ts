@@ -8,7 +8,7 @@ import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
-import { listGroupNodes } from './spares.js';
+import { findSpare, listGroupNodes } from './spares.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type RoomRole = 'host' | 'co-host' | 'student';
@@ -114,6 +114,7 @@ function canEveryoneControl({ document }: RoomDocumentVersion): boolean {
  */
 export function checkControlPermission(version: RoomDocumentVersion | null, node: NodeId): PermissionDenial {
   if (version === null || isRemovedFromRoom(version, node)) return 'not-host';
+  if (findSpare(version.document, node) && !isController(version, node)) return 'not-host';
   return isController(version, node) || canEveryoneControl(version) ? null : 'not-host';
 }
 
@@ -131,6 +132,7 @@ export function checkDocumentChangePermission(
   if (version !== null && change.claim && mayAnswerAsTablemate(version, node, change.claim)) return null;
   if (version !== null && mayChangeCoHosts(version, node, change)) return null;
   if (change.kind === 'assign' && mayChooseActivity(version, node, change)) return null;
+  if (change.kind === 'answer' && findSpare(version?.document, node)) return 'no-group';
   if (version?.document.group !== undefined) {
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
     if (getRoomRole(version, node) === 'student') return 'not-host';

@@ -9,7 +9,7 @@ export const maxReplacedKeys = 128;
 
 /** The keys that have lost their seat to a claim, each with the key that has the seat now. */
 export const ReplacedKeysSchema = v.pipe(
-  v.array(v.object({ node: NodeIdSchema, by: NodeIdSchema })),
+  v.array(v.object({ node: NodeIdSchema, by: NodeIdSchema, confirmedBy: v.exactOptional(NodeIdSchema) })),
   v.maxLength(maxReplacedKeys),
 );
 

@@ -40,7 +40,7 @@ export function answerClaim(
   if (!isConfirmed) return { groupWork: { ...work, claims: listOtherClaims(work, node) } };
   const isTrusted = isHostOrCoHost(policy, requester);
   const groupWork = isTrusted ? addCheckpoint(work, group.number, checkpoint) : work;
-  const next = replaceKey({ ...document, groupWork }, seat, node);
+  const next = replaceKey({ ...document, groupWork }, seat, node, requester);
   // A co-host must be dismissed first. See `maintainGroups`.
   if (isHostOrCoHost(policy, seat)) return next;
   return { ...next, ...removeMembers({ ...version, document: next }, [seat], holders) };
@@ -68,8 +68,10 @@ export function pruneSeats(
   document: RoomDocument,
 ): Pick<RoomDocument, 'groupWork' | 'replaced' | 'admission'> {
   const { groupWork: work, admission, removed } = document;
+  // A co-host's former key stays on record until it has been revoked.
+  const isPending = (node: NodeId): boolean => node !== document.host && !removed.includes(node);
   const replaced = document.replaced.filter(
-    ({ node, by }) => !hasSeat(document, node) && !removed.includes(by),
+    ({ node, by }) => !hasSeat(document, node) && (isPending(node) || !removed.includes(by)),
   );
   const latest = replaced.slice(-signalingLimits.maxReplacedInPolicy).map(({ node }) => node);
   return {
@@ -82,7 +84,12 @@ export function pruneSeats(
 }
 
 /** Transfers a seat, with everything that the teacher has imposed on its student or would undo by removing them. */
-function replaceKey(document: RoomDocument, former: NodeId, current: NodeId): RoomDocument {
+function replaceKey(
+  document: RoomDocument,
+  former: NodeId,
+  current: NodeId,
+  confirmedBy?: NodeId,
+): RoomDocument {
   const { names, speedOverride, replaced, groupWork: work } = document;
   const assignment = work?.assignment ?? null;
   const swap = (id: NodeId): NodeId => (id === former ? current : id);
@@ -91,8 +98,8 @@ function replaceKey(document: RoomDocument, former: NodeId, current: NodeId): Ro
     ...document,
     names: names.map(swapNode),
     speedOverride: speedOverride ? { ...speedOverride, by: swap(speedOverride.by) } : null,
-    replaced: [...replaced, { node: former, by: current }]
-      .map(({ node, by }) => ({ node, by: swap(by) }))
+    replaced: [...replaced, { node: former, by: current, ...(confirmedBy && { confirmedBy }) }]
+      .map((key) => ({ ...key, by: swap(key.by) }))
       .slice(-maxReplacedKeys),
     groupWork: work && {
       ...work,

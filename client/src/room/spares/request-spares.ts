@@ -4,8 +4,8 @@ import { listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 
-/** Real ms between two checks, between two requests, and until the wait fails. */
-const waitMs = { check: 50, repeat: 1_000, limit: 15_000 } as const;
+/** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
+const waitMs = { check: 50, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
 
 /** Returns whether a node's page responds, even if the node has been crashed. */
 export function isResponding(room: Room, node: NodeId): boolean {
@@ -24,7 +24,7 @@ export function listLinkedSpares(room: Room, holder: NodeId, count: number): Nod
 /** Asks a member to run `count` spare nodes, and calls `done` once all of them respond. */
 export function requestSpares(room: Room, holder: NodeId, count: number, done: DoneCallback): void {
   const { scheduler } = room.page;
-  const untilMs = scheduler.now() + waitMs.limit;
+  const startMs = scheduler.now();
   let repeatAtMs = 0;
   let reply: QuorateError | null | undefined;
   const check = (): void => {
@@ -36,9 +36,10 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
         reply = error;
       });
     }
+    const limitMs = waitMs[listSpares(room.document, [holder]).length < count ? 'registered' : 'linked'];
     if (reply === null && listLinkedSpares(room, holder, count).length === count) done(null);
     else if (reply && reply.code !== 'busy') done(reply);
-    else if (scheduler.now() >= untilMs)
+    else if (scheduler.now() - startMs >= limitMs)
       done(new QuorateError('no-spares', 'The spare nodes did not start.'));
     else scheduler.after(waitMs.check, check);
   };

@@ -8,6 +8,7 @@ import type { NodeFailure } from '../../node/index.js';
  * rejoin.
  */
 export type StoredIdentity = {
+  readonly nodeId?: string;
   readonly room: string;
   readonly name: string;
   readonly lastUsedMs: number;

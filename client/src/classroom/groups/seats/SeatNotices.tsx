@@ -3,6 +3,7 @@ import type { SeatClaim } from '../../../api/groups.js';
 import { findReturningStudent } from '../../../room/groups/seat-claims.js';
 import { Notice } from '../../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
+import { actionText } from '../../../workbench/actions/action.text.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import {
   canManageRoom,
@@ -71,7 +72,13 @@ export function EmptyDiskNotice() {
         {seatsText.value.emptyDisk} {isPlaying && labsText.value.seeMenu}
       </p>
       {getCurrentGroup(room) !== null && getGroupLabId(room) === null && (
-        <ActionButton action={restartCluster} />
+        <ActionButton
+          action={{
+            ...restartCluster,
+            label: () => actionText.value.startOverWithEveryone,
+            kind: () => 'main',
+          }}
+        />
       )}
     </Notice>
   );

@@ -43,7 +43,7 @@ export function SeatQuestion({ work }: Props) {
   const ask = getRoomInfo(room)?.locked ? text.askHost : text.askTablemate;
   return (
     <main class="student-lobby">
-      <h1>{text.question}</h1>
+      <h1>{claim ? text.waiting : text.question}</h1>
       <div role="status">
         <p class="muted">{claim ? ask : text.intro}</p>
         {claim && <p class="own-group-members mono">{formatClaimCode(claim.node)}</p>}
@@ -67,7 +67,10 @@ export function PossibleSeats({ work }: Props) {
       <div class="table-choice">
         {seats.map((tab) => (
           <ActionButton key={tab.id} action={claimSeat(tab, findClaim(work, self)?.seat === tab.id)}>
-            <strong>{text.claim(tab.name)}</strong>{' '}
+            <strong>
+              {findClaim(work, self)?.seat === tab.id && '✓ '}
+              {text.claim(tab.name)}
+            </strong>{' '}
             {!isStudyGroup(room) && (
               <span>{groupText.value.name(findGroupOf(work.groups, tab.id)?.number ?? 0)}</span>
             )}

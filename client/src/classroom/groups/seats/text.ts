@@ -16,5 +16,6 @@ export const seatsText = defineText('seats', {
   confirm: 'Confirm',
   decline: 'Decline',
   emptyDisk:
-    'You have your seat back, but your disk stayed in the other browser. A node that has forgotten its votes could vote twice, so yours votes only from the next run.',
+    'You have your seat back, but not your disk. A node that forgot its votes must wait for a new run, with empty logs.',
+  waiting: 'Waiting for confirmation',
 });

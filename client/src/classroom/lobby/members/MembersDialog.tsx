@@ -160,13 +160,22 @@ function QuickSelection({ rows, selected, select }: SelectionProps) {
 type RowProps = { readonly row: Row; readonly isSelected: boolean; readonly toggle: (id: string) => void };
 
 function MemberRow({ row, isSelected, toggle }: RowProps) {
-  const { id, name, role, state, admittedMs } = row;
+  const { id, name, role, state, admittedMs, spares, confirmedBy } = row;
+  const room = useRoom();
+  const text = membersText.value;
+  const confirmer = [...getTabs(room), ...(getRoomInfo(room)?.removed ?? [])].find(
+    (tab) => tab.id === confirmedBy,
+  );
   return (
     <li>
       <label>
         <input type="checkbox" checked={isSelected} disabled={role !== null} onChange={() => toggle(id)} />
-        <span>{redact(name)}</span>
-        <small>{role ?? membersText.value.states[state]}</small>
+        <span>
+          {redact(name)}
+          {spares > 0 && <small> {text.spares(spares)}</small>}
+          {confirmer && <small> {text.confirmedBy(redact(confirmer.name))}</small>}
+        </span>
+        <small>{role ?? text.states[state]}</small>
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
     </li>

@@ -9,6 +9,8 @@ export const membersText = defineText('members', {
   unlock: 'Unlock',
   select: 'Select by arrival or status',
   recent: (minutes: number) => `Last ${minutes} min`,
+  spares: (count: number) => `+ ${count} spare ${count === 1 ? 'node' : 'nodes'}`,
+  confirmedBy: (name: string) => `(new browser, confirmed by ${name})`,
   states: { here: 'Connected', away: 'Away', unseen: 'Never appeared' },
   nobody: 'Nobody matches.',
   unseen: (count: number) =>
