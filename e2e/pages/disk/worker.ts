@@ -54,6 +54,7 @@ async function handle(request: DiskRequest, answer: (given: DiskResponse) => voi
 function failNext(): void {
   for (const [type, method] of [
     ['FileSystemSyncAccessHandle', 'write'],
+    ['IDBObjectStore', 'add'],
     ['IDBObjectStore', 'put'],
   ] as const) {
     const prototype: unknown = Reflect.get(globalThis, type)?.prototype;

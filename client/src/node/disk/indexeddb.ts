@@ -164,6 +164,10 @@ class IndexedDbDevice implements DiskDevice {
       return fail(error);
     }
     let written = 0;
+    // A request that fails after `commit()` must never be acknowledged, even if the browser completes the transaction.
+    transaction.onerror = () => {
+      transaction.oncomplete = transaction.onabort;
+    };
     transaction.oncomplete = () => done(failure, written);
     transaction.onabort = () => fail(transaction.error);
     try {
