@@ -29,9 +29,14 @@ export async function takeOver(room: string, name: string, onSuperseded?: () => 
   };
   const check = (): Promise<void> =>
     identityDatabase
-      .use((database) => database.get('leases', [room, name]))
+      .use((database) => {
+        // A waking phone may abort the transaction, and `database.get` would leave that rejection unhandled.
+        const { store, done } = database.transaction('leases');
+        const read = async () => store.get([room, name]);
+        return Promise.all([read(), done]);
+      })
       .then(
-        (holder) => compare(holder?.generation),
+        ([holder]) => compare(holder?.generation),
         (cause: unknown) => console.warn('Could not check for a newer tab:', cause),
       );
   // A suspended page may have missed the message. A hidden page could freeze during the check, and block other tabs.
