@@ -174,9 +174,15 @@ export type MemberInfo = {
   /** The time of admission in ms since the Unix epoch, or null if this tab does not know it. */
   readonly admittedMs: number | null;
   readonly connected: boolean;
+  /** Whether this tab may remove the member. */
+  readonly removable: boolean;
+  /** Number of the member's spare nodes that are connected. */
+  readonly spares: number;
+  /** The member who confirmed this key's claim to a seat, or null if it made none. */
+  readonly confirmedBy: string | null;
 };
 
-/** Manages the room's members. Only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
+/** Manages the room's members. In a class, only the host can appoint and dismiss co-hosts; other tabs get `not-host`. */
 export interface MembersApi {
   /** Returns everyone who occupies a place, in order of admission. Throws `not-host` in a student's tab. */
   list(): readonly MemberInfo[];

@@ -27,7 +27,7 @@ import { FinalPicturePage, PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
-import { ClaimPrompt, EmptyDiskNotice } from './seats/SeatNotices.js';
+import { ClaimPrompt, EmptyDiskNotice, NamesakePrompt } from './seats/SeatNotices.js';
 import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
@@ -43,6 +43,7 @@ export const groups: Feature = {
           {group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />}
           {!navigation.isProjector && <ClaimPrompt />}
           {group?.own && group.isCalling && <CallNotice />}
+          {!navigation.isProjector && <NamesakePrompt />}
           <EmptyDiskNotice />
         </>
       );

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
+import { countHostAppointees } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -7,7 +8,7 @@ import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
-import { listGroupNodes } from './spares.js';
+import { findSpare, listGroupNodes } from './spares.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type RoomRole = 'host' | 'co-host' | 'student';
@@ -114,6 +115,7 @@ function canEveryoneControl({ document }: RoomDocumentVersion): boolean {
  */
 export function checkControlPermission(version: RoomDocumentVersion | null, node: NodeId): PermissionDenial {
   if (version === null || isRemovedFromRoom(version, node)) return 'not-host';
+  if (findSpare(version.document, node) && !isController(version, node)) return 'not-host';
   return isController(version, node) || canEveryoneControl(version) ? null : 'not-host';
 }
 
@@ -129,7 +131,9 @@ export function checkDocumentChangePermission(
   change: { readonly kind: DocumentChangeKind; readonly node?: NodeId; readonly claim?: SeatClaim },
 ): PermissionDenial {
   if (version !== null && change.claim && mayAnswerAsTablemate(version, node, change.claim)) return null;
+  if (version !== null && mayChangeCoHosts(version, node, change)) return null;
   if (change.kind === 'assign' && mayChooseActivity(version, node, change)) return null;
+  if (change.kind === 'answer' && findSpare(version?.document, node)) return 'no-group';
   if (version?.document.group !== undefined) {
     if (isActivityChange(change)) return checkGroupChangePermission(version, node, change);
     if (getRoomRole(version, node) === 'student') return 'not-host';
@@ -162,7 +166,19 @@ function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat
   return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
 }
 
-/** In a study group, every member chooses the activity, even one that the host was not there to appoint. */
+/** If the charter allows it, a co-host can appoint others, and dismiss later ones that the host has not appointed. */
+function mayChangeCoHosts(
+  { charter }: RoomDocumentVersion,
+  by: NodeId,
+  { kind, node = '' }: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
+): boolean {
+  const rank = charter.coHosts.indexOf(by);
+  if (!charter.appointments || rank < 0) return false;
+  const isJunior = charter.coHosts.includes(node, Math.max(rank + 1, countHostAppointees(charter)));
+  return kind === 'appoint' || (kind === 'dismiss' && isJunior);
+}
+
+/** In a study group, every member chooses the activity, even one that is not a co-host. */
 function mayChooseActivity(version: RoomDocumentVersion | null, node: NodeId, change: object): boolean {
   const work = version?.document.groupWork;
   const isMember =

@@ -27,6 +27,7 @@ export const action: typeof actionText.value = {
   panels: '메시지, 저장소, 안전성…',
   protocol: (name) => `프로토콜: ${name}`,
   startOver: '처음부터 다시',
+  startOverWithEveryone: '모두 함께 새로 시작',
   erases: '모든 사람의 노드에서 데이터가 지워집니다.',
   eraseAndStart: (protocol) => `지우고 ${protocol} 시작`,
   shortcuts: {
@@ -34,5 +35,8 @@ export const action: typeof actionText.value = {
     stepBack: '이전 이벤트로',
     goToNow: '현재로',
   },
+  crash: (name) => `${name} 다운시키기`,
+  restart: (name) => `${name} 재시작`,
+  pausedBy: (name) => `${name} 님이 클러스터를 일시정지했습니다.`,
   startedBy: (name, protocol) => `${name} 님이 ${protocol} 실행을 새로 시작했습니다.`,
 };

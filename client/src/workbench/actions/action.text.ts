@@ -28,6 +28,7 @@ export const actionText = defineText('action', {
   panels: 'Messages, store and safety…',
   protocol: (name: string) => `Protocol: ${name}`,
   startOver: 'Start over',
+  startOverWithEveryone: 'Start over with everyone',
   erases: 'This erases every node’s data, for everyone.',
   eraseAndStart: (protocol: string) => `Erase and start ${protocol}`,
   shortcuts: {
@@ -35,5 +36,8 @@ export const actionText = defineText('action', {
     stepBack: 'previous event',
     goToNow: 'back to now',
   },
+  crash: (name: string) => `Crash ${name}`,
+  restart: (name: string) => `Restart ${name}`,
+  pausedBy: (name: string) => `${name} paused the cluster.`,
   startedBy: (name: string, protocol: string) => `${name} started a new run of ${protocol}.`,
 });

@@ -1,8 +1,17 @@
 import type { SeatClaim } from '../../../api/groups.js';
+import { findReturningStudent } from '../../../room/groups/seat-claims.js';
 import { Notice } from '../../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
+import { actionText } from '../../../workbench/actions/action.text.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { canManageRoom, getGroupLabId, getOwnGroup, getRoomInfo } from '../../../workbench/stores/room.js';
+import {
+  canManageRoom,
+  getCurrentGroup,
+  getGroupLabId,
+  getOwnGroup,
+  getRoomInfo,
+  getTabs,
+} from '../../../workbench/stores/room.js';
 import { restartCluster } from '../actions.js';
 import { getMemberName } from '../names.js';
 import { formatClaimCode } from './claim-code.js';
@@ -36,6 +45,19 @@ export function ClaimPrompt() {
   );
 }
 
+/** In a room without groups, asks a teacher whether a newcomer is the absent student with the same name. */
+export function NamesakePrompt() {
+  const { room } = useStores();
+  const claim = canManageRoom(room) && !getRoomInfo(room)?.groupWork && findReturningStudent(getTabs(room));
+  if (!claim) return null;
+  return (
+    <Notice key={claim.node}>
+      <p>{seatsText.value.namesake(getMemberName(room, claim.node), getMemberName(room, claim.seat))}</p>
+      <ActionButton action={answerClaim(claim, true)} />
+    </Notice>
+  );
+}
+
 /** Explains to a student who has returned with a new key why their node does not vote, and offers a new run. */
 export function EmptyDiskNotice() {
   const { cluster, room, roster } = useStores();
@@ -47,7 +69,15 @@ export function EmptyDiskNotice() {
   return (
     <Notice key={run}>
       <p>{seatsText.value.emptyDisk}</p>
-      <ActionButton action={restartCluster} />
+      {getCurrentGroup(room) !== null && (
+        <ActionButton
+          action={{
+            ...restartCluster,
+            label: () => actionText.value.startOverWithEveryone,
+            kind: () => 'main',
+          }}
+        />
+      )}
     </Notice>
   );
 }

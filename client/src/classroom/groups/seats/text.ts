@@ -11,8 +11,11 @@ export const seatsText = defineText('seats', {
   askHost: 'The room is locked, so ask the host to confirm. Show them this code:',
   request: (name: string, code: string) =>
     `Is ${name} back in another browser? Confirm only if their screen shows ${code}.`,
+  namesake: (newcomer: string, absent: string) =>
+    `Is ${newcomer} the same student as ${absent}, whose tab is closed? Confirm to replace that tab.`,
   confirm: 'Confirm',
   decline: 'Decline',
   emptyDisk:
-    'You have your seat back, but your disk stayed in the other browser. A node that has forgotten its votes could vote twice, so yours votes only from the next run.',
+    'You have your seat back, but not your disk. A node that forgot its votes must wait for a new run, with empty logs.',
+  waiting: 'Waiting for confirmation',
 });

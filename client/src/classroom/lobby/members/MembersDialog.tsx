@@ -8,7 +8,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs, isHost, isStudyGroup } from '../../../workbench/stores/room.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';
@@ -38,7 +38,7 @@ function listRows(room: Stores['room']): Row[] {
         tab === undefined && !seated.includes(member.id) && (member.connected || !member.watching);
       const role = tab?.host
         ? commonText.value.host
-        : tab?.coHost && !(isStudyGroup(room) && isHost(room))
+        : tab?.coHost && !member.removable
           ? roomControlText.value.coHost
           : null;
       return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
@@ -160,13 +160,22 @@ function QuickSelection({ rows, selected, select }: SelectionProps) {
 type RowProps = { readonly row: Row; readonly isSelected: boolean; readonly toggle: (id: string) => void };
 
 function MemberRow({ row, isSelected, toggle }: RowProps) {
-  const { id, name, role, state, admittedMs } = row;
+  const { id, name, role, state, admittedMs, spares, confirmedBy } = row;
+  const room = useRoom();
+  const text = membersText.value;
+  const confirmer = [...getTabs(room), ...(getRoomInfo(room)?.removed ?? [])].find(
+    (tab) => tab.id === confirmedBy,
+  );
   return (
     <li>
       <label>
         <input type="checkbox" checked={isSelected} disabled={role !== null} onChange={() => toggle(id)} />
-        <span>{redact(name)}</span>
-        <small>{role ?? membersText.value.states[state]}</small>
+        <span>
+          {redact(name)}
+          {spares > 0 && <small> {text.spares(spares)}</small>}
+          {confirmer && <small> {text.confirmedBy(redact(confirmer.name))}</small>}
+        </span>
+        <small>{role ?? text.states[state]}</small>
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
     </li>
