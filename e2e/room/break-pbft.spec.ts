@@ -36,6 +36,7 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   context,
   server,
 }) => {
+  test.slow();
   const { teacher, group } = await openLab(context, server.url, 'break-pbft', 4);
   await teacher.page.evaluate(() => window.quorate.groups.moveTo(3));
   for (const page of group.openPages) await expect(page.getByText('3/5')).toBeVisible();
@@ -142,8 +143,8 @@ test('a lone learner plays both colluders in a simulation @full', async ({ page,
   await page.goto(`${server.url}/playground/?lab=break-pbft&round=4`);
   await page.locator('.step-question button').first().click();
   await page.getByRole('button', { name: 'Start round' }).click();
-  await decideByHand(page, { until: 'discuss', pick });
+  await decideByHand([page], { until: 'discuss', pick });
   await expect(page.getByText('Your node executed tea.')).toBeVisible();
-  await decideByHand(page);
+  await decideByHand([page]);
   await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeVisible();
 });

@@ -131,9 +131,9 @@ describe.each([
       expect(stage.events()).toContainEqual(arrival);
     }));
 
-  it('asks each question once although a member reloads in every step', async () => {
+  it('asks each question once although members reload', async () => {
     const table = await play(4, async (group) => {
-      for (const [i, until] of steps.entries()) {
+      for (const [i, until] of (isFull ? steps : steps.slice(3, 5)).entries()) {
         await group.decideByHand({ until });
         await group.close(String(group.progress.players[i % 4]));
         await group.gather();

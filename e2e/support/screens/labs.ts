@@ -12,39 +12,45 @@ export function locateOwnRow(page: Page) {
   return page.getByRole('row', { name: /· you/ });
 }
 
-/** Finishes each task by hand that a page shows, until it shows the goal `until` or another kind of screen. */
+/** Finishes the pages' tasks by hand, until all of them show the goal `until` or another kind of screen. */
 export async function decideByHand(
-  page: Page,
-  { until = '', pick = () => 0 }: HandOptions = {},
+  pages: readonly Page[],
+  { until = '', pick }: HandOptions = {},
 ): Promise<void> {
-  const end = page.locator(
-    `.lab:is([data-goal="${until}"], [data-phase="result"], [data-goal]:not(:has(.hand-actions)))`,
-  );
+  const end = `.lab:is([data-goal="${until}"], [data-phase="result"], [data-goal]:not(:has(.hand-actions)))`;
+  const readState = (selector: string) =>
+    document.querySelector(selector) ? 'end' : document.querySelector('[data-task]') ? 'task' : 'waiting';
+  let states: readonly string[] = [];
+  do {
+    await expect(async () => {
+      states = await Promise.all(pages.map((page) => page.evaluate(readState, end)));
+      expect(states.includes('task') || !states.includes('waiting'), states.join()).toBe(true);
+    }).toPass({ ...patiently, intervals: [250] });
+    for (const [i, page] of pages.entries()) if (states[i] === 'task') await finishTask(page, pick);
+  } while (states.includes('task'));
+}
+
+async function finishTask(page: Page, pick: HandOptions['pick'] = () => 0): Promise<void> {
   const task = page.locator('[data-task]');
   const main = task.locator('.button.main');
-  for (;;) {
-    // The other members may have several steps to finish first.
-    await expect(task.or(end).first()).toBeVisible({ timeout: 2 * patiently.timeout });
-    if (await end.isVisible()) return;
-    const [id, sentence] = [await task.getAttribute('data-task'), await task.locator('header').innerText()];
-    const rows = await task.locator('.hand-row').all();
-    for (const [i, row] of rows.entries()) {
-      const first = rows.length > 1 ? pick(sentence, String(await row.getAttribute('aria-label')), i) : 0;
-      for (const button of (await row.getByRole('button').all()).slice(first)) {
-        await button.click();
-        await expect(button).toHaveAttribute('aria-pressed', 'true');
-        if (rows.length > 1 || (await main.isEnabled())) break;
-      }
+  const [id, sentence] = [await task.getAttribute('data-task'), await task.locator('header').innerText()];
+  const rows = await task.locator('.hand-row').all();
+  for (const [i, row] of rows.entries()) {
+    const first = rows.length > 1 ? pick(sentence, String(await row.getAttribute('aria-label')), i) : 0;
+    for (const button of (await row.getByRole('button').all()).slice(first)) {
+      await button.click();
+      await expect(button).toHaveAttribute('aria-pressed', 'true');
+      if (rows.length > 1 || (await main.isEnabled())) break;
     }
-    const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
-    expect(overflow, `the task ${id} must fit the screen`).toBe(0);
-    if (rows.length > 1) {
-      await main.click();
-      await expect(task.locator('.hand-row')).toHaveCount(0);
-    }
-    await main.click();
-    await expect(page.locator(`[data-task="${id}"]`)).toHaveCount(0, patiently);
   }
+  const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+  expect(overflow, `the task ${id} must fit the screen`).toBe(0);
+  if (rows.length > 1) {
+    await main.click();
+    await expect(task.locator('.hand-row')).toHaveCount(0);
+  }
+  await main.click();
+  await expect(page.locator(`[data-task="${id}"]`)).toHaveCount(0, patiently);
 }
 
 /** The members of one group on real tabs. They play by pressing buttons, and by closing and reopening their tabs. */
@@ -108,7 +114,7 @@ export class LabTabs implements LabPlayers {
   }
 
   async decideByHand(options: HandOptions = {}): Promise<void> {
-    await Promise.all(this.openPages.map((page) => decideByHand(page, options)));
+    await decideByHand(this.openPages, options);
   }
 
   async proceed(...buttons: readonly RegExp[]): Promise<void> {

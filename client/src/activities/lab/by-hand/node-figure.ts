@@ -1,3 +1,4 @@
+import { figureText } from '../../../figure/text.js';
 import type { Figure, Panel } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
@@ -38,11 +39,18 @@ export function drawOwnNode(
     })),
     {
       ...own,
-      name: truncate(own.name, maxNameWidth),
       tone: findValueTone(own.value),
       isSelf: true,
-      details: [own.role, own.status],
-      x: 0.42,
+      caption: [
+        {
+          text: `${truncate(own.name, maxNameWidth)} · ${figureText.value.you}`,
+          tone: 'plain' as const,
+          isBold: true,
+          isBadge: true,
+        },
+        ...[own.role, own.status].flatMap((text) => (text ? { text } : [])),
+      ],
+      x: 0.38,
       y: 0.87,
       side: 'right' as const,
     },
@@ -55,7 +63,8 @@ export function drawAllNodes(nodes: readonly NamedNode[]): Figure {
     ...node,
     tone: findValueTone(node.value),
     role: { text: role },
-    status: { text: status },
+    // Beside logs, there is space for only one of the two lines.
+    status: { text: node.log === undefined ? status : '' },
   }));
   return addLogs(cluster({ actors }), nodes);
 }

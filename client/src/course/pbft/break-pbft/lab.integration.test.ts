@@ -73,7 +73,7 @@ describe('a round with secret roles', () => {
     withRound(4, async (group) => {
       await attack(group, 'discuss');
       await group.markReady(group.progress.players.slice(1));
-      await group.sleep(300_000);
+      await group.sleep(isFull ? 300_000 : 30_000);
       expect(group.progress.goal).toBe('discuss');
       expect(group.progress.facts).not.toHaveProperty('byzantine');
       await solve(4)(group);

@@ -95,6 +95,7 @@ export const accusation = createTableStep((context, observer, nameOf) => {
     sentence: playerCount === 1 ? secret.who : secret.whoColludes(nameOf(primary)),
     question: isAlone(context) ? secret.soloAccuse(nameOf(observer)) : secret.accuse,
     rows: [{ choices: { ...Object.fromEntries(suspects), unknown: secret.cannotKnow } }],
+    getFeedback: () => ({ text: secret.noProof }),
     isPublic: true,
   };
 });
@@ -180,9 +181,9 @@ function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: N
     name: truncate(nameOf(from), 50),
     isSelf: from === node,
     cells: manualPhases.map((phase, i) => {
-      // A Byzantine player's own row shows a correct replica's votes, in case a neighbour looks.
-      const request =
-        from === node ? findCorrectVote(inbox, node, phase) : findRequest(inbox, phase, from, node);
+      // A Byzantine player has no single vote, so their own row stays empty.
+      const ownVote = listCorrect(context).includes(node) ? findCorrectVote(inbox, node, phase) : null;
+      const request = from === node ? ownVote : findRequest(inbox, phase, from, node);
       if (i >= phaseCount || request === null) return { isMarked: i === phaseCount && from === node };
       return {
         text: formatRequest(request),

@@ -79,6 +79,8 @@ export const breakPbftLab: typeof text.value = {
     whoColludes: (primary) => `${primary}의 공모자는 누구일까요?`,
     accuse: '모두 답하면 역할이 공개됩니다.',
     soloAccuse: (name) => `${appendKoreanParticle(name, '은/는')} 이 메시지만으로 누구를 지목할 수 있을까요?`,
+    noProof:
+      '한 레플리카의 메시지만으로는 가려내기 어렵습니다. 그래서 PBFT는 비잔틴을 찾지 않고 표를 셉니다.',
     cannotKnow: '알 수 없음',
   },
   reveal: {

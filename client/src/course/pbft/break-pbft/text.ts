@@ -77,6 +77,8 @@ export const text = defineText('breakPbftLab', {
     whoColludes: (primary: string) => `Who colludes with ${primary}?`,
     accuse: 'The roles are revealed once everyone has answered.',
     soloAccuse: (name: string) => `Whom could ${name} accuse, from these messages alone?`,
+    noProof:
+      'One replica’s messages often fit several suspects. PBFT therefore counts votes, and never needs to know who is Byzantine.',
     cannotKnow: 'Cannot tell',
   },
   reveal: {

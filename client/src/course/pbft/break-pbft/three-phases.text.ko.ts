@@ -79,7 +79,7 @@ export const pbftByHand: typeof text.value = {
     question: '다음 프라이머리에게 어떤 요청을 보고할까요?',
     choices: { pizza: '피자 보고', nothing: '보고할 것 없음' },
     rule: 'VIEW-CHANGE에는 준비된 요청만, 서명된 3표를 증거로 붙여 보고합니다.',
-    reason: '피자를 수락했지만 준비되지는 않았습니다. 준비된 사람이 있었는지 물어보세요.',
+    reason: '피자를 수락했지만 준비되지는 않았습니다. 프라이머리가 준비되었는지는 알 수 없습니다.',
   },
   newView: {
     story: (next, former) =>

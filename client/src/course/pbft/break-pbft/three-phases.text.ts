@@ -86,7 +86,7 @@ export const text = defineText('pbftByHand', {
     question: 'Which request do you report to the next primary?',
     choices: { pizza: 'Report pizza', nothing: 'Report none' },
     rule: 'A VIEW-CHANGE reports only prepared requests, with their three signed votes as proof.',
-    reason: 'You accepted pizza, but were never prepared. Ask around: was anybody?',
+    reason: 'You accepted pizza, but were never prepared. You cannot know whether the primary was.',
   },
   newView: {
     story: (next: string, former: string) =>

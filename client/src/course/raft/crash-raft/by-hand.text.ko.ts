@@ -28,7 +28,7 @@ export const raftByHand: typeof text.value = {
     candidate: (term) => `후보, 임기 ${term}`,
     leader: (term) => `리더, 임기 ${term}`,
   },
-  votedFor: (name) => `${name}에게 투표함`,
+  votedFor: (name, term) => `임기 ${term}의 표: ${name}`,
   notVoted: '투표 안 함',
   messages: {
     requestVote: (term, index, lastTerm) =>

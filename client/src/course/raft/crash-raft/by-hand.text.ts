@@ -30,7 +30,7 @@ export const text = defineText('raftByHand', {
     candidate: (term: number) => `candidate, term ${term}`,
     leader: (term: number) => `leader, term ${term}`,
   },
-  votedFor: (name: string) => `voted for ${name}`,
+  votedFor: (name: string, term: number) => `vote in term ${term}: ${name}`,
   notVoted: 'has not voted',
   messages: {
     requestVote: (term: number, index: number, lastTerm: number) =>

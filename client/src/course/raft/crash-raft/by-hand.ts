@@ -143,7 +143,7 @@ export const raftByHand = defineRound({
       const role = state.role === 'leader' || state.role === 'candidate' ? state.role : 'follower';
       return {
         role: roles[role](state.term),
-        status: typeof vote === 'string' ? votedFor(nameOf(vote)) : notVoted,
+        status: typeof vote === 'string' ? votedFor(nameOf(vote), state.term) : notVoted,
         isLeader: role === 'leader',
         log: Array.from({ length: lastIndex }, (_, i) => describeEntry(state, i + 1)),
       };
