@@ -4,6 +4,7 @@ import { without } from '../../src/activities/stage/nodes.js';
 import { type ClusterControl, requireControl } from '../../src/cluster/cluster.js';
 import { createBidirectionalFaults, createClockFault } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { submitValue } from '../labs/virtual-players.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { press } from './moves.js';
 import type { Page, Table } from './table.js';
@@ -33,6 +34,17 @@ function stall(table: Table, tab: VirtualTab): void {
   keepAway(table, tab, 'stalls', ms);
 }
 
+function switchApp(table: Table, tab: VirtualTab): void {
+  tab.setHidden(true);
+  keepAway(table, tab, 'hides the page', table.pick([2_000, 20_000]), () => tab.setHidden(false));
+}
+
+function changeNetwork(table: Table, tab: VirtualTab): void {
+  table.note(`${tab.name} loses every link`);
+  table.room.dropLinks(tab);
+  stall(table, tab);
+}
+
 function reload(table: Table, tab: VirtualTab): void {
   tab.close();
   keepAway(table, tab, 'reloads', table.pick([100, 1_000, 4_000]), () => tab.open());
@@ -43,7 +55,7 @@ function kill(table: Table, tab: VirtualTab): void {
   keepAway(table, tab, 'is killed', table.pick([1_000, 8_000, 40_000]), () => tab.open());
 }
 
-function loseStorage(table: Table, tab: VirtualTab): void {
+export function loseStorage(table: Table, tab: VirtualTab): void {
   const { host, clock, students } = table.room;
   // Otherwise this phone could hold the only copy of a result.
   if (table.away.size > 0 || table.pages.length < students.length) return;
@@ -86,6 +98,8 @@ export function haveAccident(table: Table, victim?: VirtualTab): void {
     reload,
     reload,
     kill,
+    switchApp,
+    changeNetwork,
     loseStorage,
     pauseClass,
   ]);
@@ -113,13 +127,14 @@ export function makeWrongMove(table: Table, { tab, driver }: Page): void {
   const value = table.pick(['pizza', 'tea', 'bulgogi']);
   const timers = Object.keys(table.oracle.list('state', node).at(-1)?.timers ?? {});
   const strategy = table.pick(byzantineStrategies);
-  const moves = driver.listMoves();
+  const moves = driver.listMoves().filter((move) => table.room.findOwner(move.node) === tab);
   const addFaults = (kind: 'cut' | 'drop' | 'delay', peer: string) =>
     Promise.all(createBidirectionalFaults(kind, node, peer).map((fault) => control.faults.add(fault)));
   const common = {
     crash: () => control.crash(node),
     restart: () => control.restart(node),
-    [`submit ${value}`]: () => stage.beginSubmit(node, value),
+    [`submit ${value}`]: () => submitValue(driver, node, value),
+    [`submit ${value} here instead of`]: () => submitValue(driver, tab.id, value),
     isolate: () => addFaults('cut', '*'),
     heal: () => stage.setFaults([]),
     press: () => moves.length > 0 && press(table, table.pick(moves)),
@@ -137,6 +152,7 @@ export function makeWrongMove(table: Table, { tab, driver }: Page): void {
         createClockFault(table.pick(['crawl', 'slow', 'fast', 'back', 'ahead'] as const), node, speed),
       ]),
     'expire a timer': () => timers.length > 0 && expireTimer(control, node, table.pick(timers)),
+    'restart the round': () => driver.restart(),
     pause: () => control.pause(),
     'change the speed': () => control.speed.set(table.pick([1 / 100, 1 / 5])),
     'transfer the leadership': () => control.transferLeadership(node),

@@ -56,7 +56,7 @@ export class Checker {
     );
     const step = `${round}/${verdict ?? goal ?? setback?.cause ?? phase}`;
     table.note(`${author} records #${next.revision} ${step} ${news.map((fact) => fact.join('=')).join(' ')}`);
-    oracle.run = next.run;
+    oracle.attempt = next;
     if (before.phase === 'setUp') oracle.startedAtMs = table.nowMs;
     const model = getModel(getRound(lab, next));
     const claims = verdict === null ? model.goals?.[goal ?? '']?.claims : model.verdicts[verdict];
@@ -73,7 +73,7 @@ export class Checker {
     const { progress } = driver;
     const isSolved = (round: number) => findOutcome(lab, progress, round)?.isSolved === true;
     for (let round = 1; round <= lab.rounds.length; round++) if (isSolved(round)) this.#solved.add(round);
-    oracle.run = progress.run;
+    oracle.attempt = progress;
     const remark = driver.goal?.remark?.(driver.context);
     const claims = remark ? getModel(getRound(lab, progress)).remarks?.[remark.name] : undefined;
     return [

@@ -1,11 +1,21 @@
 import { assert } from '@quorate/shared/core';
 import type { Round } from '../../src/activities/lab/lab.js';
 import type { RoundModel, RoundModels } from './round-model.js';
+import { agreeWithPaxos } from './rounds/agree-with-paxos.js';
 import { breakPbft } from './rounds/break-pbft.js';
 import { crashRaft } from './rounds/crash-raft.js';
+import { figure8 } from './rounds/figure-8.js';
 import { getTheMessageThrough } from './rounds/get-the-message-through.js';
+import { recoverZab } from './rounds/recover-zab.js';
 
-const models: RoundModels = { ...breakPbft, ...crashRaft, ...getTheMessageThrough };
+const models: RoundModels = {
+  ...breakPbft,
+  ...crashRaft,
+  ...figure8,
+  ...getTheMessageThrough,
+  ...agreeWithPaxos,
+  ...recoverZab,
+};
 
 /** Returns a round's model. Throws unless it covers every verdict, remark and goal with a condition. */
 export function getModel(round: Round): RoundModel {

@@ -3,12 +3,13 @@ import { labSpeed } from '../../src/activities/lab/common/cluster.js';
 import type { LabMove } from '../../src/activities/lab/lab.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { submitValue } from '../labs/virtual-players.js';
 import type { Move } from './round-model.js';
 import type { Table } from './table.js';
 
 export function press(table: Table, { name, node, play }: LabMove): void {
   table.note(`${node} presses ${name}`);
-  table.oracle.add(table.oracle.run, node, { type: 'pressed', move: name });
+  table.oracle.add(table.oracle.attempt.run, node, { type: 'pressed', move: name });
   table.act(play);
 }
 
@@ -16,9 +17,11 @@ export function playMove(table: Table, move: Move): void {
   if ('waitMs' in move) return;
   table.note(`the group plays ${JSON.stringify(move)}`);
   if ('verdict' in move) return table.act(() => table.pages[0]?.driver.complete(move));
-  if ('submit' in move)
-    return table.findPage(move.at)?.driver.context.stage.beginSubmit(move.at, move.submit);
-  if (!('press' in move)) return arrange(table, move.down ?? [], move.cut ?? []);
+  if ('submit' in move) {
+    const page = table.findPage(move.at);
+    return page && submitValue(page.driver, move.at, move.submit);
+  }
+  if (!('press' in move)) return arrange(table, move.down ?? [], move.cut ?? [], move.slowed);
   const offered = table.pages.flatMap(({ tab, driver }) =>
     driver
       .listMoves()
@@ -35,13 +38,16 @@ export function reopenTabs({ room, away }: Table, except: readonly NodeId[] = []
   for (const tab of room.students) if (!away.has(tab) && !except.includes(tab.id)) tab.open();
 }
 
-function arrange(table: Table, down: readonly NodeId[], cut: readonly NodeId[]): void {
+function arrange(table: Table, down: readonly NodeId[], cut: readonly NodeId[], slowed?: NodeId): void {
   const { oracle } = table;
   const cluster = table.pages.find(({ tab }) => !down.includes(tab.id))?.driver.cluster;
   if (cluster !== undefined) {
     const [control, { paused, speed }] = [requireControl(cluster), cluster.readStatus()];
+    const kept = cluster.faults
+      .peek()
+      .flatMap(({ fault }) => (fault.kind === 'clock' && fault.node === slowed ? fault : []));
     if (cut.length + cluster.faults.peek().length > 0)
-      table.act(() => control.faults.set(createLinkCutFaults(cut, ['*'])));
+      table.act(() => control.faults.set([...kept, ...createLinkCutFaults(cut, ['*'])]));
     if (paused) table.act(() => control.resume());
     if (speed !== labSpeed) table.act(() => control.speed.set(labSpeed));
   }

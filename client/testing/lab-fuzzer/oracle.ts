@@ -1,6 +1,7 @@
 import { getEpochAtIndex, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import { Runtime } from '@quorate/shared/runtime';
 import { type TraceEventBody, TraceRecorder } from '@quorate/shared/trace';
+import { type LabProgress, noAttempt } from '../../src/api/labs.js';
 import type { PhoneRoom } from './phone-room.js';
 
 type Body =
@@ -13,6 +14,8 @@ type Body =
 export type TrueEvent<Type extends Body['type'] = Body['type']> = Extract<Body, { type: Type }> & {
   readonly node: NodeId;
   readonly atMs: number;
+  /** The time on the node's own clock. */
+  readonly clusterMs: number;
 };
 
 type Sample = {
@@ -29,8 +32,8 @@ const reconnectMs = 12_000;
  * inspects the tabs and disks. It uses nothing that a page has received.
  */
 export class Oracle {
-  /** The run that the queries are about. */
-  run: string | null = null;
+  /** The attempt that the queries are about. */
+  attempt: Pick<LabProgress, 'run' | 'players' | 'spares'> = noAttempt;
   /** The time at which the current attempt's set-up ended. */
   startedAtMs = 0;
   readonly #room: PhoneRoom;
@@ -50,7 +53,7 @@ export class Oracle {
     const { request, setByzantine } = Runtime.prototype;
     TraceRecorder.prototype.record = function (run, instance, atMs, body) {
       const { node }: { node: NodeId } = Reflect.get(this, 'options');
-      if (instance === serverInstanceName) add(run, node, body);
+      if (instance === serverInstanceName) add(run, node, body, atMs);
       record.call(this, run, instance, atMs, body);
     };
     Runtime.prototype.request = function (run, kind, operation, done, hints) {
@@ -72,10 +75,10 @@ export class Oracle {
     };
   }
 
-  add(run: string | null, node: NodeId, body: Body): void {
+  add(run: string | null, node: NodeId, body: Body, clusterMs = 0): void {
     const key = `${run}/${body.type}`;
     if (!this.#events.has(key)) this.#events.set(key, []);
-    this.#events.get(key)?.push({ node, atMs: this.nowMs, ...body });
+    this.#events.get(key)?.push({ node, atMs: this.nowMs, clusterMs, ...body });
   }
 
   /** Records the state of the tabs. */
@@ -92,13 +95,16 @@ export class Oracle {
     return this.#room.clock.now();
   }
 
-  /** The nodes that have run a server. */
+  /** The players and spares that have run a server. */
   get servers(): readonly NodeId[] {
-    return [...new Set(this.list('started').map(({ node }) => node))];
+    return [...this.attempt.players, ...this.attempt.spares].filter(
+      (node) => this.list('started', node).length > 0,
+    );
   }
 
   list<Type extends Body['type']>(type: Type, node?: NodeId): readonly TrueEvent<Type>[] {
-    const events = (this.#events.get(`${this.run}/${type}`) ?? []) as readonly unknown[] as TrueEvent<Type>[];
+    const events = (this.#events.get(`${this.attempt.run}/${type}`) ??
+      []) as readonly unknown[] as TrueEvent<Type>[];
     return node === undefined ? events : events.filter((event) => event.node === node);
   }
 
@@ -171,6 +177,12 @@ export class Oracle {
 
   findElection(node: NodeId, epoch: number): TrueEvent<'role'> | undefined {
     return this.list('role', node).find((event) => event.leader === node && event.epoch === epoch);
+  }
+
+  hasStored(node: NodeId, index: number, epoch: number): boolean {
+    return this.list('state', node).some(
+      ({ observation }) => observation.lastIndex >= index && getEpochAtIndex(observation, index) === epoch,
+    );
   }
 
   /** Returns the commands that one node or each node has stored. */

@@ -58,6 +58,11 @@ export class PhoneRoom extends SimulatedRoom {
     for (const { id } of withSpares(phone)) this.#stalledUntilMs.set(id, this.clock.now() + ms);
   }
 
+  dropLinks(phone: VirtualTab): void {
+    for (const connection of this.network.live)
+      if (this.findOwner(connection.owner) === phone) connection.fail('ice-failed');
+  }
+
   isStalled({ id }: VirtualTab): boolean {
     return this.clock.now() < (this.#stalledUntilMs.get(id) ?? 0);
   }
@@ -67,8 +72,7 @@ export class PhoneRoom extends SimulatedRoom {
     if (!phone.isOpen || phone.isFrozen) return;
     phone.setHidden(true);
     phone.freeze();
-    for (const connection of losesLinks ? this.network.live : [])
-      if (this.findOwner(connection.owner) === phone) connection.fail('ice-failed');
+    if (losesLinks) this.dropLinks(phone);
     const sockets = this.#listSockets(phone);
     const dropSockets = (): void => {
       for (const socket of sockets) this.server.leave(socket, false);

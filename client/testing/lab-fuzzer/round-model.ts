@@ -9,8 +9,8 @@ export type Claims<RoundFacts = Facts> = (
 ) => { readonly [statement: string]: boolean };
 
 export type Move =
-  /** Crashes and cuts off exactly these nodes, and undoes every other fault. */
-  | { readonly down?: readonly NodeId[]; readonly cut?: readonly NodeId[] }
+  /** Crashes and cuts off exactly these nodes, and undoes every other fault except the clock of `slowed`. */
+  | { readonly down?: readonly NodeId[]; readonly cut?: readonly NodeId[]; readonly slowed?: NodeId }
   | { readonly submit: string; readonly at: NodeId }
   /** Presses one of the goal's own buttons. */
   | { readonly press: string; readonly at?: NodeId }

@@ -2,6 +2,7 @@ import { assert } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { without } from '../../src/activities/stage/nodes.js';
 import { requireControl } from '../../src/cluster/cluster.js';
+import { loseStorage } from './accidents.js';
 import { Checker } from './checker.js';
 import { seatTable } from './fuzz-lab.js';
 import { playMove } from './moves.js';
@@ -168,6 +169,31 @@ it('does not count a reload during the set-up as the crash of a node', async () 
   for (const node of without(table.oracle.servers, other)) pageOf(node).tab.close();
   await wait(8_000);
   expect(getStep()).toBe('closeAll');
+});
+
+it('does not count an election during the set-up as the forced one', async () => {
+  const { table, main, other, pageOf, wait, playUntil, getStep } = await playTo('crash-raft', 2, 'setUp');
+  const control = requireControl(pageOf(main).driver.cluster);
+  const broadcast = control.broadcast.bind(control);
+  control.broadcast = async (...request) => {
+    await control.transferLeadership(other);
+    await broadcast(...request);
+  };
+  await playUntil('elect');
+  await wait(2_000);
+  expect([getStep(), table.oracle.leader]).toEqual(['elect', other]);
+});
+
+it('ignores the broadcast of a latecomer, whose copies are not held', async () => {
+  const { table, other, pageOf, wait, getStep } = await playTo(broadcastLab, 1, 'broadcast');
+  const { tab } = pageOf(other);
+  loseStorage(table, tab);
+  while (table.away.size > 0) await wait(3_000);
+  playMove(table, { submit: 'tea', at: tab.id });
+  await wait(3_000);
+  tab.close();
+  await wait(3_000);
+  expect(getStep()).toBe('broadcast');
 });
 
 describe('a wrong move', () => {

@@ -36,7 +36,7 @@ export class Students {
     if (page === undefined) return reopenTabs(table);
     const { progress, isPausedByTeacher } = page.driver.store.read();
     if (isPausedByTeacher) return;
-    table.oracle.run = progress.run;
+    table.oracle.attempt = progress;
     const hasWaited = nowMs - this.#sinceMs >= this.#waitMs;
     if (progress.phase === 'play' && !isAwaitingPlayers(table.lab, progress))
       return this.#pursueGoal(page, hasWaited);

@@ -44,18 +44,18 @@ export class Table {
     return this.room.clock.now();
   }
 
-  /** The pages that are awake, with the latest progress first. */
+  /** The pages that are visible, with the latest progress first. */
   get pages(): readonly Page[] {
     const getRevision = ({ tab }: Page) => tab.room.document?.group?.lab?.revision ?? 0;
     return this.room.students
       .flatMap((tab) => {
-        const driver = tab.isOpen && !tab.isFrozen ? this.#drivers.get(tab.room) : undefined;
+        const driver = tab.isOpen && !tab.isHidden ? this.#drivers.get(tab.room) : undefined;
         return driver === undefined ? [] : { tab, driver };
       })
       .sort((a, b) => getRevision(b) - getRevision(a));
   }
 
-  /** Returns the page of the student whose phone runs a node, if it is awake. */
+  /** Returns the page of the student whose phone runs a node, if it is visible. */
   findPage(node: string): Page | undefined {
     return this.pages.find(({ tab }) => tab === this.room.findOwner(node));
   }

@@ -13,6 +13,14 @@ const thinkingMs = 1_000;
 const pollMs = 100;
 const timeoutMs = 90_000;
 
+/** Submits a value as the action bar does. Under ZAB, that writes to a znode of the node's own. */
+export function submitValue({ context: { stage } }: LabDriver, node: string, value: string): void {
+  stage.beginSubmit(
+    node,
+    stage.status.protocol === 'zab' ? { op: 'put', path: `/menu/${node}`, value } : value,
+  );
+}
+
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
 export abstract class VirtualPlayers implements LabPlayers {
   /** How long the players wait at the start of each goal. */
@@ -76,10 +84,7 @@ export abstract class VirtualPlayers implements LabPlayers {
 
   async submit(player: string, value: string): Promise<void> {
     await this.sleep(thinkingMs);
-    const { stage } = this.driverOf(player).context;
-    // Under ZAB, the action bar writes to a znode of the node's own.
-    const write = { op: 'put', path: `/menu/${player}`, value } as const;
-    stage.beginSubmit(player, stage.status.protocol === 'zab' ? write : value);
+    submitValue(this.driverOf(player), player, value);
   }
 
   cut(player: string): Promise<void> {

@@ -31,11 +31,16 @@ export async function startWithLeader(
   await stage.setSpeed(electionSpeed);
   await stage.start({ protocol: 'raft', voters: players, options: { ...options, ...clientOptions } });
   if (!stage.cluster.hasSharedClock) await startFirstElection(stage, players);
-  const elected = await stage.until(() =>
+  const elected = await untilCommonLeader(stage, players);
+  await stage.setSpeed(labSpeed);
+  return elected;
+}
+
+/** Waits until all of the players follow one leader, and returns it. */
+export function untilCommonLeader(stage: Stage, players: readonly NodeId[]): Promise<NodeId> {
+  return stage.until(() =>
     players.find((leader) =>
       players.every((node) => findSummary(stage, node)?.observation.leader === leader),
     ),
   );
-  await stage.setSpeed(labSpeed);
-  return elected;
 }

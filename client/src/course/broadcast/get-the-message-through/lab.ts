@@ -29,7 +29,7 @@ async function startBroadcast(stage: Stage, players: readonly NodeId[], protocol
 
 /* Rounds 1 to 3: the sender crashes. */
 
-/** Starts a run with one breakpoint for the copies to each node. Any node may become the sender. */
+/** Starts a run with one breakpoint for the copies to each node. Any player may become the sender. */
 async function setUpHeldCopies(
   stage: Stage,
   players: readonly NodeId[],
@@ -68,36 +68,45 @@ function identify({ origin, originIncarnation, sequence }: EventOf<'delivery'>):
   return [origin, originIncarnation, sequence].join('/');
 }
 
-/** Returns the receivers that are known to have delivered a message. */
-function listReached({ history }: Context, id: string): readonly NodeId[] {
+/** Returns the deliveries among the players. A latecomer also runs the protocol, but its copies are not held. */
+function listDeliveries({ history, players }: Context) {
   return history
     .list('delivery')
-    .flatMap((event) => (identify(event) === id && event.node !== event.origin ? event.node : []));
+    .filter(({ node, origin }) => players.includes(node) && players.includes(origin));
+}
+
+/** Returns the receivers that are known to have delivered a message. */
+function listReached(context: Context, id: string): readonly NodeId[] {
+  return listDeliveries(context).flatMap((event) =>
+    identify(event) === id && event.node !== event.origin ? event.node : [],
+  );
 }
 
 const crashGoals: { readonly [goal: string]: Goal<BroadcastFacts> } = {
   broadcast: {
-    check: ({ history }) => {
-      const [first] = history.list('delivery');
+    check: (context) => {
+      const [first] = listDeliveries(context);
       return first !== undefined && { facts: { sender: first.origin } };
     },
   },
   deliver: {
     moves: listReleaseMoves,
-    check: ({ history }) => {
-      const first = history.list('delivery').find(({ node, origin }) => node !== origin);
+    check: (context) => {
+      const first = listDeliveries(context).find(({ node, origin }) => node !== origin);
       if (first === undefined) return false;
       const { origin: sender, preview: message, node } = first;
       // If the sender's incarnation is unknown, no restart may count as a later one.
-      const own = history.list('delivery', sender).findLast((event) => identify(event) === identify(first));
+      const own = context.history
+        .list('delivery', sender)
+        .findLast((event) => identify(event) === identify(first));
       const incarnation = own?.incarnation ?? Number.MAX_SAFE_INTEGER;
       return { facts: { id: identify(first), sender, message, incarnation, reached: [node] } };
     },
-    remark: ({ history, hasCrashed }) => {
-      const sent = history.list('delivery');
+    remark: (context) => {
+      const sent = listDeliveries(context);
       return (
         sent.length > 0 &&
-        sent.every(({ node, incarnation }) => hasCrashed(node, incarnation)) && { name: 'tooEarly' }
+        sent.every(({ node, incarnation }) => context.hasCrashed(node, incarnation)) && { name: 'tooEarly' }
       );
     },
   },

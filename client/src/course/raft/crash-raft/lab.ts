@@ -12,7 +12,7 @@ import { defineRound, type Lab, type RoundContext } from '../../../activities/la
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { startWithLeader } from '../lab-set-up.js';
+import { startWithLeader, untilCommonLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
 import { raftByHand } from './by-hand.js';
 import { figure8 } from './figure-8.js';
@@ -32,11 +32,13 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const facts = await setUp(stage, players);
   const { pizza } = exampleValues.value;
   await stage.hold(electionTimeout);
-  const { leader, term } = await stage.until(() => findLeader(stage));
-  stage.beginSubmit(leader, pizza);
+  stage.beginSubmit(facts.leader, pizza);
   const isCommitted = (): boolean => haveAllDecided(stage, pizza);
   await fastForward(stage, isCommitted);
   await stage.until(isCommitted);
+  // An election that began before the breakpoint may have replaced the first leader.
+  const followed = await untilCommonLeader(stage, players);
+  const { leader, term } = await stage.until(() => findLeader(stage, [followed]));
   return { ...facts, pizza, leader, oldLeader: leader, oldTerm: term };
 }
 
