@@ -1,6 +1,6 @@
-import { findOutcome, getPredictionKey } from '../activities/lab/progress.js';
 import { effect } from '@preact/signals';
 import type { Lab } from '../activities/lab/lab.js';
+import { findOutcome, getPredictionKey } from '../activities/lab/progress.js';
 import { startSoloLab } from '../activities/lab/solo.js';
 import { LabPage } from '../activities/lab/views/LabPage.js';
 import { loadLabs, markCompleted, saveLab } from '../activities/progress.js';

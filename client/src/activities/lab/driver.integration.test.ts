@@ -1,7 +1,7 @@
 import { assert } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { findRoles } from '../../../testing/labs/players.js';
+import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { getSolution } from '../../../testing/labs/solutions.js';
 import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

@@ -1,10 +1,9 @@
-import type { SavedLab } from '../progress.js';
 import { signal } from '@preact/signals';
 import type { GroupAnswer } from '../../api/groups.js';
-
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
+import type { SavedLab } from '../progress.js';
 import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
 import type { Lab } from './lab.js';
 import { initialProgress, openRound } from './progress.js';

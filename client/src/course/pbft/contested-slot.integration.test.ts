@@ -1,4 +1,3 @@
-import { predictHistory } from './break-pbft/correct-replica.js';
 import { expect, test } from 'vitest';
 import { expectAttackToFail, listCombinations, playByHand } from '../../../testing/lessons/manual-play.js';
 import {
@@ -6,6 +5,7 @@ import {
   readSlotHistory,
   violatesAgreement,
 } from '../../workbench/byzantine/manual/slot-messages.js';
+import { predictHistory } from './break-pbft/correct-replica.js';
 import { listViolatedInvariants } from './queries.js';
 
 /* In a combination, 0 is pizza, 1 is tea and 2 is nothing. */

@@ -1,9 +1,9 @@
-import { isShowingNow } from '../actions/run-actions.js';
 import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { isShowingNow } from '../actions/run-actions.js';
 import { dismissViolation } from '../safety/describe-violation.js';
 import { safetyText } from '../safety/text.js';
 import { useStores } from '../stores/index.js';

@@ -1,4 +1,3 @@
-import { figureText } from '../../../figure/text.js';
 import type { Figure, Panel } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
@@ -6,6 +5,7 @@ import { cluster } from '../../../figure/parts/cluster.js';
 import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { truncate } from '../../../figure/shapes.js';
+import { figureText } from '../../../figure/text.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 
 /** What a node knows about itself. */

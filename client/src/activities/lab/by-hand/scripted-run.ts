@@ -1,4 +1,3 @@
-import { QuorateError } from '../../../api/error.js';
 import {
   assert,
   type MessageDisplayInfo,
@@ -7,6 +6,7 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { QuorateError } from '../../../api/error.js';
 import type { Command } from '../../../api/types.js';
 import { type ClusterControl, requireControl } from '../../../cluster/cluster.js';
 import type { Stage } from '../../stage/stage.js';

@@ -1,6 +1,6 @@
-import type { Facts } from '../../lesson/lesson.js';
 import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
+import type { Facts } from '../../lesson/lesson.js';
 
 export type Situation = { readonly sentence: string; readonly figure: Figure };
 

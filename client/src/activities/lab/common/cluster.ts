@@ -1,7 +1,7 @@
-import { isKnownToBeDown } from '../../../api/availability.js';
-import { isNodeIsolated } from '../../../cluster/state/membership/node-appearance.js';
 import type { NodeId } from '@quorate/shared/core';
+import { isKnownToBeDown } from '../../../api/availability.js';
 import type { NodeSummary } from '../../../api/types.js';
+import { isNodeIsolated } from '../../../cluster/state/membership/node-appearance.js';
 import type { Stage } from '../../stage/stage.js';
 
 /* These queries sample the present, which suits a set-up or a remark. A goal's condition needs the `RunHistory`. */

@@ -1,7 +1,7 @@
-import type { LabViewProps } from './lab-view.js';
 import { Button } from '../../../ui/Button.js';
 import { Menu, type Submenu } from '../../../ui/Menu.js';
 import { labsText } from '../text.js';
+import type { LabViewProps } from './lab-view.js';
 
 type Props = {
   /** Pass `Submenu` inside a menu. */

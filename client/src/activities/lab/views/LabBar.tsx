@@ -1,6 +1,6 @@
-import { findGoal } from '../progress.js';
 import { Submenu } from '../../../ui/Menu.js';
 import { Slot } from '../../../workbench/feature.js';
+import { findGoal } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation, RestartRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';

@@ -1,5 +1,3 @@
-import { ByHand } from '../by-hand/ByHand.js';
-import { RestartRound } from './Confirmation.js';
 import { getOwn } from '@quorate/shared/core';
 import { Button } from '../../../ui/Button.js';
 import { Menu } from '../../../ui/Menu.js';
@@ -10,9 +8,11 @@ import { Headline } from '../../../workbench/headline/Headline.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { playerText } from '../../lesson/text.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
+import { ByHand } from '../by-hand/ByHand.js';
 import type { GoalText } from '../lab.js';
 import { findGoal } from '../progress.js';
 import { labsText } from '../text.js';
+import { RestartRound } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
 import { RoundScreen } from './RoundScreen.js';

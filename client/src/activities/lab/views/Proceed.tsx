@@ -1,9 +1,9 @@
-import type { ComponentChildren } from 'preact';
 import { getOwn } from '@quorate/shared/core';
+import type { ComponentChildren } from 'preact';
 import { Button } from '../../../ui/Button.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { waitText } from '../../stage/text.js';
-import { findOutcome, findGoal, isAwaitingPlayers } from '../progress.js';
+import { findGoal, findOutcome, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import './lab.css';

@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/shared/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
@@ -5,11 +6,10 @@ import { ActionButton } from '../../../workbench/actions/action.js';
 import { isShowingNow, replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { RestartRound } from './Confirmation.js';
-import { getOwn } from '@quorate/shared/core';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
+import { RestartRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
 import { RoundScreen } from './RoundScreen.js';

@@ -1,9 +1,9 @@
-import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import { isFull } from '@quorate/shared/testing/suite';
 import { describe, expect, it } from 'vitest';
+import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
-import { type RoundScript, findRoles } from '../../../../testing/labs/players.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
+import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import { getTheMessageThrough } from './lab.js';
 
 const solve = (round: number) => getSolution('get-the-message-through', round);

@@ -1,4 +1,3 @@
-import { splitVotes } from '../../../../testing/labs/solutions/break-pbft.js';
 import { assert } from '@quorate/shared/core';
 import { isSecrecyHold } from '@quorate/shared/runtime';
 import { isFull } from '@quorate/shared/testing/suite';
@@ -10,6 +9,7 @@ import {
   startRoomLab,
 } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
+import { splitVotes } from '../../../../testing/labs/solutions/break-pbft.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { breakPbft } from './lab.js';

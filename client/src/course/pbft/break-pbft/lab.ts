@@ -1,15 +1,15 @@
-import { isKnownToBeDown } from '../../../api/availability.js';
-import { threePhases } from './three-phases.js';
 import { hasPendingRequest, type NodeId } from '@quorate/shared/core';
 import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
+import { isKnownToBeDown } from '../../../api/availability.js';
 import type { SecretFacts } from './facts.js';
 import { QuorumComparison, QuorumPicker } from './Quorums.js';
 import { roleFacts } from './roles.js';
 import { createSecretRound } from './secret-round.js';
 import { text, type ViewChangeFacts } from './text.js';
+import { threePhases } from './three-phases.js';
 
 /** At `labSpeed`, clients retransmit every four seconds and a view change starts after six. */
 const options = { viewTimeoutMs: 300, retryMinMs: 200, retryMaxMs: 200 };

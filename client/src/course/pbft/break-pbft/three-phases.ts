@@ -1,4 +1,3 @@
-import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import type { Observation } from '@quorate/shared/core';
 import type { Decision, ScriptStep } from '../../../activities/lab/by-hand/script.js';
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
@@ -8,8 +7,9 @@ import {
   type ScriptedRun,
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
-import { without } from '../../../activities/stage/nodes.js';
 import { defineRound } from '../../../activities/lab/lab.js';
+import { without } from '../../../activities/stage/nodes.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { findSlot } from '../queries.js';
