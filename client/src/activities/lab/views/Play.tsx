@@ -16,6 +16,7 @@ import { RestartRound } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
 import { RoundScreen } from './RoundScreen.js';
+import './lab.css';
 
 type GoalProps = LabViewProps & { readonly goalText: GoalText };
 

@@ -181,7 +181,7 @@ describe('a group in a lab', () => {
   });
 
   test.each(['play', 'result'] as const)(
-    'is highlighted in the phase %s only once every tab is gone',
+    'is not highlighted in the phase %s, however many tabs are gone',
     async (phase) => {
       const { sim, members, readAfter, ada, jun, kim, lea } = await startGroup(lab);
       const run = await sim.waitFor(
@@ -192,7 +192,7 @@ describe('a group in a lab', () => {
       expect(readAfter(120_000)).toMatch(/^working: Round 1.* Kim and Lea closed their tabs$/);
       for (const tab of [ada, jun]) tab.close();
       expect(readAfter(10_000)).toMatch(/^working: No report/);
-      expect(readAfter(60_000)).toMatch(/^stuck: No report for 1 minute/);
+      expect(readAfter(60_000)).toMatch(/^working: No report for 1 minute/);
     },
   );
 

@@ -30,8 +30,6 @@ const limitsMs = {
   contact: 8_000,
   /** Long enough for an election or a commit at `referenceSpeed`. */
   stall: 7_000,
-  /** Long enough for a group in a lab to close every tab and to reopen one. */
-  desertion: 60_000,
 };
 const referenceSpeed = 1 / 20;
 
@@ -70,7 +68,8 @@ export function describeGroup(
   if (report !== null && hasFinished(activity, report)) return progress;
   if (!isReporting && ageMs >= limitsMs.contact) {
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
-    const isStuck = activity.kind === 'protocol' || (inRoom.length === 0 && ageMs >= limitsMs.desertion);
+    // In a lab or a lesson, phones lock while the group talks.
+    const isStuck = activity.kind === 'protocol';
     return (isStuck && !paused ? stuck : working)(
       text.noReport(ageMs),
       inRoom.length === 0 ? text.noneInRoom : text.stillInRoom(inRoom),
