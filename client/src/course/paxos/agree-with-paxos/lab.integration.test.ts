@@ -87,6 +87,15 @@ describe('a chosen value', () => {
       await group.submit(holder, 'tea');
     }));
 
+  it('is not reported as unchanged if a later ballot carries another', () =>
+    play(changeChosenValue, 'misled', async (group) => {
+      const [, other] = await findRoles(group, 'crash', 'first');
+      await group.submit(other, 'tea');
+      await group.untilRemark('adopted');
+      // Correct nodes cannot change the value, so the test changes the one that the round expects.
+      await group.driverOf().complete({ facts: { pizza: 'rice' } });
+    }));
+
   it('cannot be challenged once it is learned', () =>
     play(changeChosenValue, 'learned', async (group) => {
       const [first] = await findRoles(group, 'crash', 'first');
