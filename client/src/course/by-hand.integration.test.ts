@@ -5,7 +5,7 @@ import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../testing/labs
 import { playSoloRound } from '../../testing/labs/solo-lab.js';
 import type { VirtualPlayers } from '../../testing/labs/virtual-players.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
-import { agreeWithPaxos } from './paxos/agree-with-paxos/lab.js';
+import { agreeWithPaxos } from './multi-paxos/agree-with-paxos/lab.js';
 import { breakPbft } from './pbft/break-pbft/lab.js';
 import { crashRaft } from './raft/crash-raft/lab.js';
 import { recoverZab } from './zab/recover-zab/lab.js';

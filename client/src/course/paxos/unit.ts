@@ -1,6 +1,5 @@
 import type { Unit } from '../unit.js';
 import { acceptedValueSurvives } from './accepted-value-survives/lesson.js';
-import { agreeWithPaxos } from './agree-with-paxos/lab.js';
 import { choosingOneValue } from './choosing-one-value/lesson.js';
 import { competingProposers } from './competing-proposers/lesson.js';
 import { paxosQuiz } from './quiz/quiz.js';
@@ -16,6 +15,5 @@ export const paxosUnit: Unit = {
     'competing-proposers': 'paxos',
     'accepted-value-survives': 'paxos',
   },
-  labs: { 'agree-with-paxos': agreeWithPaxos },
   quiz: paxosQuiz,
 };

@@ -1,4 +1,4 @@
-import type { PaxosFacts } from '../../../src/course/paxos/agree-with-paxos/text.js';
+import type { PaxosFacts } from '../../../src/course/multi-paxos/agree-with-paxos/text.js';
 import { getPaxosNodeState } from '../../../src/protocols/paxos/ballots.js';
 import type { Oracle } from '../oracle.js';
 import {

@@ -11,8 +11,8 @@ import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { electionTimer } from '../../multi-paxos/set-up.js';
-import { exampleOverwrittenValue } from '../../multi-paxos/stale-read.js';
+import { electionTimer } from '../set-up.js';
+import { exampleOverwrittenValue } from '../stale-read.js';
 import { type PaxosFacts, text } from './text.js';
 
 type Context = RoundContext<PaxosFacts>;

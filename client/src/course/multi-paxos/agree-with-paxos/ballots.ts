@@ -17,7 +17,6 @@ import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { retryTimer, untilEachStateMatches } from '../set-up.js';
 import { type PaxosFacts, text } from './text.js';
 
 type Context = RoundContext<PaxosFacts>;
@@ -173,8 +172,8 @@ export const changeChosenValue = defineRound<PaxosFacts>({
     await stage.hold({ event: 'send', kind: 'Accepted' });
     await stage.hold({ event: 'send', kind: 'Accept', exceptTo: holders }, [first]);
     stage.beginSubmit(first, pizza);
-    await untilEachStateMatches(stage, holders, ({ accepted }) => accepted?.value.text === pizza);
-    await stage.hold({ event: 'timeout', timer: retryTimer }, [first]);
+    await stage.untilEach(holders, (node) => stage.observe(node)?.detail['acceptedValue'] === pizza);
+    await stage.hold({ event: 'timeout', timer: 'ballot' }, [first]);
     return { pizza, first, firstBallot: await stage.until(() => stage.observe(first)?.epoch) };
   },
   goals: {
