@@ -3,7 +3,7 @@ import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
-import { useIsLarge, useIsNarrow } from '../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
 import { Menu } from '../ui/Menu.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { type Action, ActionButton } from '../workbench/actions/action.js';
@@ -41,7 +41,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   const stores = useStores();
   const { cluster, room, connection, navigation } = stores;
   const isNarrow = useIsNarrow();
-  const isLarge = useIsLarge();
+
   const isGuided = activity !== undefined || showsLessonOrLab(room);
   const view = useIsPageReplaced() || isGuided ? null : navigation.view.value;
   const showsRun = view === 'cluster' && isRunActive(cluster);
@@ -57,7 +57,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
       {showsRun && (isReplayOnPhone ? <PlaybackIndicator /> : <ProtocolMenu />)}
       {showsRun && !isReplayOnPhone && <ActionButton action={invite} />}
-      {showsRun && isLarge && <Slot name="runButtons" />}
+      {showsRun && !isReplayOnPhone && <Slot name="runButtons" />}
       {view === 'lobby' && <ActionButton action={showCluster} />}
       {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
       {isTeacher(room) && <RejectedUpdatesBadge />}
@@ -68,7 +68,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
         {activity?.menuItems}
-        {showsRun && !isLarge && <Slot name="runButtons" />}
+
         {showsCluster && <ActionButton action={replaySlowly} />}
         {showsCluster && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}

@@ -22,7 +22,7 @@ type SlotProps = {
   topBar: NoProps;
   /** The top bar of a page that places it itself, as a lab does. */
   activityBar: ActivityParts;
-  /** Extra buttons in the top bar of a run. A phone shows them in the menu. */
+  /** Extra buttons in the top bar of a run. */
   runButtons: NoProps;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;

@@ -1,7 +1,6 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PauseIcon } from '../../ui/icons.js';
-import { Notice } from '../../ui/Notice.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../workbench/stores/index.js';
 import {
@@ -52,6 +51,11 @@ export function GroupBar({ group, assignment }: Props) {
         </nav>
       )}
       {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
+      {group.own && group.isCalling && (
+        <p class="group-call" role="status">
+          {text.calling}
+        </p>
+      )}
       {offersNext && (
         <div class="group-bar next-activity">
           <ActionButton
@@ -78,15 +82,6 @@ export function PausedNotice({ group }: Pick<Props, 'group'>) {
       {group.own && !canManageRoom(room) && <span>{groupsText.value.lookUp}</span>}
       <ActionButton action={toggleAllPaused} />
     </div>
-  );
-}
-
-/** Confirms to every member that the group is calling the teacher. */
-export function CallNotice() {
-  return (
-    <Notice>
-      <p>{groupsText.value.calling}</p>
-    </Notice>
   );
 }
 

@@ -16,7 +16,7 @@ import {
   requireRoom,
 } from '../../workbench/stores/room.js';
 import { confirmEnd, openLabs, toggleAllPaused, toggleCall } from './actions.js';
-import { CallNotice, GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
+import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
 import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
@@ -42,7 +42,7 @@ export const groups: Feature = {
         <>
           {group !== null && getAssignment(room)?.paused === true && <PausedNotice group={group} />}
           {!navigation.isProjector && <ClaimPrompt />}
-          {group?.own && group.isCalling && <CallNotice />}
+
           {!navigation.isProjector && <NamesakePrompt />}
           <EmptyDiskNotice />
         </>

@@ -4,7 +4,7 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import { spareNames } from '../../room/index.js';
 import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
-import { Menu, Submenu } from '../../ui/Menu.js';
+import { Menu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
@@ -63,16 +63,17 @@ function moveToTab({ tab }: Member): Action {
 
 function MoveMenu({ spares }: { readonly spares: readonly Member[] }) {
   const text = sparesText.value;
-  const Container = useIsLarge() ? Menu : Submenu;
+  // A phone's bar has no space for it, and each spare's own menu has the same action.
+  if (!useIsLarge()) return null;
   return (
-    <Container title={text.title}>
+    <Menu title={text.title}>
       <p>{text.intro}</p>
       {spares.map((spare) => (
         <ActionButton key={spare.id} action={moveToTab(spare)}>
           {text.moveNamed(spare.name)}
         </ActionButton>
       ))}
-    </Container>
+    </Menu>
   );
 }
 

@@ -69,18 +69,19 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
     tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
   const recent = state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs);
   const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
+  const isCrashed = (node: string) =>
+    source.members.some(({ id, look }) => id === node && look === 'crashed');
   const flying = convert(state.flights.values()).map(
     (arrow): MessageArrow => ({
       ...arrow,
       during: getFlightTime(arrow.tracked),
-      fate: source.members.some(({ id, look }) => id === arrow.to && look === 'crashed')
-        ? 'lost'
-        : arrow.fate,
+      fate: isCrashed(arrow.to) ? 'lost' : arrow.fate,
     }),
   );
-  const held = convert(state.held.values()).map(({ tracked: _, ...arrow }) =>
-    markIfNotSentYet({ ...arrow, fate: 'held' }),
-  );
+  // A closed tab traces no crash, but its held messages are gone all the same.
+  const held = convert(state.held.values())
+    .filter(({ from }) => !isCrashed(from))
+    .map(({ tracked: _, ...arrow }) => markIfNotSentYet({ ...arrow, fate: 'held' }));
   const notable = [
     ...convert(figure.listTrail?.(source) ?? []),
     ...held.filter(({ isFaint }) => !isFaint),

@@ -51,6 +51,7 @@ export function getPicture(stores: Stores) {
       );
       const { cuts, oneWay } = listCuts(source, ids);
       return {
+        arrows,
         panel: clusterPanel({
           actors,
           arrows: [...oneWay, ...arrows],

@@ -80,9 +80,16 @@ function Feedback({ view: { round, getPrediction } }: LabViewProps) {
   const [chosen, correct] = [getOwn(choices, getPrediction() ?? ''), choices[round.answer]];
   if (chosen === undefined || correct === undefined) return null;
   return (
-    <p class="lab-feedback">
-      {question} <strong>{correct.label}.</strong>{' '}
-      {chosen === correct ? text.predictedCorrectly : text.predictedOther(chosen.label)}. {chosen.reply}
-    </p>
+    <div class="lab-feedback">
+      <p>
+        {question} <strong>{correct.label}.</strong>
+      </p>
+      <p>
+        <strong data-correct={chosen === correct}>
+          {chosen === correct ? `✓ ${text.predictedCorrectly}` : `✗ ${text.predictedOther(chosen.label)}`}.
+        </strong>{' '}
+        {chosen.reply}
+      </p>
+    </div>
   );
 }

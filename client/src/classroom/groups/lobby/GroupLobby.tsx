@@ -53,7 +53,7 @@ function StudentLobby({ work }: Props) {
       {own === undefined ? (
         <>
           <h1>{canChoose ? text.chooseGroup : joiningText.value.joined}</h1>
-          <p class="muted">{canChoose ? text.chooseGroupHint : text.willBeSeated(getHostName(room))}</p>
+          <p class="muted">{canChoose ? text.chooseGroupHint : text.willBeSeated}</p>
         </>
       ) : (
         <>

@@ -28,7 +28,7 @@ export const groupLobby: typeof groupLobbyText.value = {
   groupOf: (name) => `${name}의 그룹`,
   chooseGroup: '그룹을 고르세요',
   chooseGroupHint: '함께 앉은 사람들과 같은 번호를 누르세요.',
-  willBeSeated: (host) => `${host}의 그룹 배정을 기다리는 중입니다.`,
+  willBeSeated: '그룹 배정을 기다리는 중…',
   ownGroup: (number) => `그룹 ${number}에 들어왔습니다.`,
   empty: '비어 있음',
   full: '정원이 찼습니다.',

@@ -30,7 +30,7 @@ export const groupLobbyText = defineText('groupLobby', {
   groupOf: (name: string) => `${name}’s group`,
   chooseGroup: 'Choose your group',
   chooseGroupHint: 'Everyone at a table picks the same one.',
-  willBeSeated: (host: string) => `Waiting for ${host} to put you in a group.`,
+  willBeSeated: 'Waiting for a seat in a group…',
   ownGroup: (number: number) => `You are in Group ${number}.`,
   empty: 'empty',
   full: 'This group is full.',

@@ -11,6 +11,7 @@ import { recordText } from '../../record/text.js';
 
 /** Maximum number of each log's newest positions in a picture. */
 const maxColumns = 6;
+const maxArrows = 8;
 
 const text = v.optional(v.string());
 const flag = v.optional(v.boolean(), false);
@@ -26,23 +27,33 @@ const NodeSchema = v.object({
   cells: v.array(CellSchema),
 });
 
-/** The nodes and logs of a run. It has no names, because the class discusses the run and not its players. */
+/** A message between two positions in `nodes`. */
+const ArrowSchema = v.object({ from: v.string(), to: v.string(), label: text, tone });
+/** The nodes, messages and logs of a run. It has no names, because the class discusses the run and not its players. */
 const PictureSchema = v.object({
   heading: v.string(),
   columns: v.pipe(v.array(v.string()), v.maxLength(maxColumns)),
   nodes: v.pipe(v.array(NodeSchema), v.minLength(1), v.maxLength(maxGroupMembers)),
+  arrows: v.optional(v.pipe(v.array(ArrowSchema), v.maxLength(maxArrows)), []),
 });
 const EncodedSchema = v.pipe(v.string(), v.parseJson(), PictureSchema);
 
 /** Encodes the displayed nodes and logs for a group's report. Returns null if there are none or they do not fit. */
 export function encodePicture(stores: Stores): string | null {
-  const { actors, rows } = getPicture(stores);
+  const { actors, rows, drawNodes } = getPicture(stores);
+  const getPosition = (node: string) => String(actors.findIndex(({ id }) => id === node));
+  const arrows = drawNodes().arrows.filter(
+    ({ fate, label }) => fate === 'delivered' && !actors.some(({ name }) => label?.includes(name)),
+  );
   const { figure } = getRunProtocol(stores.cluster);
   const labels = figure.getLogColumns?.();
   const last = labels?.length ?? Math.max(3, ...rows.map(({ length }) => length));
   const indexes = Array.from({ length: Math.min(last, maxColumns) }, (_, i) => last - i).reverse();
   const { success, output } = v.safeParse(PictureSchema, {
     heading: figure.getLogHeading(),
+    arrows: arrows
+      .slice(0, maxArrows)
+      .map((arrow) => ({ ...arrow, from: getPosition(arrow.from), to: getPosition(arrow.to) })),
     columns: indexes.map((index) => labels?.[index - 1] ?? String(index)),
     nodes: rows.map((row, i) => ({ ...actors[i], cells: indexes.map((index) => row.getCell(index)) })),
   });
@@ -66,5 +77,9 @@ export function decodePicture(encoded: string): { readonly nodes: Panel; readonl
     length: cells.length,
     getCell: (index: number) => cells[index - 1] ?? {},
   }));
-  return { nodes: cluster({ actors }), logs: clusterLogs({ rows, heading, columns }) };
+  const isDrawn = (node: string) => actors.some(({ id }) => id === node);
+  const arrows = parsed.output.arrows
+    .filter(({ from, to }) => from !== to && isDrawn(from) && isDrawn(to))
+    .map((arrow) => ({ ...arrow, fate: 'delivered' as const }));
+  return { nodes: cluster({ actors, arrows }), logs: clusterLogs({ rows, heading, columns }) };
 }

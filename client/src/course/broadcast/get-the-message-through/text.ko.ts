@@ -47,7 +47,7 @@ export const broadcastLab: typeof text.value = {
   bestEffort: {
     title: '최선 노력 브로드캐스트',
     goal: '브로드캐스트 도중에 송신자를 다운시키세요.',
-    question: '송신자가 사본을 일부만 보내고 다운되었습니다. 나머지 노드는 어떻게 될까요?',
+    question: '최선 노력 브로드캐스트 도중 송신자가 다운되면, 사본을 못 받은 노드는 어떻게 될까요?',
     choices: {
       relayed: {
         label: '이미 받은 노드에게서 받는다',
@@ -99,7 +99,7 @@ export const broadcastLab: typeof text.value = {
       relayed: {
         summary: '수신자가 메시지를 중계함',
         explain: ({ node, message, sender }) =>
-          `${appendKoreanParticle(node, '은/는')} ${appendKoreanParticle(message, '을/를')} ${appendKoreanParticle(sender, '이/가')} 아닌 다른 수신자에게서 받았습니다. [신뢰성 브로드캐스트](reliableBroadcast)는 [일치성](agreement)을 보장합니다. 정상 노드 하나가 전달하면 모두 전달합니다.`,
+          `${appendKoreanParticle(node, '은/는')} ${appendKoreanParticle(message, '을/를')} ${appendKoreanParticle(sender, '이/가')} 아닌 다른 수신자에게서 받았습니다. [신뢰성 브로드캐스트](reliableBroadcast)는 [일치성](agreement)을 보장합니다. 정상 노드 하나가 전달하면 모든 정상 노드가 전달합니다.`,
       },
     },
   },

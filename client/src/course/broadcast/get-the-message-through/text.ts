@@ -55,7 +55,7 @@ export const text = defineText('broadcastLab', {
   bestEffort: {
     title: 'Best-effort broadcast',
     goal: 'Crash the sender in the middle of a broadcast.',
-    question: 'The sender crashes after sending only some copies. What do the other nodes deliver?',
+    question: 'A best-effort sender crashes halfway. What does a node that got no copy deliver?',
     choices: {
       relayed: {
         label: 'The message, from a node that has it',
@@ -113,7 +113,7 @@ export const text = defineText('broadcastLab', {
       relayed: {
         summary: 'A receiver relayed the message',
         explain: ({ node, message, sender }: BroadcastFacts) =>
-          `${node} got ${message} from another receiver, and not from ${sender}. [Reliable broadcast](reliableBroadcast) guarantees [agreement](agreement): if one correct node delivers, all do.`,
+          `${node} got ${message} from another receiver, and not from ${sender}. [Reliable broadcast](reliableBroadcast) guarantees [agreement](agreement): if one correct node delivers, every correct node does.`,
       },
     },
   },
