@@ -1,6 +1,6 @@
 import { assert, nextInt, seedRandom } from '@quorate/shared/core';
 import { onTestFinished, vi } from 'vitest';
-import { findOutcome } from '../../src/activities/lab/progress.js';
+import { findGoal, findOutcome } from '../../src/activities/lab/progress.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { findLab } from '../../src/course/curriculum.js';
 import { startGroups } from '../simulated-room/groups.js';
@@ -12,6 +12,7 @@ import { Table, turnMs } from './table.js';
 
 /** Each round has at most this many accidents and wrong moves, so that a lab that never ends is a failure. */
 const maxDisturbances = 8;
+const discussionMs = 16_000;
 const roundLimitMs = 1_500_000;
 
 /** Assigns a lab to a table, and taps its workers until the test ends. */
@@ -31,6 +32,7 @@ export async function fuzzLab(id: string, seed: number): Promise<void> {
   const { lab } = table;
   for (const round of lab.rounds) getModel(round);
   const [checker, students] = [new Checker(table), new Students(table)];
+  scheduleDiscussions(table);
   const disturb = scheduleDisturbances(table);
   const isFinished = (): boolean => {
     const progress = table.pages[0]?.driver.progress;
@@ -89,6 +91,17 @@ function scheduleDisturbances(table: Table): () => void {
     else return;
     current.left -= 1;
   };
+}
+
+/** Makes the group discuss some goals of a first attempt, while a node that the facts name has an accident. */
+function scheduleDiscussions(table: Table): void {
+  const { room, lab } = table;
+  table.recordListeners.push((_, next) => {
+    if (next.attempt > 1 || findGoal(lab, next)?.check === undefined || !table.chance(0.4)) return;
+    const named = Object.values(next.facts).flatMap((fact) => room.findOwner(String(fact)) ?? []);
+    table.talksUntilMs = table.nowMs + discussionMs;
+    room.clock.after(turnMs, () => haveAccident(table, table.pick(named.length > 0 ? named : room.students)));
+  });
 }
 
 function seedSecretRoles(seed: number): void {

@@ -97,6 +97,26 @@ describe('a locked phone', () => {
     await playUntil('elected');
   });
 
+  it('does not undo a round that was solved without it, if it is the first to be unlocked', async () => {
+    const { table, room, main, others, facts, pageOf, wait } = await playTo(broadcastLab, 1, 'crash');
+    const { tab, driver } = pageOf(without(others, String(facts['reached']))[0]);
+    room.lock(tab, true);
+    await wait(20_000);
+    table.act(() => pageOf(main).tab.quorate.crash(main));
+    await wait(5_000);
+    for (const each of room.students) room.lock(each, true);
+    await wait(300_000);
+    room.unlock(tab);
+    await wait(20_000);
+    table.act(() => driver.restart());
+    await wait(2_000);
+    table.act(() => driver.start());
+    await wait(8_000);
+    for (const each of room.students) room.unlock(each);
+    await wait(20_000);
+    expect(driver.progress.verdicts[0]).toBe('partial');
+  });
+
   it('still counts as missed by a broadcast', async () => {
     const { main, others, facts, pageOf, lockFor } = await playTo(broadcastLab, 1, 'crash');
     const missed = without(others, String(facts['reached']));

@@ -31,7 +31,7 @@ export class Students {
     const [page] = table.pages;
     const { nowMs } = table;
     if (page !== undefined) this.#followStep(page);
-    if (nowMs < this.#nextMoveAtMs) return;
+    if (nowMs < Math.max(this.#nextMoveAtMs, table.talksUntilMs)) return;
     this.#nextMoveAtMs = nowMs + moveIntervalMs;
     if (page === undefined) return reopenTabs(table);
     const { progress, isPausedByTeacher } = page.driver.store.read();

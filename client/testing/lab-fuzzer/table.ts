@@ -23,6 +23,8 @@ export class Table {
   readonly away = new Set<VirtualTab>();
   /** The latest time at which an accident was in progress, or a wrong move was made. */
   disturbedAtMs = 0;
+  /** The time until which the group talks instead of playing. */
+  talksUntilMs = 0;
   /** Called when a page is about to record a progress. */
   readonly recordListeners: ((page: Page, next: LabProgress) => void)[] = [];
   readonly #random: RandomState;

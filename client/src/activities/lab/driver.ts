@@ -82,6 +82,8 @@ export class LabDriver {
   #observer: Pick<RoundContext, 'stage' | 'history'> | null = null;
   /** The stage of the task in progress. */
   #task: Stage | null = null;
+  /** The verdict of each round that this page has seen solved. */
+  #solved: readonly (string | undefined)[] = [];
   #revision = -1;
   /** How long this revision, a player's absence and a due task have lasted while this page was running. */
   #waitedMs = { revision: 0, absence: 0, task: 0 };
@@ -242,6 +244,10 @@ export class LabDriver {
       this.error.value = null;
       this.#cancelTask();
     }
+    this.#solved = this.lab.rounds.map(({ verdicts }, i) => {
+      const verdict = progress.verdicts[i] ?? '';
+      return verdicts[verdict] === 'solved' ? verdict : this.#solved[i];
+    });
     if (rank === null) return;
     const waitedMs = this.#waitedMs;
     waitedMs.revision = isPausedByTeacher ? 0 : waitedMs.revision + elapsedMs;
@@ -270,6 +276,10 @@ export class LabDriver {
       };
     // Only a modified tab records a round that does not exist.
     if (progress.round > this.lab.rounds.length) return openRound(this.lab, progress, 1);
+    // A member who slept through a result, and then played on alone, may have replaced the group's progress.
+    const verdicts = this.#solved.map((verdict, i) => verdict ?? progress.verdicts[i] ?? null);
+    if (verdicts.some((verdict, i) => verdict !== (progress.verdicts[i] ?? null)))
+      return { ...progress, verdicts };
     if (progress.phase !== 'setUp' || this.cluster.hasSharedClock) return null;
     if (this.#waitedMs.absence >= returnMs)
       return abandonAttempt(this.lab, progress, 'absent', this.#listAbsent(progress));
