@@ -57,7 +57,7 @@ describe('a lab in a group', () => {
     }));
 
   it('repeats a solved round with rotated players', () =>
-    withGroup(3, async (group) => {
+    withGroup(4, async (group) => {
       const { players } = await group.playRound(solve(1));
       await group.driverOf().restart();
       await solve(1)(group);
@@ -89,13 +89,14 @@ describe('a lab in a group', () => {
 
   it('can start without a member who closed their tab while it was setting up the round', () =>
     withGroup(4, async (group) => {
+      await group.driverOf().open(2);
       await group.driverOf().start();
       await group.until(() => group.driverOf().cluster.readStatus().run !== null);
       const starter = await group.until(() => findFirstPage(group));
       await group.close(starter);
       await group.until(() => group.progress.phase === 'predict');
       expect(group.progress.setback).toEqual({ cause: 'absent', nodes: [starter] });
-      expect((await group.playRound(solve(1))).players).toHaveLength(3);
+      expect((await group.playRound(solve(2))).players).toHaveLength(3);
     }));
 
   it('gives up a set-up that does not finish, and blames nobody', () =>
@@ -204,7 +205,7 @@ describe('a lab in a group', () => {
       expect(await group.playRound(solve(1))).toMatchObject({
         verdict: 'committed',
         players: [sim.tab(2).id, sim.tab(1).id],
-        spares: [sim.tab(1).spares.get(0)?.id],
+        spares: [0, 1].map((slot) => sim.tab(1).spares.get(slot)?.id),
       });
     }));
 });
