@@ -60,6 +60,7 @@ describe.each([
       adopt: 'pizza reject',
       acceptAgain: 'accept accept accept',
       learn: 'no no yes yes',
+      compare: 'tea tea tea tea',
     },
   },
   {

@@ -69,7 +69,7 @@ export const recoverZab = defineModels<ZabFacts>({
   },
   'Interrupt a write': {
     goals: { copy: { plan: () => [heal, { press: 'receive' }] }, crash, recover: crash },
-    remarks,
+    remarks: { ...remarks, unacknowledged: () => ({}) },
     verdicts,
   },
   'Bring back the old leader': {

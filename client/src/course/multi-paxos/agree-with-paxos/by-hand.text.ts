@@ -74,6 +74,7 @@ export const text = defineText('paxosByHandRound', {
     choices: { wait: 'Wait', pizza: 'Propose pizza', tea: 'Propose tea' },
     rule: 'With three of four promises, propose the reported value with the highest ballot. If there is none, propose your own.',
     minority: {
+      rule: 'You have only two promises. A proposer needs a majority, three of four, before it proposes any value.',
       sentence: 'You want pizza. You have your own promise for ballot 1, and a second one arrives.',
       reason: 'Two of four is no majority. You need a third promise.',
     },
@@ -87,6 +88,13 @@ export const text = defineText('paxosByHandRound', {
       reason:
         'A promise reports pizza, so you adopt it. Because every proposer does this, a chosen value is never replaced.',
     },
+  },
+  compare: {
+    sentence:
+      'Imagine another run. Three promises report pizza from ballot 1, tea from ballot 2, and nothing.',
+    rule: 'Three promises are enough. The report with the highest ballot decides, not the earliest one.',
+    reason:
+      'Had pizza been chosen in ballot 1, ballot 2 would have carried it. So the highest ballot’s value is safe.',
   },
   learn: {
     sentence: 'You have accepted pizza in ballot 2. You receive only the Accepted messages shown here.',

@@ -135,6 +135,11 @@ export const paxosByHand = defineRound({
           run.deliver('n4', second, ['n1', 'n3'], hasLearned),
         ]);
       }),
+      compare: {
+        play: (run) => Promise.all(['n1', 'n2', 'n3', 'n4'].map((node) => run.idle(node))),
+        story: () => text.value.compare.sentence,
+        decide: () => ({ ...text.value.propose, ...text.value.compare, answer: 'tea' }),
+      },
     },
   }),
 });

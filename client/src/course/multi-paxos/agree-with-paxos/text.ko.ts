@@ -14,7 +14,7 @@ export const agreeWithPaxosLab: typeof text.value = {
   read: '/lunch 읽기',
   duel: {
     title: '제안 번호로 경쟁하기',
-    goal: '두 제안자를 경쟁시키세요. 메시지를 언제 보낼지는 직접 정합니다.',
+    goal: '두 제안자를 경쟁시키세요. 제안 번호는 겹치지 않습니다. 노드가 넷이면 첫 노드는 1, 5, 9번을 씁니다.',
     question: '다운도 메시지 유실도 없습니다. 제안자가 둘이면 제안이 몇 번까지 필요할까요?',
     choices: {
       one: {
@@ -43,8 +43,8 @@ export const agreeWithPaxosLab: typeof text.value = {
         turns: { first: `${rival}의 번호가 더 큽니다. 메시지를 보내 다시 과반수의 약속을 받으세요.` },
         hint: `${first}의 Accept를 보내고 응답을 보세요. 그다음 새 Prepare를 보내세요.`,
       }),
-      choose: ({ rival }) => ({
-        body: `${rival}도 똑같이 할 수 있을까요? 충분히 해 봤으면 값이 [선택](chosen)되게 하세요.`,
+      choose: () => ({
+        body: '원하는 만큼 더 경쟁한 뒤 값이 [선택](chosen)되게 하세요.',
         hint: '새 Prepare가 나가기 전에 번호가 가장 큰 Accept를 보내세요.',
       }),
     },
@@ -58,7 +58,7 @@ export const agreeWithPaxosLab: typeof text.value = {
       chosen: {
         summary: '경쟁 끝에 선택됨',
         explain: ({ first, firstBallot, rival, rivalBallot, ballot, value }) =>
-          `${first}의 ${firstBallot}번을 ${rival}의 ${rivalBallot}번이, 이를 다시 ${ballot}번이 앞질렀습니다. 끝없이 반복되면 [라이브락(livelock)](livelock)입니다. Accept가 더 큰 Prepare보다 먼저 과반수에 도착하자 ${josa(value, '이/가')} 선택되었습니다. 무작위 [백오프](backoff)가 이런 틈을 만듭니다.`,
+          `${first}의 ${firstBallot}번을 ${rival}의 ${rivalBallot}번이, 이를 다시 ${ballot}번이 앞질렀습니다(노드마다 쓰는 번호가 따로 있습니다). 끝없이 반복되면 [라이브락(livelock)](livelock)입니다. Accept가 더 큰 Prepare보다 먼저 과반수에 도착하자 ${josa(value, '이/가')} 선택되었습니다. 무작위 [백오프](backoff)가 이런 틈을 만듭니다.`,
       },
       chosenEarly: {
         summary: '이미 값이 선택됨',
@@ -81,9 +81,9 @@ export const agreeWithPaxosLab: typeof text.value = {
     },
     goals: {
       crash: ({ pizza, first }) => ({
-        body: `과반수가 ${josa(pizza, '을/를')} 수락했습니다. 먼저 제안자 ${josa(first, '을/를')} 다운시키세요.`,
+        body: `과반수가 ${josa(pizza, '을/를')} 수락했지만 응답을 못 받은 ${josa(first, '을/를')} 다운시키세요.`,
         turns: {
-          first: `과반수가 내 ${josa(pizza, '을/를')} 수락했습니다. 탭을 닫거나 노드를 다운시키세요.`,
+          first: `과반수가 ${josa(pizza, '을/를')} 수락했지만 나는 응답을 못 받았습니다. 내 노드를 다운시키세요.`,
         },
         hint: `Accepted 메시지가 대기 중이라 아무도 값을 학습하지 못합니다. ${josa(first, '을/를')} 다운시키세요.`,
       }),

@@ -20,7 +20,7 @@ export const text = defineText('agreeWithPaxosLab', {
   read: 'Read /lunch',
   duel: {
     title: 'Outbid a proposer',
-    goal: 'Make two proposers compete. You decide when their messages leave.',
+    goal: 'Make two proposers compete. No two share a ballot number: of four nodes, the first uses 1, 5, 9 and so on.',
     question: 'No node crashes and no message is lost. How many ballots can two proposers need?',
     choices: {
       one: {
@@ -52,8 +52,8 @@ export const text = defineText('agreeWithPaxosLab', {
         turns: { first: `${rival} has outbid you. Send your messages until a majority promises again.` },
         hint: `Send ${first}’s Accept, and watch the answers. Then send its new Prepare.`,
       }),
-      choose: ({ rival }: PaxosFacts) => ({
-        body: `Can ${rival} do the same? When you have seen enough, get a value [chosen](chosen).`,
+      choose: () => ({
+        body: 'Keep the duel going if you like. Then get a value [chosen](chosen).',
         hint: 'Send the Accept with the highest ballot before any new Prepare.',
       }),
     },
@@ -67,7 +67,7 @@ export const text = defineText('agreeWithPaxosLab', {
       chosen: {
         summary: 'Chosen after a duel',
         explain: ({ rival, rivalBallot, first, firstBallot, ballot, value }: PaxosFacts) =>
-          `${rival}’s ballot ${rivalBallot} outbid ${first}’s ${firstBallot}, and ${first} came back with ${ballot}. This can repeat for ever: a [livelock](livelock). ${value} was chosen once an Accept reached a majority before a higher Prepare. Random [backoff](backoff) makes that likely.`,
+          `${rival}’s ballot ${rivalBallot} outbid ${first}’s ${firstBallot}, and ${first} came back with ${ballot}, because each node has its own numbers. This can repeat for ever: a [livelock](livelock). ${value} was chosen once an Accept reached a majority before a higher Prepare. Random [backoff](backoff) makes that likely.`,
       },
       chosenEarly: {
         summary: 'A value is already chosen',
@@ -93,8 +93,8 @@ export const text = defineText('agreeWithPaxosLab', {
     },
     goals: {
       crash: ({ pizza, first }: PaxosFacts) => ({
-        body: `A majority has accepted ${pizza}. First, crash its proposer, ${first}.`,
-        turns: { first: `A majority has accepted your ${pizza}. Close this tab, or press Crash.` },
+        body: `A majority accepted ${pizza}, but ${first} has no replies to count. Crash ${first}.`,
+        turns: { first: `A majority accepted ${pizza}, but you have no replies to count. Crash your node.` },
         hint: `The Accepted messages are waiting, so no node can learn the value. Crash ${first}.`,
       }),
       challenge: ({ pizza }: PaxosFacts) => ({

@@ -165,7 +165,8 @@ export const keepProposal = defineRound<ZabFacts>({
         return (isCopied || isOldLeaderGone(context)) && {};
       },
     },
-    crash,
+    // The usual headline counts the stored copies, which the leader does not know about.
+    crash: { ...crash, remark: (context) => crash.remark?.(context) || { name: 'unacknowledged' } },
     recover: { enter: releaseAll, check: checkFate },
   },
   verdicts: { survived: 'solved', discarded: 'unreachable', committedEarly: 'unreachable' },

@@ -1,5 +1,5 @@
 import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
-import type { text, ZabFacts } from './text.js';
+import type { ZabFacts, text } from './text.js';
 
 const quorumHint: string =
   '선출에는 서로 연결되어 동작하는 과반수가 필요합니다. 팔로워를 재시작하고 링크를 복구하세요.';
@@ -27,11 +27,17 @@ export const recoverZabLab: typeof text.value = {
   write: {
     title: '트리에 쓰기',
     goal: '두 노드에서 같은 znode에 값을 쓰세요.',
-    question: '두 노드가 거의 동시에 같은 znode에 씁니다. 어느 값이 남을까요?',
+    question: '두 노드가 한 번씩 값을 씁니다. ZAB은 쓰기에 어떻게 번호를 붙일까요?',
     choices: {
-      clock: { label: '타임스탬프가 더 늦은 값', reply: 'ZAB은 클라이언트의 시계를 비교하지 않습니다.' },
-      zxid: { label: '리더가 나중에 제안한 값', reply: '그 값이 더 큰 zxid를 받습니다.' },
-      differs: { label: '노드마다 다를 수 있다', reply: '뒤처지는 노드는 있어도 적용 순서는 모두 같습니다.' },
+      clock: {
+        label: '쓴 노드의 현재 시각으로',
+        reply: 'zxid에는 시각이 없습니다. 먼저 보낸 쓰기도 늦게 도착하면 뒤에 놓입니다.',
+      },
+      zxid: { label: '리더의 카운터 하나로', reply: '리더에게 도착한 순서가 곧 쓰기의 순서입니다.' },
+      writer: {
+        label: '쓴 노드마다 따로 세는 카운터로',
+        reply: '그러면 둘 다 1번이 되어 어느 쪽이 나중인지 알 수 없습니다.',
+      },
     },
     goals: {
       write: () => ({
@@ -68,9 +74,9 @@ export const recoverZabLab: typeof text.value = {
         body: `${josa(pizza, '은/는')} 리더 ${oldLeader}에게만 있습니다. 팔로워 하나가 제안을 받게 하세요.`,
         hint: '사본이 대기 중입니다. 리더와 연결된 팔로워에서 제안 받기를 누르세요.',
       }),
-      crash: ({ pizza, oldLeader }) => ({
-        body: `ACK가 지연되어 ${josa(pizza, '은/는')} 커밋 전입니다. ${josa(oldLeader, '을/를')} 다운시키세요.`,
-        turns: { oldLeader: `${pizza}의 ACK가 오지 않았습니다. 탭을 닫거나 노드를 다운시키세요.` },
+      crash: ({ oldLeader }) => ({
+        body: `ACK가 지연되어 리더는 자기 사본만 셉니다. ${josa(oldLeader, '을/를')} 다운시키세요.`,
+        turns: { oldLeader: 'ACK가 지연되어 내 사본만 셀 수 있습니다. 내 노드를 다운시키세요.' },
         hint: `${oldLeader}만 다운시키고 팔로워는 그대로 두세요.`,
       }),
       recover: ({ pizza }) => ({
@@ -78,7 +84,7 @@ export const recoverZabLab: typeof text.value = {
         hint: quorumHint,
       }),
     },
-    remarks,
+    remarks: { ...remarks, unacknowledged: () => '사본은 ACK가 리더에게 도착해야 정족수에 포함됩니다.' },
     verdicts: {
       survived: {
         summary: '제안이 살아남음',

@@ -32,13 +32,19 @@ export const text = defineText('recoverZabLab', {
   write: {
     title: 'Write to the tree',
     goal: 'Write to the same znode from two nodes.',
-    question: 'Two nodes write to one znode at about the same time. Which value remains?',
+    question: 'Two nodes each write once. How does ZAB number their writes?',
     choices: {
-      clock: { label: 'The one with the later timestamp', reply: 'ZAB never compares the clients’ clocks.' },
-      zxid: { label: 'The one that the leader proposes last', reply: 'It gets the higher zxid.' },
-      differs: {
-        label: 'It can differ from node to node',
-        reply: 'A node can lag, but all apply the writes in one order.',
+      clock: {
+        label: 'With each writer’s time of day',
+        reply: 'A zxid contains no time. A write that is sent first but delayed comes second.',
+      },
+      zxid: {
+        label: 'With one counter, at the leader',
+        reply: 'The order is that in which the writes reach the leader.',
+      },
+      writer: {
+        label: 'With a counter for each writer',
+        reply: 'Both would be number 1, and the nodes could not tell which comes last.',
       },
     },
     goals: {
@@ -86,9 +92,9 @@ export const text = defineText('recoverZabLab', {
         body: `Only the leader, ${oldLeader}, has ${pizza}. Let one follower receive the proposal.`,
         hint: 'The copies are waiting. Press Receive at a follower that is connected to the leader.',
       }),
-      crash: ({ pizza, oldLeader }: ZabFacts) => ({
-        body: `The ACKs are delayed, so ${pizza} is uncommitted. Crash ${oldLeader}.`,
-        turns: { oldLeader: `You have no ACK for ${pizza}. Close this tab, or press Crash.` },
+      crash: ({ oldLeader }: ZabFacts) => ({
+        body: `The ACKs are delayed, so ${oldLeader} counts only its own copy. Crash ${oldLeader}.`,
+        turns: { oldLeader: 'The ACKs are delayed, so you count only your own copy. Crash your node.' },
         hint: `Crash ${oldLeader}, and keep the followers running.`,
       }),
       recover: ({ pizza }: ZabFacts) => ({
@@ -96,7 +102,10 @@ export const text = defineText('recoverZabLab', {
         hint: quorumHint,
       }),
     },
-    remarks,
+    remarks: {
+      ...remarks,
+      unacknowledged: (): string => 'A copy counts towards the quorum only once its ACK reaches the leader.',
+    },
     verdicts: {
       survived: {
         summary: 'The proposal survived',
