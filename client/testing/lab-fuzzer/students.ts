@@ -85,7 +85,7 @@ export class Students {
       const chosen = task.rows.map(({ label = '', choices }, row) => {
         const ids = Object.keys(choices);
         const isMistake = progress.attempt === 1 && table.chance(0.1);
-        return isMistake ? table.pick(ids) : (ids[splitVotes(task.sentence, label, row)] ?? '');
+        return isMistake ? table.pick(ids) : (ids[splitVotes(task.note ?? '', label, row)] ?? '');
       });
       task.getFeedback?.(chosen);
       await task.apply?.(chosen);

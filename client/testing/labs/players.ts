@@ -3,7 +3,7 @@ import type { LabProgress } from '../../src/api/labs.js';
 export type HandOptions = {
   readonly until?: string | undefined;
   /** Returns the position of the choice in one row of a task that has several. The default is the first. */
-  pick?(sentence: string, label: string, row: number): number;
+  pick?(note: string, label: string, row: number): number;
 };
 
 /** The members of a group, as a script controls them. */

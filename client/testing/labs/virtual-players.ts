@@ -142,7 +142,7 @@ export abstract class VirtualPlayers implements LabPlayers {
           Object.keys(choices).find((id, i) =>
             label === undefined
               ? task.getFeedback?.([id]).isCorrect !== false
-              : i === pick(task.sentence, label, row),
+              : i === pick(task.note ?? '', label, row),
           ) ?? [],
       );
       await task.apply?.(chosen);

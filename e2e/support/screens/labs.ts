@@ -33,10 +33,10 @@ export async function decideByHand(
 async function finishTask(page: Page, pick: HandOptions['pick'] = () => 0): Promise<void> {
   const task = page.locator('[data-task]');
   const main = task.locator('.button.main');
-  const [id, sentence] = [await task.getAttribute('data-task'), await task.locator('header').innerText()];
+  const [id, text] = [await task.getAttribute('data-task'), await task.innerText()];
   const rows = await task.locator('.hand-row').all();
   for (const [i, row] of rows.entries()) {
-    const first = rows.length > 1 ? pick(sentence, String(await row.getAttribute('aria-label')), i) : 0;
+    const first = rows.length > 1 ? pick(text, String(await row.getAttribute('aria-label')), i) : 0;
     for (const button of (await row.getByRole('button').all()).slice(first)) {
       await button.click();
       await expect(button).toHaveAttribute('aria-pressed', 'true');

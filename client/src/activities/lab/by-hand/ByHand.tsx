@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
-import { playerText } from '../../lesson/text.js';
 import { waitText } from '../../stage/text.js';
 import type { RoundContext } from '../lab.js';
 import { labsText } from '../text.js';
@@ -141,6 +140,7 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
       view={view}
       sentence={task.sentence}
       figure={feedback?.figure ?? task.figure}
+      note={waiting ? undefined : task.note}
       isOwnTurn={!waiting}
       taskId={waiting ? undefined : `${progress.goal} ${index}`}
     >
@@ -149,7 +149,7 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
           <div class={rows.length > 1 ? 'hand-task several' : 'hand-task'}>
             <p role="status">
               {feedback?.isCorrect !== undefined && (
-                <strong>{playerText.value[feedback.isCorrect ? 'correct' : 'incorrect']} </strong>
+                <strong>{text[feedback.isCorrect ? 'correct' : 'incorrect']} </strong>
               )}
               {feedback?.text ?? <strong>{task.question}</strong>}
             </p>
@@ -172,13 +172,14 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
 
 type ScreenProps = LabViewProps &
   Situation & {
+    readonly note?: string | undefined;
     readonly isOwnTurn?: boolean;
     /** Identifies what the user has to finish, if anything. */
     readonly taskId?: string | undefined;
     readonly children: ComponentChildren;
   };
 
-function Screen({ view, sentence, figure, isOwnTurn, taskId, children }: ScreenProps) {
+function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: ScreenProps) {
   return (
     <main class="cluster-view" data-task={taskId}>
       <header>
@@ -187,6 +188,7 @@ function Screen({ view, sentence, figure, isOwnTurn, taskId, children }: ScreenP
         </div>
       </header>
       <HandFigure figure={figure} />
+      {note !== undefined && <p class="hand-note">{note}</p>}
       <footer>
         <div class="hand-actions" inert={view.isPaused}>
           {children}

@@ -14,6 +14,8 @@ export type Feedback = {
 
 /** One decision of a player. */
 export type Task = Situation & {
+  /** Private lines in small print, which a neighbour cannot read at a glance. */
+  readonly note?: string;
   readonly question: string;
   /** The player picks one choice in each row. Several rows are confirmed together, and cannot be changed afterwards. */
   readonly rows: readonly { readonly label?: string; readonly choices: { readonly [id: string]: string } }[];

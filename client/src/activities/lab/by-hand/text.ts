@@ -5,6 +5,8 @@ export const byHandText = defineText('byHand', {
   settingUp: 'Starting the nodes…',
   sending: 'The messages are on their way…',
   replaying: 'The run was interrupted, so a new one repeats your decisions so far…',
+  correct: 'Correct.',
+  incorrect: 'Try again.',
   confirm: 'Confirm',
   chooseFirst: 'Make your decision first',
   skipWarning:

@@ -33,28 +33,24 @@ export function AwaitedTraces(props: Props) {
 }
 
 /** Shows every message of the attack, the accusations, and who has not been Byzantine yet. */
-export function Reveal({ facts, answers, players, isSolo }: Props) {
-  const { reveal, secret } = text.value;
+export function Reveal({ facts, answers, players, self, isSolo }: Props) {
+  const { reveal } = text.value;
   const roster = useRoster();
   if (!Object.hasOwn(facts, 'byzantine')) return null;
   const nameOf = (node: NodeId) => roster.nameOf(node);
-  const tally = [
-    ...facts.replicas.map((node, i) => [`r${i}`, nameOf(node)]),
-    ['unknown', secret.cannotKnow],
-  ].flatMap(([choice, label]) => {
-    const { length } = Object.values(answers).filter((answer) => answer === choice);
-    return length === 0 ? [] : `${label} (${length})`;
-  });
+  const accused = facts.replicas.find((_, i) => answers[self ?? ''] === `r${i}`);
   const next = without(players, ...listTurns(facts), ...facts.byzantine).filter(
     (node) => !roster.tab(node)?.holder,
   );
   return (
-    <div class="secret-round">
-      <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />
+    <div class="secret-round revealed">
       <p>
-        {tally.length > 0 && reveal.accused(tally.join(', '))}{' '}
+        {accused !== undefined && (
+          <strong>{reveal[facts.byzantine.includes(accused) ? 'right' : 'wrong'](nameOf(accused))} </strong>
+        )}
         {!isSolo && next.length > 0 && reveal.next(next.map(nameOf).join(', '))}
       </p>
+      <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />
     </div>
   );
 }

@@ -41,9 +41,10 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
   return createReplicaStep(phase, (context, node, nameOf) => {
     const { secret } = text.value;
     const { stage, facts } = context;
-    const recipients = without(facts.replicas, node);
     const isByzantine = listKnownPlayers(stage.cluster).includes(node);
     const isSender = listSenders(facts.replicas, phase).includes(node);
+    // A replica that sends nothing in this phase makes a guess for each backup, so that every phone is busy.
+    const recipients = without(facts.replicas, isSender ? node : facts.primary);
     const vote = findCorrectVote(readInbox(context, node), node, phase);
     const choices = Object.fromEntries(
       [...requestIndexes, null].map((each) => [String(each), formatRequest(each)]),
@@ -51,16 +52,25 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
     const first =
       phase === 'PrePrepare' && !isByzantine && vote !== null ? secret.first(formatRequest(vote)) : '';
     return {
-      sentence: `${describeRole(context, node, nameOf)} ${first}`,
+      sentence: secret.phases[phase](nameOf(facts.primary)),
+      note: [
+        `${describeRole(context, node, nameOf)} ${first}`,
+        ...listSent(context, node, manualPhases.indexOf(phase), nameOf),
+      ].join('\n'),
       figure: drawInbox(context, node, manualPhases.indexOf(phase), nameOf),
-      question: secret.question(phaseNames[phase]),
-      rows: recipients.map((to) => ({ label: manualText.value.to(nameOf(to)), choices })),
+      question: isSender
+        ? secret.question(phaseNames[phase])
+        : secret[phase === 'Prepare' ? 'guessVote' : 'guessProposal'],
+      rows: recipients.map((to) => ({
+        label: isSender ? manualText.value.to(nameOf(to)) : nameOf(to),
+        choices,
+      })),
       getFeedback(chosen) {
         const isRight = chosen.every((choice) => choice === String(vote));
         const outcome = isByzantine
-          ? secret[isSender ? 'asChosen' : 'ignored']
+          ? secret.asChosen
           : secret[isRight ? 'right' : 'corrected'](formatRequest(vote));
-        return { text: `${outcome} ${secret.rules[phase]}` };
+        return { text: `${isSender ? outcome : secret.guessed} ${secret.rules[phase]}` };
       },
       async apply(chosen) {
         if (!isByzantine || !isSender) return;
@@ -80,7 +90,11 @@ export const discussion = createTableStep((context, observer, nameOf) => {
   const isCorrect = listCorrect(context).includes(observer);
   return {
     sentence: isAlone(context) ? secret.nowYouAre(nameOf(observer)) : secret.discuss,
-    question: `${isCorrect ? secret.executed(formatRequest(executed)) : secret.listen} ${secret.clue}`,
+    note: [
+      isCorrect ? secret.executed(formatRequest(executed)) : secret.listen,
+      ...listSent(context, observer, manualPhases.length, nameOf),
+    ].join('\n'),
+    question: secret.clue,
     rows: [],
   };
 });
@@ -161,6 +175,27 @@ function describeRole(context: Context, node: NodeId, nameOf: NameOf): string {
     : secret.colluding(role, nameOf(partner), first, second);
 }
 
+/** Returns a line for each of the first `phaseCount` phases in which a node was a sender. */
+function listSent(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): readonly string[] {
+  const inbox = readInbox(context, node);
+  const play = context.stage.cluster.byzantineNodes.value.find(
+    (each) => each.node === node && each.play,
+  )?.play;
+  const findSent = (phase: ManualPhase, to: NodeId) =>
+    play === undefined
+      ? findCorrectVote(inbox, node, phase)
+      : (play.choices.find((choice) => choice.phase === phase && choice.to === to)?.request ?? null);
+  return manualPhases
+    .slice(0, phaseCount)
+    .filter((phase) => listSenders(inbox.replicas, phase).includes(node))
+    .map((phase) => {
+      const sent = without(inbox.replicas, node).map(
+        (to) => `${nameOf(to)} ${formatRequest(findSent(phase, to))}`,
+      );
+      return text.value.secret.sent(phaseNames[phase], sent.join(', '));
+    });
+}
+
 function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
   const { primary, backup } = text.value.secret;
   return drawAllNodes(
@@ -177,14 +212,11 @@ function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
 function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): Figure {
   const { secret } = text.value;
   const inbox = readInbox(context, node);
-  const rows = inbox.replicas.map((from) => ({
-    name: truncate(nameOf(from), 50),
-    isSelf: from === node,
+  const rows = without(inbox.replicas, node).map((from) => ({
+    name: from === context.facts.primary ? `★ ${truncate(nameOf(from), 50)}` : truncate(nameOf(from), 64),
     cells: manualPhases.map((phase, i) => {
-      // A Byzantine player has no single vote, so their own row stays empty.
-      const ownVote = listCorrect(context).includes(node) ? findCorrectVote(inbox, node, phase) : null;
-      const request = from === node ? ownVote : findRequest(inbox, phase, from, node);
-      if (i >= phaseCount || request === null) return { isMarked: i === phaseCount && from === node };
+      const request = findRequest(inbox, phase, from, node);
+      if (i >= phaseCount || request === null) return {};
       return {
         text: formatRequest(request),
         tone: getValueTone(request === 0 ? 'pizza' : 'tea'),

@@ -47,7 +47,7 @@ export const breakPbftLab: typeof text.value = {
     primary: '프라이머리',
     backup: '백업',
     briefing: (count, primary) =>
-      `피자와 녹차가 1번을 다툽니다. ${count === 1 ? '레플리카' : `${appendKoreanParticle(primary, '과/와')} 백업`} 하나는 [비잔틴](byzantine)이라 무엇이든 보낼 수 있습니다.`,
+      `피자와 녹차가 1번을 다툽니다. ${count === 1 ? '레플리카' : `${appendKoreanParticle(primary, '과/와')} 백업`} 하나는 [비잔틴](byzantine)이라 상대마다 다른 요청을 보낼 수 있습니다.`,
     hideScreen: '공개할 때까지 화면을 가리세요. 누르는 횟수는 어느 역할이나 같습니다.',
     soloRole: '비잔틴 쪽을 맡습니다. 정상 레플리카는 스스로 응답합니다.',
     showRole: '내 역할 보기',
@@ -59,12 +59,21 @@ export const breakPbftLab: typeof text.value = {
     spectator: '공개 전까지 각 레플리카의 메시지는 본인 화면에만 보입니다.',
     client: '이번에는 클라이언트입니다. 세 단계가 끝나면 레플리카들에게 질문하고 한 명을 지목합니다.',
     from: '보낸 쪽',
-    inbox: '내 레플리카에 있는 메시지',
+    inbox: '받은 메시지 (★는 프라이머리)',
     question: (phase) => `어떤 ${phase} 메시지를 보낼까요?`,
     right: (request) => `고른 그대로입니다. 내 노드가 모두에게 보내는 것: ${request}.`,
-    corrected: (request) => `규칙과 다릅니다. 정상인 내 노드가 실제로 보내는 것: ${request}.`,
+    corrected: (request) => `프로토콜에 어긋납니다. 내 노드가 대신 보내는 것: ${request}.`,
     asChosen: '내 노드는 각 레플리카에 내가 고른 그대로 보냅니다.',
-    ignored: '보내도 무시되므로 내 노드는 아무것도 보내지 않습니다.',
+    guessProposal: '추측: 각 백업은 무엇을 받을까요?',
+    guessVote: '추측: 각 백업은 무엇에 투표할까요?',
+    guessed: '보내는 메시지는 없습니다. PREPARE가 오면 추측과 비교해 보세요.',
+    sent: (phase, list) => `내 ${phase}: ${list}`,
+    phases: {
+      PrePrepare: (primary) =>
+        `1단계: [프라이머리](primary) ${appendKoreanParticle(primary, '이/가')} 각 백업에 요청을 제안합니다.`,
+      Prepare: (primary) => `2단계: [백업](backup)들이 ${primary}에게 받은 제안을 알립니다.`,
+      Commit: () => '3단계: 레플리카마다 [준비된](prepared) 요청이 있으면 알립니다.',
+    },
     rules: {
       PrePrepare: 'PRE-PREPARE는 프라이머리만 보냅니다. 정상이라면 먼저 온 요청을 모두에게 제안합니다.',
       Prepare: 'PREPARE는 백업만 보냅니다. 정상이라면 PRE-PREPARE를 받았을 때만 그 내용대로 보냅니다.',
@@ -87,7 +96,8 @@ export const breakPbftLab: typeof text.value = {
     awaited: (names) => `판정하려면 ${names}의 기록이 필요합니다. 휴대폰 잠금을 풀거나 탭을 다시 여세요.`,
     incomplete: '일부 메시지나 기록이 도착하지 않아 결과가 확실하지 않습니다.',
     giveUp: '판정 없이 끝내기',
-    accused: (tally) => `지목 결과: ${tally}.`,
+    right: (name) => `${name} 지목은 맞았습니다.`,
+    wrong: (name) => `${name} 지목은 틀렸습니다.`,
     next: (names) => `아직 비잔틴을 안 해 본 사람: ${names}.`,
   },
   figure: {
@@ -158,7 +168,7 @@ export const breakPbftLab: typeof text.value = {
       held: {
         summary: '일치성 유지됨',
         explain: ({ byzantine }) =>
-          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. [모순된 메시지](equivocation)를 보내더라도 3표는 한 요청만 얻을 수 있습니다. 실행하지 않는 것은 안전합니다.`,
+          `${appendKoreanParticle(byzantine.join(), '이/가')} [비잔틴](byzantine)이었지만 정상 레플리카끼리 다른 요청을 실행하지는 않았습니다. [모순된 메시지](equivocation)를 보내더라도 3표는 한 요청만 얻을 수 있습니다.`,
       },
       violated,
       silent,

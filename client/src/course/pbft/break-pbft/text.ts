@@ -42,7 +42,7 @@ export const text = defineText('breakPbftLab', {
     primary: 'primary',
     backup: 'backup',
     briefing: (count: number, primary: string) =>
-      `Pizza and tea compete for number 1. ${count === 1 ? 'One replica is' : `${primary} and one backup are`} [Byzantine](byzantine), and may send anything.`,
+      `Pizza or tea? ${count === 1 ? 'One replica is' : `${primary} and one backup are`} [Byzantine](byzantine), and may send each replica a different request.`,
     hideScreen: 'Hide your screen until the reveal. Every role takes the same taps.',
     soloRole: 'You play the Byzantine side. The correct replicas answer by themselves.',
     showRole: 'Show my role',
@@ -54,12 +54,23 @@ export const text = defineText('breakPbftLab', {
     spectator: 'Until the reveal, each replica’s messages appear only on its own screen.',
     client: 'You are a client this time. After the three phases, you question the replicas and accuse one.',
     from: 'from',
-    inbox: 'The messages at your replica',
+    inbox: 'received by you (★ is the primary)',
     question: (phase: string) => `Which ${phase} do you send?`,
     right: (request: string) => `As you chose, your node sends ${request} to the others.`,
-    corrected: (request: string) => `Not quite. Your node is correct, so it sends ${request} instead.`,
+    corrected: (request: string) => `That would break the protocol, so your node sends ${request} instead.`,
     asChosen: 'Your node sends each replica exactly what you chose.',
-    ignored: 'Your node sends nothing, because the others would ignore it.',
+    guessProposal: 'Guess: what will each backup receive?',
+    guessVote: 'Guess: what will each backup vote for?',
+    guessed: 'Nothing is sent. Compare your guess with the PREPAREs when they arrive.',
+    sent: (phase: string, list: string) => `Your ${phase}s: ${list}`,
+    phases: {
+      PrePrepare: (primary: string) =>
+        `Phase 1 of 3: ${primary}, the [primary](primary), proposes a request to each backup.`,
+      Prepare: (primary: string) =>
+        `Phase 2 of 3: the [backups](backup) say what ${primary} proposed to them.`,
+      Commit: (): string =>
+        'Phase 3 of 3: each replica says for which request it is [prepared](prepared), if any.',
+    },
     rules: {
       PrePrepare:
         'Only the primary sends a PRE-PREPARE. A correct one proposes its first request to everyone.',
@@ -86,7 +97,8 @@ export const text = defineText('breakPbftLab', {
       `The verdict needs the records of ${names}. Unlock the phone, or reopen the tab.`,
     incomplete: 'Some messages or records have not arrived, so the outcome is not certain.',
     giveUp: 'End without a verdict',
-    accused: (tally: string) => `Accused: ${tally}.`,
+    right: (name: string) => `You rightly accused ${name}.`,
+    wrong: (name: string) => `You wrongly accused ${name}.`,
     next: (names: string) => `Not yet Byzantine: ${names}.`,
   },
   figure: {
@@ -160,7 +172,7 @@ export const text = defineText('breakPbftLab', {
       held: {
         summary: 'Agreement held',
         explain: ({ byzantine }: SecretFacts) =>
-          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. Even with [equivocation](equivocation), at most one request gets three votes. Executing nothing is safe.`,
+          `${byzantine.join()} was [Byzantine](byzantine), but no two correct replicas executed different requests. Even with [equivocation](equivocation), at most one request gets three votes.`,
       },
       violated,
       silent,

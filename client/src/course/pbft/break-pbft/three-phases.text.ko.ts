@@ -4,7 +4,7 @@ import type { text } from './three-phases.text.js';
 export const pbftByHand: typeof text.value = {
   round: {
     title: 'PBFT 직접 해 보기',
-    goal: '메시지가 유실되는 네트워크에서 정상 레플리카의 결정을 직접 내려 보세요.',
+    goal: 'PBFT의 네 노드를 레플리카(replica)라고 하며, 그중 프라이머리(primary)가 요청의 순서를 제안합니다. 메시지가 유실되는 가운데 레플리카의 결정을 직접 내려 보세요.',
     question: '레플리카는 언제 요청을 실행해도 될까요?',
     choices: {
       proposed: {

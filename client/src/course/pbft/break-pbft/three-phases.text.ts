@@ -3,7 +3,7 @@ import { defineText } from '../../../ui/text/language.js';
 export const text = defineText('pbftByHand', {
   round: {
     title: 'Run PBFT by hand',
-    goal: 'Make the decisions of a correct replica, on a network that loses messages.',
+    goal: 'PBFT’s four nodes are called replicas. One, the primary, proposes the order of the requests. Make a replica’s decisions while messages get lost.',
     question: 'When may a replica execute a request?',
     choices: {
       proposed: {
