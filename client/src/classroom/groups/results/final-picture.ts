@@ -80,6 +80,6 @@ export function decodePicture(encoded: string): { readonly nodes: Panel; readonl
   const isDrawn = (node: string) => actors.some(({ id }) => id === node);
   const arrows = parsed.output.arrows
     .filter(({ from, to }) => from !== to && isDrawn(from) && isDrawn(to))
-    .map((arrow) => ({ ...arrow, fate: 'delivered' as const }));
+    .map((arrow, i) => ({ ...arrow, id: String(i), fate: 'delivered' as const }));
   return { nodes: cluster({ actors, arrows }), logs: clusterLogs({ rows, heading, columns }) };
 }
