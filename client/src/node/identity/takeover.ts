@@ -31,9 +31,9 @@ export async function takeOver(room: string, name: string, onSuperseded?: () => 
     identityDatabase
       .use((database) => {
         // A waking phone may abort the transaction, and `database.get` would leave that rejection unhandled.
-        const { store, done } = database.transaction('leases');
-        const read = async () => store.get([room, name]);
-        return Promise.all([read(), done]);
+        const transaction = database.transaction('leases');
+        const read = async () => transaction.store.get([room, name]);
+        return Promise.all([read(), transaction.done]);
       })
       .then(
         ([holder]) => compare(holder?.generation),
