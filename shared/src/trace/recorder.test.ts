@@ -298,20 +298,12 @@ describe('TraceRecorder', () => {
     expect(
       new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'claims')),
     ).toEqual(new Set(['report']));
-    expect(new Set(kinds('keyframe', 'state', 'speed', 'snapshot', 'gap'))).toEqual(new Set(['display']));
+    expect(new Set(kinds('keyframe', 'state', 'speed', 'peer', 'snapshot', 'gap'))).toEqual(
+      new Set(['display']),
+    );
     expect(
       new Set(
-        kinds(
-          'sent',
-          'arrived',
-          'delivered',
-          'faultApplied',
-          'lost',
-          'timerFired',
-          'persisted',
-          'note',
-          'peer',
-        ),
+        kinds('sent', 'arrived', 'delivered', 'faultApplied', 'lost', 'timerFired', 'persisted', 'note'),
       ),
     ).toEqual(new Set(['noise']));
     expect(getTraceEventPriority({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
