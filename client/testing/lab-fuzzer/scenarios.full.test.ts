@@ -117,6 +117,18 @@ describe('a locked phone', () => {
     expect(driver.progress.verdicts[0]).toBe('partial');
   });
 
+  it('is not called down if it reloaded while the observer was locked too', async () => {
+    const { room, main, other, pageOf, wait, lockFor } = await playTo(broadcastLab, 1, 'crash');
+    const { tab } = pageOf(other);
+    room.clock.after(1_000, () => tab.close());
+    room.clock.after(2_000, () => tab.open());
+    room.clock.after(8_000, () => room.lock(tab));
+    await lockFor(30_000, main);
+    await wait(25_000);
+    const { goal, context } = pageOf(main).driver;
+    expect(goal?.remark?.(context)).toBe(false);
+  });
+
   it('still counts as missed by a broadcast', async () => {
     const { main, others, facts, pageOf, lockFor } = await playTo(broadcastLab, 1, 'crash');
     const missed = without(others, String(facts['reached']));

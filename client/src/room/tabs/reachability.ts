@@ -56,6 +56,8 @@ export class Reachability {
 
   /** Stores the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
+    // A tab that joins again has been reopened, even if it falls asleep before this tab links to it.
+    for (const { nodeId } of members) if (!this.#joinOrder.includes(nodeId)) this.#closed.delete(nodeId);
     this.#joinOrder = members.map((member) => member.nodeId);
     this.#members = members;
   }
