@@ -88,6 +88,7 @@ export class LabDriver {
   /** How long this revision, a player's absence and a due task have lasted while this page was running. */
   #waitedMs = { revision: 0, absence: 0, task: 0 };
   #retryAtMs = 0;
+  #tickedAtMs = Number.POSITIVE_INFINITY;
 
   constructor(lab: Lab, store: LabStore, cluster: Cluster, scheduler: LabScheduler) {
     this.lab = lab;
@@ -236,6 +237,10 @@ export class LabDriver {
   /* Tasks */
 
   #tick(elapsedMs: number): void {
+    const nowMs = this.#scheduler.now();
+    // A page that has slept first receives old revisions, and must not prepare the cluster for their goals.
+    if (nowMs - this.#tickedAtMs > standbyMs) this.#retryAtMs = nowMs + retryMs;
+    this.#tickedAtMs = nowMs;
     const state = this.store.read();
     const { progress, rank, isPausedByTeacher } = state;
     if (progress.revision !== this.#revision || rank === null) {
