@@ -39,6 +39,7 @@ const picture: Claims<SecretFacts> = (facts, oracle) => {
       );
       return (
         facts.byzantine.includes(replicas[i] ?? '') ||
+        (facts.unknown.includes(replicas[i] ?? '') && oracle.list('started', replicas[i]).length > 1) ||
         (request === null ? slot === undefined : isRequest(request, slot?.digest))
       );
     }),

@@ -12,6 +12,7 @@ export type HistoryFacts = {
   readonly replicas: readonly NodeId[];
   readonly messages: string;
   readonly executed: string;
+  readonly unknown: readonly NodeId[];
   readonly byzantine: readonly NodeId[];
 };
 
@@ -32,12 +33,12 @@ function listPossibleMessages(replicas: readonly NodeId[]) {
 }
 
 export function encodeHistory(history: SlotHistory, byzantine: readonly NodeId[]): HistoryFacts {
-  const { replicas, executed } = history;
+  const { replicas, executed, unknown = [] } = history;
   const requests = listPossibleMessages(replicas).map(({ phase, from, to }) =>
     findRequest(history, phase, from, to),
   );
   const encode = (list: SlotHistory['executed']): string => list.map((request) => request ?? '-').join('');
-  return { replicas, messages: encode(requests), executed: encode(executed), byzantine };
+  return { replicas, messages: encode(requests), executed: encode(executed), unknown, byzantine };
 }
 
 export function decodeHistory(facts: HistoryFacts): SlotHistory {
@@ -47,5 +48,10 @@ export function decodeHistory(facts: HistoryFacts): SlotHistory {
     const request = decode(facts.messages[i]);
     return request === null ? [] : { ...message, request };
   });
-  return { replicas, messages, executed: replicas.map((_, i) => decode(facts.executed[i])) };
+  return {
+    replicas,
+    messages,
+    unknown: facts.unknown,
+    executed: replicas.map((_, i) => decode(facts.executed[i])),
+  };
 }

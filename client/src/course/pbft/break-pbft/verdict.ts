@@ -24,7 +24,10 @@ export function findVerdict(context: RoundContext<SecretFacts>): GoalResult<Secr
   if (players.length !== playerCount || listUnreported(context).length > 0) return false;
   const events = stage.events();
   const history = readSlotHistory(events, replicas, getSlot(facts));
-  const shown = encodeHistory(history, players);
+  const hasRestarted = (node: NodeId): boolean =>
+    context.history.list('started', node).some(({ recovered }) => recovered);
+  const unknown = replicas.filter((node, i) => history.executed[i] === null && hasRestarted(node));
+  const shown = encodeHistory({ ...history, unknown }, players);
   const played = { ...shown, ...recordRoles(history, players, playerCount, facts) };
   if (violatesAgreement(history, players)) return { verdict: 'violated', facts: played };
 

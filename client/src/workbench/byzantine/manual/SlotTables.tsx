@@ -58,9 +58,16 @@ export function SlotPicture(props: {
               <th scope="row" colSpan={2}>
                 {text.executed}
               </th>
-              {correct.map((node) => (
-                <RequestCell key={node} request={history.executed[history.replicas.indexOf(node)] ?? null} />
-              ))}
+              {correct.map((node) =>
+                history.unknown?.includes(node) ? (
+                  <td key={node}>?</td>
+                ) : (
+                  <RequestCell
+                    key={node}
+                    request={history.executed[history.replicas.indexOf(node)] ?? null}
+                  />
+                ),
+              )}
             </tr>
           </tfoot>
         )}

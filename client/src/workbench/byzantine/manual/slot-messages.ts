@@ -27,6 +27,8 @@ export type SlotHistory = {
   readonly messages: readonly SlotMessage[];
   /** The request that each replica has executed at the slot, in the order of `replicas`. */
   readonly executed: readonly (RequestIndex | null)[];
+  /** The replicas that may have executed a request before a reload erased their traces. */
+  readonly unknown?: readonly NodeId[];
 };
 
 /** Returns the replicas that send messages in a phase. */
