@@ -28,13 +28,13 @@ async function startGroup(activity = raftActivity) {
 }
 
 async function startLab() {
-  const sim = createSimulatedRoom(5, 1, { isFast: true });
+  const sim = createSimulatedRoom(5, 1, { isFast: true, hasSpares: true });
   await sim.waitFor(sim.host.quorate.groups.split(4));
   const [players] = await startRoomLab(sim, lab.id);
   assert(players !== undefined, 'there is no group');
   const driver = players.driverOf(sim.tab(2).id);
-  const play = async (): Promise<void> => {
-    await sim.waitFor(players.until(() => driver.progress.round === 1));
+  const play = async (round = 1): Promise<void> => {
+    await sim.waitFor(players.until(() => driver.progress.round === round));
     await sim.waitFor(driver.start());
     await sim.waitFor(players.until(() => driver.progress.phase === 'play'));
   };
@@ -141,7 +141,8 @@ describe('after the removal of a member', () => {
     const [ada, absent] = [sim.tab(2), sim.tab(4)];
     absent.close();
     sim.advance(15_000);
-    await play();
+    await sim.waitFor(driver.open(2));
+    await play(2);
     const { run, attemptId } = driver.progress;
     await sim.waitFor(sim.host.quorate.members.remove(absent.id));
     await sim.advanceWithPromises(8_000);
