@@ -13,9 +13,11 @@ test('a group closes its leader’s tab, and that member comes back to the resul
 }) => {
   const { group } = await openLab(context, server.url, 'crash-raft', 3);
   await group.chooseFromMenu('Skip round');
-  for (const page of group.openPages.slice(1)) {
-    await expect(page.getByText('Ada ended the round for the group.')).toBeVisible();
-  }
+  await Promise.all(
+    group.openPages
+      .slice(1)
+      .map((page) => expect(page.getByText('Ada ended the round for the group.')).toBeVisible()),
+  );
   for (const page of group.openPages)
     await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
   for (const [i, page] of group.openPages.entries()) {
@@ -41,7 +43,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
-  await expect(group.pageOf(follower).getByText(/^Waiting for \w+\.$/)).toBeVisible();
+  await expect(group.pageOf(follower).getByText(/^Waiting for \w+, \w+\.$/)).toBeVisible();
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();

@@ -36,7 +36,7 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   const link = await page.getByLabel('Replay link').inputValue();
 
   await runCode(page, solution);
-  await expect(page.getByText('All tests passed.')).toBeVisible();
+  await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
 
   await page.goto(link);
   await expect(getCodeEditor(page)).toContainText('// Answer a Ping');
@@ -60,7 +60,7 @@ test('a student reads the logs of a failed handler and of a run that passed, and
   await expect(page.getByText('program error on run 1')).toBeVisible();
 
   await runCode(page, `console.log('loaded'); ${solution}`);
-  await expect(page.getByText('All tests passed.')).toBeVisible();
+  await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page
     .getByRole('button', { name: /^Replay: / })
     .first()

@@ -190,5 +190,6 @@ export async function openLab(context: BrowserContext, origin: string, id: strin
   await teacher.page.evaluate((lab) => window.quorate.groups.start({ kind: 'lab', id: lab }), id);
   const group = new LabTabs();
   await group.add(...tabs.slice(1));
+  for (const page of group.openPages) await expect(page.locator('.lab-heading')).toBeVisible(patiently);
   return { teacher, group };
 }
