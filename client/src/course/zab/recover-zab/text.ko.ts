@@ -1,5 +1,5 @@
 import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
-import type { ZabFacts, text } from './text.js';
+import type { text, ZabFacts } from './text.js';
 
 const quorumHint: string =
   '선출에는 서로 연결되어 동작하는 과반수가 필요합니다. 팔로워를 재시작하고 링크를 복구하세요.';
