@@ -100,7 +100,7 @@ export class LabTabs implements LabPlayers {
 
   async cut(player: string): Promise<void> {
     await this.pageOf(player).getByRole('button', { name: 'Cut my links' }).click();
-    await expect(locateOwnRow(this.pageOf(player))).toContainText('cut');
+    await expect(this.pageOf(player).getByRole('button', { name: /^Restore/ })).toBeVisible();
   }
 
   async reconnect(player: string): Promise<void> {
