@@ -36,8 +36,10 @@ it.each([
   ['get-the-message-through', 1, 200],
   ['break-pbft', 2, 200],
   // Raft's first election takes three message delays in slow motion, or five with PreVote.
-  ['crash-raft', 2, 1_200],
+  ['crash-raft', 3, 1_000],
   ['get-the-message-through', 5, 1_500],
+  // This round also commits its first command in slow motion.
+  ['crash-raft', 2, 3_500],
 ])('sets up %s, round %i, within %i ms', async (id, round, withinMs) => {
   const sim = createSimulatedRoom(5, 1, { isFast: true });
   await sim.waitFor(sim.host.quorate.groups.split(4));

@@ -12,15 +12,6 @@ export const labSpeed = 1 / 20;
 /** Maximum duration of each shortcut in a set-up, in real ms. The set-up then continues at `labSpeed`. */
 export const shortcutMs = 1_000;
 
-/** Runs real tabs at full speed until `isDone`. Election timeouts must be held, because a phone may be too slow. */
-export async function fastForward(stage: Stage, isDone: () => boolean): Promise<void> {
-  if (stage.cluster.hasSharedClock) return;
-  await stage.setSpeed(1);
-  await stage.resume();
-  await stage.waitAtMost(shortcutMs, isDone);
-  await stage.setSpeed(labSpeed);
-}
-
 /** Removes every breakpoint, including those that another page has set. */
 export function clearBreakpoints(stage: Stage): Promise<void> {
   return stage.control((control, run) => control.breakpoints.clear(run));

@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import {
   clearBreakpoints,
-  fastForward,
   findLeader,
   haveAllDecided,
   isIsolated,
@@ -33,9 +32,7 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const { pizza } = exampleValues.value;
   await stage.hold(electionTimeout);
   stage.beginSubmit(facts.leader, pizza);
-  const isCommitted = (): boolean => haveAllDecided(stage, pizza);
-  await fastForward(stage, isCommitted);
-  await stage.until(isCommitted);
+  await stage.until(() => haveAllDecided(stage, pizza));
   // An election that began before the breakpoint may have replaced the first leader.
   const followed = await untilCommonLeader(stage, players);
   const { leader, term } = await stage.until(() => findLeader(stage, [followed]));
