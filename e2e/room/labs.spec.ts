@@ -81,11 +81,11 @@ test('two remaining members play with a spare node, whose holder makes its move 
 }) => {
   const { group } = await openLab(context, server.url, 'get-the-message-through', 3);
   await group.pageOf().close();
-  const holder = group.pageOf();
-  await expect(holder.getByText('spare nodes fill the empty places')).toBeVisible();
+  await expect(group.pageOf().getByText('spare nodes fill the empty places')).toBeVisible();
   for (const name of [/Nothing$/, 'Start without waiting'])
-    await holder.getByRole('button', { name }).click();
-  const [sender] = await findRoles(group, 'broadcast', 'sender');
+    await group.pageOf().getByRole('button', { name }).click();
+  const [sender, other] = await findRoles(group, 'broadcast', 'sender');
+  const holder = group.pageOf(other);
   await group.submit(sender, 'tea');
   await holder.getByRole('button', { name: 'Send to Iris' }).click();
   await expect(holder.getByRole('row', { name: /^Iris/ })).toContainText('tea');
