@@ -28,7 +28,7 @@ import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } 
 import { maxHiddenWords } from './presets.js';
 import { getCurrentKey } from './replaced-keys.js';
 import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
-import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
+import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
 const maxNewRunBytes = 4 * 1024;
@@ -54,13 +54,9 @@ export function applyDocumentChange(
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = computeChangedFields(version, change, signer, requester);
   assertNoRevivedRun(document, fields.runs ?? []);
-  const { runs, poll, groupWork, spares } = { ...document, ...fields };
+  const { runs, poll } = { ...document, ...fields };
   const coHosts = changeCoHosts(version, change, signer);
-  if (
-    spares.some(
-      ({ node }) => [document.host, ...coHosts].includes(node) || findGroupOf(groupWork?.groups ?? [], node),
-    )
-  )
+  if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
     throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
   return {
     coHosts,

@@ -156,7 +156,7 @@ export function checkDocumentChangePermission(
  * Each confirmed claim revokes a key. Students can revoke no more than this, so they can neither change keys for ever
  * nor start an epoch.
  */
-const maxRemovedForTablemates = 192;
+export const maxRemovedForTablemates = 192;
 
 function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat }: SeatClaim): boolean {
   const { groupWork, admission, removed } = version.document;

@@ -14,6 +14,7 @@ import {
   WireError,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { findGroupOf } from '../../api/seating.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
 
@@ -141,10 +142,22 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
     throw new InvalidDocumentVersionError('it belongs to another room');
   if (!equalBytes(body.charter, sha256(signed.charter)))
     throw new InvalidDocumentVersionError('it is bound to another charter');
+  if (hasPrivilegedSpare(document, charter.coHosts))
+    throw new InvalidDocumentVersionError('a spare node has a seat or a role');
   const policy = { ...extractPolicy(signed, charter, document), signature: bytesToHex(signed.signature) };
   const problem = findPolicyProblem(policy);
   if (problem !== null) throw new InvalidDocumentVersionError(problem);
   return { signed, charter, document, policy, signer: deriveNodeId(signed.key), digest: policy.digest };
+}
+
+/** Returns whether a spare node has a seat or a role, which no valid document allows. */
+export function hasPrivilegedSpare(
+  { host, spares, groupWork }: RoomDocument,
+  coHosts: readonly NodeId[],
+): boolean {
+  return spares.some(
+    ({ node }) => [host, ...coHosts].includes(node) || findGroupOf(groupWork?.groups ?? [], node),
+  );
 }
 
 /** Verifies the signatures on a version's list of co-hosts (the charter), and the signer's on the document. */

@@ -19,10 +19,13 @@ export class ClaimChecker {
   recordTablemates(): void {
     const { document, reachability, isSigner } = this.#room;
     const groups = (isSigner && document?.groupWork?.groups) || [];
-    const recall = (node: NodeId) => (reachability.isPresent(node) ? undefined : this.#tablemates.get(node));
-    this.#tablemates = new Map(
-      groups.flatMap(({ members }) => members.map((node) => [node, recall(node) ?? members] as const)),
-    );
+    // Members are listed in the order in which they sat down, which is all that a reloaded tab knows.
+    const recall = (node: NodeId, i: number, members: readonly NodeId[]) =>
+      [
+        node,
+        reachability.isPresent(node) ? members : (this.#tablemates.get(node) ?? members.slice(0, i)),
+      ] as const;
+    this.#tablemates = new Map(groups.flatMap(({ members }) => members.map(recall)));
   }
 
   /** Returns why `by` cannot make this change, or null if it can or the change does not concern a claim. */
@@ -52,7 +55,7 @@ export class ClaimChecker {
     return isStranger && !isHostOrCoHost(admission.policy, by)
       ? new QuorateError(
           'not-host',
-          'You sat down after that student had left. Ask another member or the host.',
+          'The host’s tab has not seen you at a table with that student. Ask another member or the host.',
         )
       : null;
   }

@@ -169,15 +169,27 @@ describe('a claim', () => {
     expect(ada.refusal).toBe('removed');
   });
 
-  test('cannot be confirmed by someone who sat down after the student had left', async () => {
-    const { sim, ada, outsider, newcomer, teacher, forge, confirmation, firstSeat } = await startClass(lab);
-    ada.close();
-    sim.advance(1_000);
-    await sim.waitFor(teacher.groups.join(1, outsider.id));
-    await claimSeat(sim, newcomer, ada.id);
-    forge(outsider, confirmation);
-    expect(firstSeat()).toBe(ada.id);
-  });
+  test.each([false, true])(
+    'cannot be confirmed by someone who sat down after the student had left (teacher reloads: %s)',
+    async (reloads) => {
+      const { sim, ada, outsider, newcomer, teacher, forge, confirmation, firstSeat } = await startClass(lab);
+      ada.close();
+      sim.advance(1_000);
+      await sim.waitFor(teacher.groups.join(1, outsider.id));
+      if (reloads) {
+        sim.advance(1_000);
+        sim.host.close();
+        sim.host.open();
+        sim.advance(5_000);
+      }
+      const claim = await claimSeat(sim, newcomer, ada.id);
+      await expect(sim.waitFor(outsider.quorate.groups.answerClaim(claim, true))).rejects.toMatchObject({
+        code: 'not-host',
+      });
+      forge(outsider, confirmation);
+      expect(firstSeat()).toBe(ada.id);
+    },
+  );
 
   test('cannot take the seat of a student who has come back', async () => {
     const { sim, ada, jun, newcomer, outsider, teacher, forge, claim, confirmation, firstSeat } =

@@ -4,6 +4,7 @@ import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-r
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { promisify } from '../api/async-commands.js';
 import { checkControlPermission, checkDocumentChangePermission } from '../document/permissions.js';
+import { signNextDocumentVersion } from '../document/sign-document.js';
 import { registerSpare } from './registration.js';
 
 const lab = { kind: 'lab', id: 'crash-raft' } as const;
@@ -94,4 +95,16 @@ test('a member who is not a co-host chooses the activity, but not the seating', 
   const start = { serial: 99, activity: lab, groups: [{ number: 1, members: [eve.id] }] };
   await sim.waitFor(promisify((done) => eve.room.change({ kind: 'assign', start }, done)));
   expect(quorate.room().groupWork).toMatchObject({ groups, assignment: { serial: 99 } });
+});
+
+test('a document that lists the founder as a spare is invalid, because it would block every later change', async () => {
+  const { sim, eve } = await startStudyGroup();
+  const base = eve.room.roomVersion ?? expect.fail('the tab has no document');
+  const signWithSpare = (node: string) =>
+    new Promise((resolve) => {
+      const document = { ...base.document, spares: [{ node, holder: eve.id, slot: 0 }] };
+      signNextDocumentVersion(eve.signer, base, document, base.charter.coHosts, resolve);
+    });
+  expect(await signWithSpare('a'.repeat(eve.id.length))).not.toBeNull();
+  expect(await signWithSpare(sim.host.id)).toBeNull();
 });

@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';
 import type { SpareCommand } from '../control-plane/remote-command.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
+import { createPermissionDeniedError, maxRemovedForTablemates } from '../document/permissions.js';
 import type { Signer } from '../document/signed.js';
 import { filledClusterSize, findSpare, spareNames } from '../document/spares.js';
 import type { Room } from '../room.js';
@@ -76,7 +76,7 @@ export class SpareRegistrar {
     if (!room.isSigner || slot >= countSpareSlots(room, holder) || policy.removed.includes(spare.node))
       return done(createPermissionDeniedError());
     const known = findSpare(room.document, spare.node);
-    if (known === undefined && !this.#hasPlaceFor(holder))
+    if (known === undefined && !this.#hasPlaceFor(holder, slot))
       return done(new QuorateError('room-full', 'The room has too many spare nodes.'));
     if (known && (known.holder !== holder || known.slot !== slot)) return done(createPermissionDeniedError());
     if (known && findAdmissionRefusal(policy, spare.node) === null) return done(null);
@@ -86,11 +86,14 @@ export class SpareRegistrar {
     });
   }
 
-  #hasPlaceFor(holder: NodeId): boolean {
-    const { spares = [], removed } = this.#room.document ?? {};
+  #hasPlaceFor(holder: NodeId, slot: number): boolean {
+    const { spares = [], removed = [] } = this.#room.document ?? {};
+    const held = spares.filter((spare) => spare.holder === holder);
+    // Replacing a spare revokes its key, and students must not fill the list of removed keys.
+    if (removed.length >= maxRemovedForTablemates && held.some((spare) => spare.slot === slot)) return false;
     return (
-      spares.filter((spare) => spare.holder === holder).length < maxKeysPerHolder &&
-      spares.filter(({ node }) => !removed?.includes(node)).length < maxSparesInRoom
+      held.length < maxKeysPerHolder &&
+      spares.filter(({ node }) => !removed.includes(node)).length < maxSparesInRoom
     );
   }
 }
