@@ -80,6 +80,7 @@ test('the static site runs lessons and the editor under a sub-path, and explains
   await page.locator('.nodes-picture svg').waitFor();
   await expect(page.getByLabel('Room code or link')).toBeHidden();
   await page.getByRole('link', { name: 'Start a simulated cluster' }).click();
+  await page.getByRole('button', { name: 'Start Raft' }).click();
   await page.locator('.cluster-view').waitFor();
   await page.goto(site);
   await page.getByRole('link', { name: 'Host a class' }).click();
