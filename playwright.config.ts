@@ -1,8 +1,11 @@
+import { register } from 'node:module';
 import process from 'node:process';
 import { defineConfig } from '@playwright/test';
 import { chromiumArgs } from './e2e/support/chromium.js';
 import { findInstalledChromium } from './scripts/setup.mjs';
 import { isFull, sweepSeed } from './shared/testing/suite.js';
+
+register('./client/prose/node-hooks.mjs', import.meta.url);
 
 const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalledChromium());
 // Tests that launch their own browser use the same executable.

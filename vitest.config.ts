@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { prosePlugin } from './client/prose/compile.mjs';
 import { isCompiled, redirectToCompiled } from './scripts/vitest-setup.mjs';
 
 // `shared/testing/suite.ts` gives tests the same two facts, but is not compiled yet when Vitest loads this file.
@@ -18,7 +19,7 @@ const page = ['**/*.page.*'];
 const plugins = isCompiled ? [redirectToCompiled('client')] : [];
 
 export default defineConfig({
-  plugins: isCompiled ? [redirectToCompiled('shared')] : [],
+  plugins: [prosePlugin, isCompiled && redirectToCompiled('shared')],
   ssr: isCompiled ? {} : { resolve: { conditions: ['source', 'node'] } },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
+import { prosePlugin } from './prose/compile.mjs';
 
 // The 'source' condition resolves @quorate/shared/* to its TypeScript sources, so there is no stale
 // intermediate build.
@@ -12,9 +13,62 @@ const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-pa
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 /** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/api\/(?:error|limits)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:store\/command(?:-text)?|breakpoint|trace\/kinds|statement|message-steps|faults\/(?:faults|strategies)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
-const pageModules = /node_modules\/@?preact\/|client\/src\/(?:preferences|ui\/text\/language)\.ts$/;
+const pageModules =
+  /node_modules\/@?preact\/|client\/src\/(?:ui\/text\/language|net\/types|net\/signaling\/signals)\.ts$/;
+
+/** Modules that connect to the signaling server. They must not import the other chunks. */
+const headStartModules =
+  /node_modules\/@?(?:socket|engine)\.io|\/(?:head-start|fetch-json|socket-factory|src\/preferences)\.ts$/;
+/** The lazily loaded modules that a tab needs for its first screen in a room. */
+const roomModules = /\/(?:worker\/main|browser-relay|run-screens)\.ts$/;
+
+/**
+ * Removes round trips from joining a room. The page runs the chunk `head-start` without waiting for the others, and
+ * lists the files for `preloadRoom`, which would otherwise be discovered one import at a time.
+ */
+const headStart: Plugin = {
+  name: 'head-start',
+  transformIndexHtml: {
+    order: 'post',
+    handler(html, { bundle = {} }) {
+      const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+      const first = chunks.find(({ name }) => name === 'head-start');
+      if (first === undefined) return html;
+      const listFiles = (id: string, modules: RegExp): string => {
+        const needed = new Set(
+          chunks.filter(({ moduleIds }) => moduleIds.some((each) => modules.test(each))),
+        );
+        for (const { imports } of needed)
+          for (const chunk of chunks) if (imports.includes(chunk.fileName)) needed.add(chunk);
+        const links = [...needed]
+          .filter(({ fileName }) => !html.includes(fileName))
+          .sort(
+            (a, b) =>
+              Number(b.name === 'node-worker') - Number(a.name === 'node-worker') ||
+              b.code.length - a.code.length,
+          )
+          .flatMap(({ fileName, viteMetadata }) => [
+            `<link rel="modulepreload" crossorigin href="./${fileName}">`,
+            ...[...(viteMetadata?.importedCss ?? [])].map(
+              (file) => `<link rel="preload" as="style" crossorigin href="./${file}">`,
+            ),
+          ]);
+        return `<template id="${id}">${links.join('')}</template>`;
+      };
+      const lists =
+        listFiles('room-files', roomModules) + listFiles('translation-files', /\/translations\.ts$/);
+      return html
+        .replace(
+          /<script type="module".*?<\/script>/,
+          // The entry is the largest file, so it goes first and gets the connection that is already open.
+          `$&<link rel="preload" as="fetch" crossorigin href="./config.json"><script type="module" async crossorigin src="./${first.fileName}"></script>`,
+        )
+        .replace('</head>', `${lists}$&`);
+    },
+  },
+};
 
 /**
  * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads
@@ -177,6 +231,8 @@ export default defineConfig({
     gzip,
     completeLicenses,
     embedSolutions(),
+    headStart,
+    prosePlugin,
     nodeWorkerPlugin('node-worker', 'main.ts'),
     nodeWorkerPlugin('node-program', 'program.ts'),
     singleWasmCopy,
@@ -193,6 +249,9 @@ export default defineConfig({
     // Older than the README's versions, so that these browsers lose only some styling.
     target: ['chrome110', 'firefox115', 'safari16'],
     outDir: 'dist',
+    // The room's screens are one lazily loaded chunk, which saves round trips. A test limits the first download.
+    chunkSizeWarningLimit: 1_000,
+
     // The Content-Security-Policy forbids data: and inline scripts.
     assetsInlineLimit: 0,
     // Vite's preload helper needs a document, which the worker lacks, so dynamic imports preload only their
@@ -207,6 +266,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
+            { name: 'head-start', tags: ['$initial'], test: headStartModules },
             { name: 'common', tags: ['$initial'], test: commonModules },
             { name: 'page', tags: ['$initial'], test: pageModules },
           ],

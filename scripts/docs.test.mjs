@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { proseFile } from '../client/prose/compile.mjs';
 import { repositoryRoot } from './process.mjs';
 import {
   findTranslation,
@@ -18,7 +19,7 @@ const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-
 })
   .split('\n')
   .filter((file) => file !== '' && existsSync(path.join(repositoryRoot, file)));
-const files = all.filter((file) => file.endsWith('.md'));
+const files = all.filter((file) => file.endsWith('.md') && !proseFile.test(file));
 
 /** @param {string} file */
 function read(file) {

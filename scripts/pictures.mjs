@@ -1,6 +1,6 @@
 // npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
-import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
+import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { rejectSwallowedOptions, runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
@@ -8,7 +8,8 @@ await runToolMain(async () => {
   requireSupportedNodeVersion();
   rejectSwallowedOptions(() => ['fixtures']);
   await ensureDependencies();
-  await compileTypeScript('e2e');
+  await compileTypeScript('signaling-server', 'e2e');
   await ensureBrowser();
+  if (!process.argv.includes('--fixtures')) await bundleClient();
   await runProgramInThisNodeProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
 });

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import path from 'node:path';
 import process from 'node:process';
 import { build, normalizePath } from 'vite';
+import { prosePlugin } from '../client/prose/compile.mjs';
 import { compileTypeScript, hashFiles } from './build.mjs';
 import { repositoryRoot } from './process.mjs';
 
@@ -45,7 +46,9 @@ export function redirectToCompiled(workspace) {
 async function compileClient() {
   const sources = ['client/src', 'client/testing', 'shared/src', 'shared/examples', 'package-lock.json'];
   const sourceHash = hashFiles(
-    [...sources, 'scripts/vitest-setup.mjs'].map((source) => path.join(repositoryRoot, source)),
+    [...sources, 'client/prose', 'scripts/vitest-setup.mjs'].map((source) =>
+      path.join(repositoryRoot, source),
+    ),
   );
   const record = path.join(compiledClientFolder, 'source-hash');
   if (existsSync(record) && readFileSync(record, 'utf8') === sourceHash) return;
@@ -58,6 +61,7 @@ async function compileClient() {
     configFile: false,
     root: client,
     mode: 'test',
+    plugins: [prosePlugin],
     logLevel: 'error',
     oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
     build: {
@@ -72,13 +76,24 @@ async function compileClient() {
         output: { preserveModules: true, preserveModulesRoot: client, entryFileNames: '[name].js' },
       },
     },
-  });
+  }).catch(exitWithBuildErrors);
   for (const file of [result].flat().flatMap((each) => ('output' in each ? each.output : [])))
     replaceFile(
       path.join(compiledClientFolder, file.fileName),
       file.type === 'chunk' ? file.code : file.source,
     );
   replaceFile(record, sourceHash);
+}
+
+/**
+ * Prints the errors of a failed build, and exits. Vitest would bury them under "No test files found" and a stack trace.
+ * @param {Error & { errors?: readonly Error[] }} error
+ * @returns {never}
+ */
+function exitWithBuildErrors(error) {
+  if (error.errors === undefined) throw error;
+  for (const { message } of error.errors) process.stderr.write(`${message}\n`);
+  process.exit(1);
 }
 
 /**

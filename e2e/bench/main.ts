@@ -6,6 +6,7 @@ import type { BenchReport } from './report-parts.js';
 import { benchmarkServerCluster } from './server-cluster/report.js';
 import { benchmarkTargets } from './targets/targets.js';
 import { benchmarkWaits } from './waits/report.js';
+import { benchmarkWifi } from './wifi/report.js';
 
 async function benchmarkTargetsAndWaits(options: TargetCommandOptions): Promise<BenchReport> {
   const only = options.only.filter((part) => part !== 'waits');
@@ -26,6 +27,8 @@ function runBenchmark(options: BenchOptions): Promise<BenchReport> {
   switch (options.what) {
     case 'targets':
       return benchmarkTargetsAndWaits(options);
+    case 'wifi':
+      return benchmarkWifi(options);
     case 'soak':
       return benchmarkSoak(options.minutes);
     case 'server-cluster':

@@ -19,7 +19,29 @@ export type TargetCommandOptions = Omit<TargetOptions, 'only'> & {
   readonly baseline?: string;
 };
 
+const wifiParts = [
+  'etcd',
+  'raft',
+  'textbook-raft',
+  'multi-paxos',
+  'zab',
+  'pbft',
+  'paxos',
+  'gossip',
+  'reliable',
+  'failover',
+  'join',
+] as const;
+export type WifiOptions = Options<'wifi'> & {
+  readonly only: readonly (typeof wifiParts)[number][];
+  readonly profiles: readonly string[];
+  readonly seconds: number;
+  readonly runs: number;
+  readonly baseline?: string;
+};
+
 export type BenchOptions =
+  | WifiOptions
   | TargetCommandOptions
   | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
   | (Options<'soak'> & { readonly minutes: number });
@@ -82,6 +104,23 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     .option('--baseline <dir>', 'another built checkout with which to compare the waits')
     .option('--save', 'save the results in docs/results.json', false)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
+  add('wifi', 'Compares four tabs with etcd on an emulated Wi-Fi. Needs Linux, root and etcd.')
+    .addOption(
+      new Option('--only <parts...>', 'what to measure, except on wired')
+        .choices(wifiParts)
+        .default(wifiParts.filter((part) => part !== 'textbook-raft')),
+    )
+    .option('--profiles <profiles...>', 'wired, good, crowded, bad, or DELAY_MS,JITTER_MS,LOSS', [
+      'wired',
+      'crowded',
+      'bad',
+    ])
+    .option('--seconds <n>', 'duration of the writes under each protocol', integerFrom(1, 3_600), 180)
+    .option('--runs <n>', 'number of failovers and of joins', integerFrom(1, 100), 9)
+    .option(
+      '--baseline <dir>',
+      'a built checkout for the comparison of joining and of wired (default: builds a80eed36)',
+    );
   add('soak', 'Samples the memory and disk use of five tabs under a steady load.').option(
     '--minutes <n>',
     'duration of the run',

@@ -58,7 +58,8 @@ if (canCreateNetworkNamespaces()) {
       await load.waitForCommands(40);
       await load.end();
       await expectLinksInInspector(getHostTab(tabs).page, 'via TURN');
-      for (const tab of tabs) expect(await transportsOf(tab)).toEqual(Array(4).fill(transport));
+      // A slow link also has a backup connection, so the number of connections varies.
+      for (const tab of tabs) expect([...new Set(await transportsOf(tab))]).toEqual([transport]);
     });
   }
 

@@ -29,7 +29,7 @@ test('a lesson keeps its question and continues in a simulation when a needed ta
   await getNextButton(teacher).click();
   await expect(student.getByText('This step was waiting for Minji.')).toBeVisible(stepTimeout);
   await expect(student.locator('.step-question')).toBeVisible();
-  await expect(student.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
+  await expect(student.getByText(/^Simulated( in a new run)?$/)).toBeVisible(stepTimeout);
   expect(await waitForStep(teacher)).toBe(3);
   expect(question).toContain(await teacher.locator('.distribution h2').innerText());
   // The simulated replicas have the names and roles of the real ones, so the answer still fits the explanation.

@@ -46,16 +46,17 @@ test('a study group finishes a lesson although one member reloads and its host l
   await advance(getItemOrThrow(others, 1).page, 3);
   for (const { page } of others) {
     await expect(page.getByText('Correct.')).toBeVisible(stepTimeout);
-    await expect(page.getByText('Simulated', { exact: true })).toBeVisible();
+    await expect(page.getByText(/^Simulated( in a new run)?$/)).toBeVisible();
   }
   const [{ page: first }, { page: second }] = [getItemOrThrow(others, 0), getItemOrThrow(others, 1)];
   await second.getByRole('button', { name: 'Back' }).click();
   await expect(first.getByLabel('Step 2 of')).toBeVisible();
   await advance(first, 3);
   await advance(first, 4);
+  await advance(first, 5);
+  await expect(second.getByText('Last step: try the experiment.')).toBeVisible(stepTimeout);
   await second.getByRole('switch').click();
   await expect(first.getByText('committed entry lost')).toBeVisible(stepTimeout);
-  await advance(first, 5);
   for (const { page } of others) {
     await expect(page.getByText('The group has finished this lesson.')).toBeVisible(stepTimeout);
     await expect(page.getByRole('alert')).toHaveCount(0);
@@ -83,7 +84,7 @@ test('a member who joins during a lesson gets a named node @full', async ({ cont
     const latecomer = window.quorate.room().tabs.find(({ name }) => name === 'Lea');
     return window.quorate.groups.join(group, latecomer?.id);
   }, number);
-  await expect(student.locator('main.lesson > :not(.lesson-text)')).toContainText('Lea', stepTimeout);
+  await expect(student.locator('.scene')).toContainText('Lea', stepTimeout);
 });
 
 test('a teacher opens a group’s lesson, and compares the answers to its reworded question @full', async ({

@@ -33,7 +33,7 @@ async function openGroupLobby(context: BrowserContext, origin: string) {
 }
 
 async function pressInMenu(teacher: Page, name: string): Promise<void> {
-  await teacher.getByText('More', { exact: true }).click();
+  await teacher.locator('.top-bar > .menu > summary').click();
   await press(teacher, name);
 }
 
@@ -149,7 +149,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(projector.getByText('Crash Raft · Round 2')).toBeVisible();
 
   await press(teacher, '← All groups');
-  await pressInMenu(teacher, 'End the activity…');
+  await press(teacher, 'End the activity…');
   await press(teacher, 'End the activity');
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
   const csv = await readDownload(teacher, () => chooseFromTopBarMenu(teacher, 'Save the class record'));
@@ -165,6 +165,15 @@ test('the projector shows a run’s final picture after the group has moved on @
   const { teacher: host, group } = await openLab(context, server.url, 'crash-raft', 3);
   const teacher = host.page;
   const { page: projector } = await openTab(context, `${server.url}/?room=${await host.code()}&watch=1`);
+  await group.startRound();
+  await teacher.getByRole('button', { name: 'Group 1' }).click();
+  await expect(teacher.locator('.hand-figure')).toContainText('RequestVote', { timeout: 60_000 });
+  await press(teacher, '← All groups');
+  await press(teacher, 'Compare results');
+  await press(group.pageOf(), 'Grant my vote');
+  await expect(teacher.getByText('1 broke this rule: Refuse a candidate whose log is behind')).toBeVisible();
+  await expect(projector.getByText('broke this rule')).toBeHidden();
+  await press(teacher, '← All groups');
   await teacher.evaluate(() => window.quorate.groups.moveTo(2));
   for (const page of group.openPages) await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
   await group.startRound();
@@ -182,5 +191,8 @@ test('the projector shows a run’s final picture after the group has moved on @
   await press(teacher, 'Round 2');
   await press(teacher, 'Show the picture');
   await expect(projector.locator('.final-picture')).toContainText(/leader.*t\d+ pizza/);
+  await expect(projector.getByRole('main')).toContainText(
+    /A new leader took over.*Node \d became a candidate/,
+  );
   await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
 });

@@ -35,10 +35,13 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await getSolution('crash-raft', 2)(group);
   expect(await group.untilResult()).toBe('A new leader took over');
   await expect(locateOwnRow(group.pageOf(leader))).toContainText('pizza');
-  await group.pageOf(follower).getByRole('button', { name: 'Keep experimenting' }).click();
+  await group.pageOf(follower).getByRole('button', { name: 'Experiment' }).click();
   await group.submit(follower, 'pizza');
   await expect(locateOwnRow(group.pageOf(leader))).toContainText(/tea.*pizza/);
-  await group.pageOf(follower).getByRole('button', { name: 'Show result' }).click();
+  await group.pageOf(follower).getByRole('button', { name: 'Pause' }).click();
+  await expect(group.pageOf(leader).getByText('paused the cluster.')).toBeVisible();
+  for (const name of ['Show result', 'Replay slowly', 'Show result'])
+    await group.pageOf(follower).getByRole('button', { name }).click();
 
   const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
   await expect(next).toBeInViewport({ ratio: 1 });
@@ -51,7 +54,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
 
 // Break PBFT has its own tests.
 for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'break-pbft'))
-  for (const size of [3, 6])
+  for (const size of [4, 6])
     test(`a group of ${size} finishes ${id} @full`, async ({ context, server }) => {
       test.slow();
       const { group } = await openLab(context, server.url, id, size);
@@ -65,6 +68,14 @@ for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'br
       const summary = await readFile(await (await download).path(), 'utf8');
       expect(summary).toContain(await page.locator('.step-body').textContent());
       expect(summary.match(/^Answer: .+\nYou predicted/gm)).toHaveLength(rounds.length);
+      await page.getByRole('button', { name: 'Experiment freely' }).click();
+      await page.getByRole('button', { name: 'soup', exact: true }).click();
+      await expect(locateOwnRow(page)).toContainText('soup', { timeout: 60_000 });
+      await page.getByRole('button', { name: '← Summary' }).click();
+      await page.getByText('Play again').first().click();
+      await page.getByRole('button', { name: 'Confirm for the whole group' }).click();
+      for (const each of group.openPages)
+        await expect(each.locator('.lab')).toHaveAttribute('data-round', '1');
     });
 
 test('a group of three finishes Break PBFT with a spare node @full', async ({ context, server }) => {
@@ -115,4 +126,6 @@ test('a learner who plays alone keeps a result and its prediction after reloadin
   await expect(page.locator('.lab-summary li').first()).toContainText(
     /Only some nodes delivered.*You predicted this/,
   );
+  await page.getByRole('link', { name: /quiz/ }).click();
+  await expect(page.locator('.quiz-marks')).toBeVisible();
 });

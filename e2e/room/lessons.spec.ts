@@ -103,7 +103,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   const roomUrl = `${server.url}/?room=${await host.code()}`;
   const { page: projector } = await openTab(context, `${roomUrl}&watch=1`);
   const figure = projector.locator('.figure');
-  const getSimulatedLabel = (page: Page) => page.getByText('Simulated', { exact: true });
+  const getSimulatedLabel = (page: Page) => page.getByText(/^Simulated( in a new run)?$/);
   await pickLesson(teacher, electionRestriction);
   await advanceTo(teacher, 1);
   const { run, voters } = await host.status();
@@ -130,7 +130,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
   await expect(figure).toContainText('RequestVote');
 
-  await advanceTo(teacher, 4);
+  await advanceTo(teacher, 5);
   await teacher.getByRole('switch').click();
   for (const page of [teacher, projector, volunteer]) {
     await expect(page.locator('.scene-title.violated')).toContainText('Prof wins', stepTimeout);
@@ -140,7 +140,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await expect(volunteer.getByText('The teacher chooses.')).toBeVisible();
   for (const page of [teacher, projector]) await expect(page.getByText('The teacher chooses.')).toBeHidden();
   await expect(figure).toContainText('soup');
-  await advanceTo(teacher, 5);
+  await teacher.keyboard.press('ArrowLeft');
   await expect(figure).not.toContainText('soup');
   expect((await host.status()).run).toBe(run);
 });
@@ -166,7 +166,7 @@ test('a volunteer who reloads instead of closing the tab is not asked again, and
 
   await advanceTo(host.page, 2);
   await host.page.keyboard.press('ArrowLeft');
-  await expect(volunteer.getByText('Simulated', { exact: true })).toBeVisible();
+  await expect(volunteer.getByText(/^Simulated( in a new run)?$/)).toBeVisible();
   await expect(figure).toContainText('AppendEntries');
   await expect(figure).not.toContainText('crashed');
   expect((await host.status()).run).toBe(run);
@@ -181,17 +181,13 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   const { page: student } = getItemOrThrow(tabs, 1);
   await pickLesson(teacher, electionRestriction);
   await teacher.getByRole('button', { name: 'Simulate the cluster instead' }).click();
-  await expect(student.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
+  await expect(student.getByText(/^Simulated( in a new run)?$/)).toBeVisible(stepTimeout);
   await advanceTo(teacher, 2);
   await expect(student.getByText('Who can become the next leader while Ada is down?')).toBeVisible();
   await student.getByRole('button', { name: /Only / }).last().click();
   await expect(teacher.getByText('1 of 1 answered')).toBeVisible();
   await advanceTo(teacher, 3);
   await expect(student.getByText('Correct.')).toBeVisible();
-  await teacher.locator('.figure').getByRole('button', { name: /^Kim/ }).click();
-  await expect(teacher.getByRole('complementary')).toBeVisible();
-  await teacher.keyboard.press('Escape');
-  await expect(teacher.getByRole('complementary')).toBeHidden();
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(getNextButton(teacher)).toBeDisabled();
@@ -202,8 +198,8 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   await expect(student.getByLabel('Step 4 of')).toBeVisible(stepTimeout);
   await advanceTo(teacher, 5);
   const opened = context.waitForEvent('page', stepTimeout);
-  await student.getByRole('link', { name: 'Try it yourself' }).click(stepTimeout);
-  await expect(await opened).toHaveURL(/playground\/\?tabs=3/, stepTimeout);
+  await student.getByRole('link', { name: 'Free play' }).click(stepTimeout);
+  await expect((await opened).locator('.nodes-picture')).toBeVisible(stepTimeout);
 });
 
 test('the host saves the results of a co-host’s polls @full', async ({ browser, context, server }) => {
@@ -226,7 +222,7 @@ test('the host saves the results of a co-host’s polls @full', async ({ browser
 
   await pickLesson(assistant, electionRestriction);
   await assistant.getByRole('button', { name: 'Simulate the cluster instead' }).click();
-  await expect(host.page.getByText('Simulated', { exact: true })).toBeVisible(stepTimeout);
+  await expect(host.page.getByText(/^Simulated( in a new run)?$/)).toBeVisible(stepTimeout);
   await advanceTo(assistant, 2);
   await host.page.getByRole('button', { name: /Only / }).last().click(stepTimeout);
   await expect(assistant.getByText('1 of 1 answered')).toBeVisible();
@@ -290,9 +286,11 @@ test('a page recovers from a lesson that it cannot display @full', async ({ cont
     } as const);
   await publish('from-a-later-version', 'missing');
   await expect(page.getByRole('alert')).toContainText('cannot display the current lesson');
-  // The Korean text throws if a name is missing.
   await page.keyboard.press('l');
+  // A step without its facts can still be displayed.
   await publish(electionRestriction.id, 'missing');
+  await expect(page.locator('.scene')).toBeVisible();
+  await publish(electionRestriction.id, 'from-a-later-version');
   await expect(page.getByRole('alert')).toContainText('표시할 수 없습니다');
   await page.getByRole('button', { name: '레슨 끝내기' }).click();
   await expect(page.getByRole('button', { name: '레슨으로 수업하기…' })).toBeVisible();

@@ -29,7 +29,10 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   const [download] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save as a plan')]);
   const saved = await readFile(await download.path(), 'utf8');
   await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidat}!'));
-  await expect(teacher.getByRole('alert')).toContainText(/Line 17: .* Did you mean \{candidate\}\?/);
+  const line = saved.split('\n').findIndex((each) => each.includes('Step 2: ')) + 1;
+  await expect(teacher.getByRole('alert')).toContainText(
+    `Line ${line}: This step has no {candidat}. Did you mean {candidate}?`,
+  );
   await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidate}!'));
   await expect(teacher.getByText('1 step reworded')).toBeVisible();
   const headline = { name: /^Vote for \w+ ?!$/ };
@@ -41,6 +44,7 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await expect(alone).toHaveURL(/step=2/, stepTimeout);
   await alone.reload();
   await expect(alone.getByRole('heading', headline)).toBeVisible();
+  await alone.getByRole('banner').getByLabel('Menu').click();
   await press(alone, 'Export figure…');
   await press(alone, 'Copy embed code');
   await alone.setContent(await alone.getByRole('textbox', { name: 'Embed code' }).inputValue());

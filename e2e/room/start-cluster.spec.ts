@@ -182,6 +182,7 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
     patiently,
   );
   await jun.waitForFunction(() => window.quorate.room().coHost);
+  await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();
   await expect(getNodeRows(jun).first()).toContainText(/crashed|not responding/, patiently);
   await switchToPbft(jun);

@@ -186,12 +186,14 @@ test('the editor completes a message and marks a syntax error at its line @full'
   await expect(page.getByText('Line 2: Unexpected token')).toBeVisible();
 });
 
-test("a lesson's conclusion leads to the reference Raft, and its stages share one draft @full", async ({
+test('a lesson leads to the Raft assignment, whose stages share one draft @full', async ({
   page,
   server,
 }) => {
-  await page.goto(`${server.url}/playground/?lesson=log-replication&step=7`);
-  await page.getByRole('link', { name: 'Read raft.ts' }).click();
+  await page.goto(`${server.url}/playground/?lesson=log-replication&step=99`);
+  await page.getByRole('link', { name: 'Write your own' }).click();
+  await getCodeEditor(page).waitFor();
+  await page.goto(`${page.url()}&view=reference`);
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   await pasteCode(page, '// mine');
@@ -236,10 +238,9 @@ test('the editor works under a sub-path, and no other page downloads it @full', 
     const requests: string[] = [];
     page.on('request', (request) => requests.push(request.url()));
     const listEditorFiles = () => requests.filter((url) => /\/editor-.*\.js$|\.wasm$/.test(url));
-    for (const url of [`${base}playground/`, base]) {
-      await page.goto(url);
-      await page.getByRole('link', { name: /^Start: / }).waitFor();
-    }
+    await page.goto(base);
+    await page.getByRole('link', { name: 'Learn on your own' }).click();
+    await page.getByRole('link', { name: /^Start: / }).waitFor();
     expect(listEditorFiles()).toEqual([]);
     await page.getByRole('link', { name: 'Write a protocol', exact: true }).click();
     await runCode(page, solution);

@@ -91,18 +91,15 @@ test.describe('on a small touch screen', () => {
     expect(bottom).toBeLessThanOrEqual(top);
   });
 
-  test('a lesson keeps a scroll position that is set as soon as the step appears @full', async ({ page }) => {
-    await page.addInitScript(() => {
-      new MutationObserver((_records, observer) => {
-        if (document.querySelector('.lesson-step') === null) return;
-        observer.disconnect();
-        scrollTo(0, 50);
-      }).observe(document, { childList: true, subtree: true });
-    });
-    await page.goto(`${offlineFile}?lesson=election-restriction&step=3`);
-    // This attribute is set by a deferred effect, so the first render's effects have run once it exists.
-    await page.locator('html[data-screen=lesson] .lesson-step').waitFor();
-    expect(await page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  test('a lesson keeps the learner’s scroll position while a slider moves @full', async ({ page }) => {
+    await page.goto(`${offlineFile}?lesson=stable-leader&step=99`);
+    const slider = page.getByRole('slider', { name: 'Leader changes' });
+    await slider.tap();
+    await expect(page.locator('.figure')).toContainText('round trips: 5');
+    await page.evaluate(() => scrollTo(0, 20));
+    await slider.press('Home');
+    await expect(page.locator('.figure')).toContainText('round trips: 4');
+    expect(await page.evaluate(() => scrollY)).toBe(20);
   });
 
   test('the lesson’s buttons cover no choice, and come into view after an answer @full', async ({ page }) => {
@@ -115,12 +112,9 @@ test.describe('on a small touch screen', () => {
     await expect(buttons).toBeInViewport();
   });
 
-  test('the More button leads to a lesson’s choices @full', async ({ page }) => {
+  test('a step’s figure, text and question are in view together', async ({ page }) => {
     await page.goto(`${offlineFile}?lesson=election-restriction&step=2`);
-    const more = page.getByRole('button', { name: 'More ↓' });
-    await expect(more).toBeInViewport();
-    await more.tap();
-    await expect(page.locator('.step-choices')).toBeInViewport({ ratio: 1 });
-    await expect(more).toBeHidden();
+    for (const part of ['.figure', '.step-body', '.step-question'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
   });
 });

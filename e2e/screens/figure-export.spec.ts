@@ -54,11 +54,11 @@ test('an experiment’s outcome from a static site without CORS appears in revea
     if (/Content.Security.Policy/.test(message.text())) violations.push(message.text());
   });
   try {
-    await page.goto(`${web.url}course/quorate/playground/?lesson=election-restriction&step=4`);
+    await page.goto(`${web.url}course/quorate/playground/?lesson=election-restriction&step=99`);
     await page.getByRole('switch').click();
     await page.getByRole('button', { name: 'Skip ahead' }).click();
     const headline = await page.locator('.scene-title.violated').innerText();
-    await page.getByRole('button', { name: 'Export figure…' }).click();
+    await chooseFromTopBarMenu(page, 'Export figure…');
     await expectPng(page);
     writeFileSync(
       path.join(folder, 'index.html'),
@@ -86,7 +86,10 @@ test('a playground state is embedded with its panel, and a damaged link is expla
   page,
   server,
 }) => {
-  await page.goto(`${server.url}/playground/?lesson=network-partition&open=playground`);
+  await page.goto(`${server.url}/playground/?tabs=3`);
+  await page.getByRole('button', { name: 'Start Raft' }).click();
+  await expect(page.locator('.headline h1')).toContainText(/won|is the leader|leads/, { timeout: 60_000 });
+  await page.getByRole('button', { name: 'Pause' }).click();
   await openPanel(page, 'Safety');
   await chooseFromTopBarMenu(page, 'Export figure…');
   await expectPng(page);
@@ -113,7 +116,7 @@ test.describe('on a Korean phone', () => {
     await page.goto(
       `${pathToFileURL(path.join(clientDir, 'file/playground/index.html'))}?lesson=log-replication&step=3`,
     );
-    await page.getByRole('button', { name: '그림 내보내기…' }).click();
+    await chooseFromTopBarMenu(page, '그림 내보내기…');
     await expectPng(page);
   });
 });

@@ -17,9 +17,34 @@ function listSources(url: string): readonly string[] {
   return existsSync(map) ? JSON.parse(readFileSync(map, 'utf8')).sources : [];
 }
 
+/** Returns the built scripts whose names start with `prefix`, and everything that they import statically. */
+function listWithImports(prefix: string): ReadonlySet<string> {
+  const folder = path.join(repositoryRoot, 'client/dist/assets');
+  const page = readFileSync(path.join(folder, '../index.html'), 'utf8');
+  const files = new Set(page.match(new RegExp(`(?<=assets/)${prefix}[\\w-]+\\.js`, 'g')));
+  for (const file of files)
+    for (const [name] of readFileSync(path.join(folder, file), 'utf8').matchAll(
+      /(?<=(?:from|import)"\.\/)[^"]+/g,
+    ))
+      files.add(name);
+  return files;
+}
+
+/** Returns whether only lazily loaded chunks import a script. The page preloads such scripts while it joins. */
+function isImportedOnlyLazily(file: string): boolean {
+  return (
+    listWithImports('(?:run-screens|browser-relay)-').has(file) &&
+    !listWithImports('(?:index|node-worker)-').has(file)
+  );
+}
+
 /** The page and the node worker share the gossip protocol's chunk, which therefore has no name of its own. */
 function isLazy({ href }: URL): boolean {
-  return lazyChunks.test(href) || listSources(href).some((file) => file.endsWith('/gossip/gossip.ts'));
+  return (
+    lazyChunks.test(href) ||
+    isImportedOnlyLazily(path.basename(href)) ||
+    listSources(href).some((file) => file.endsWith('/gossip/gossip.ts'))
+  );
 }
 
 for (const { locale, joined, reload, menu, failure, leave } of [
@@ -91,3 +116,22 @@ for (const { locale, joined, reload, menu, failure, leave } of [
       await expect(page.getByLabel(menu, { exact: true })).toBeVisible();
     });
   });
+
+test('an invited phone connects while its scripts download, and loads the room’s screens while the student types', async ({
+  context,
+  server,
+}) => {
+  const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
+  const page = await context.newPage();
+  const sockets: string[] = [];
+  page.on('websocket', (socket) => sockets.push(socket.url()));
+  const connecting = page.waitForEvent('websocket');
+  await page.route(/\/index-.*\.js$/, (route) => connecting.then(() => route.continue()));
+  const screens = page.waitForResponse(/\/run-screens-.*\.js$/);
+  await page.goto(`${server.url}/?room=${await host.code()}`);
+  await screens;
+  await page.locator('#join-name').fill('Jun');
+  await page.keyboard.press('Enter');
+  await waitForJoin(page);
+  expect(sockets).toHaveLength(1);
+});

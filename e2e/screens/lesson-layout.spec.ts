@@ -24,6 +24,7 @@ declare global {
 }
 
 const open = useSimulatedRoom();
+test.use({ reducedMotion: 'reduce' });
 test.describe.configure({ mode: 'parallel' });
 
 const takesPictures = process.env['QUORATE_PICTURES'] === '1';
@@ -34,8 +35,7 @@ const takesPictures = process.env['QUORATE_PICTURES'] === '1';
  */
 const screens = [
   { name: 'laptop', viewer: 'teacher', size: { width: 1366, height: 768 }, sheetColumns: 2, axeIn: 'en' },
-  // On a shorter phone, a lesson scrolls as a whole.
-  { name: 'phone', viewer: 'student', size: { width: 390, height: 844 }, sheetColumns: 7, axeIn: 'ko' },
+  { name: 'phone', viewer: 'student', size: { width: 390, height: 664 }, sheetColumns: 7, axeIn: 'ko' },
   { name: 'landscape', viewer: 'student', size: { width: 844, height: 390 }, sheetColumns: 3, axeIn: null },
   {
     name: 'projector',
@@ -48,7 +48,7 @@ const screens = [
 const variants = screens.flatMap((screen) => languageCodes.map((language) => ({ ...screen, language })));
 type Variant = (typeof variants)[number];
 
-/** Runs in the page. Reports page scrolling, and any part of the figure or the buttons that is out of place. */
+/** Runs in the page. Reports misplaced parts, and page scrolling other than down an upright phone. */
 function findOverflow(): string[] {
   const { scrollWidth, scrollHeight } = document.documentElement;
   const listOutside = (selector: string, container: string): string[] =>
@@ -66,12 +66,31 @@ function findOverflow(): string[] {
     });
   return [
     ...(scrollWidth > innerWidth ? [`the page is ${scrollWidth} px wide`] : []),
-    ...(scrollHeight > innerHeight ? [`the page is ${scrollHeight} px high`] : []),
+    ...(scrollHeight > innerHeight && innerWidth > innerHeight
+      ? [`the page is ${scrollHeight} px high`]
+      : []),
     ...(document.querySelector('.figure text') === null ? ['the figure is empty'] : []),
     ...listOutside(':is(text, path)', '.figure'),
     ...listOutside(':is(p, table, button, .glossary-word)', '.lesson-step'),
     ...listOutside('> *', '.lesson-buttons'),
     ...listOutside(':is(p, li, button, tr)', '.projected-strip'),
+  ];
+}
+
+/** Runs in the page. Reports what a phone must show without scrolling but does not, and controls that cover text. */
+function findHiddenTeaching(): string[] {
+  const measure = (selector: string) =>
+    [...document.querySelectorAll(selector)]
+      .map((each) => each.getBoundingClientRect())
+      .filter(({ height }) => height > 0);
+  const rows = measure('.lesson > *');
+  return [
+    ...(rows.some(({ top }, i) => top < (rows[i - 1]?.bottom ?? top) - 1)
+      ? ['a control covers the text']
+      : []),
+    ...['.prediction-feedback', '.step-body', '.step-question', '.experiment-control', '.free-controls']
+      .filter((selector) => measure(selector).some(({ top, bottom }) => top < -1 || bottom > innerHeight + 1))
+      .map((selector) => `${selector} is out of view`),
   ];
 }
 
@@ -90,16 +109,19 @@ class LayoutReport {
   async check(variant: Variant, step: string, usesAxe: boolean): Promise<void> {
     const page = this.#page;
     const { name, language, axeIn } = variant;
-    const box = JSON.stringify(await page.locator('.figure').boundingBox());
+    const box = await page.locator('.figure').evaluate((figure) => {
+      const { x, y, width, height } = figure.getBoundingClientRect();
+      return [x, y + scrollY, width, height].map(Math.round).join();
+    });
     const firstBox = this.#figureBoxes.get(variant) ?? box;
     this.#figureBoxes.set(variant, firstBox);
-    // The step's text may scroll, provided that a button over its last line says so.
-    const mayScroll = await page.locator('.step-more').isVisible();
     const problems = [
       ...(box === firstBox ? [] : [`the figure has moved from ${firstBox} to ${box}`]),
       ...(await page.getByRole('alert').allInnerTexts()),
       ...(await page.evaluate(findOverflow)),
-      ...(await findObscuredText(page)).filter((each) => !(mayScroll && /step-scroller|↓/.test(each))),
+      // Beside the figure, the text has a scrolling panel.
+      ...(await findObscuredText(page)).filter((each) => !each.endsWith('step-scroller')),
+      ...(name === 'phone' ? await page.evaluate(findHiddenTeaching) : []),
       ...(await findSmallText(page, name === 'projector')),
       ...(usesAxe && language === axeIn ? await findSeriousAxeViolations(page) : []),
     ];
@@ -123,11 +145,11 @@ class LayoutReport {
 async function checkSoloStep(
   page: Page,
   report: LayoutReport,
-  language: string,
   step: string,
+  shown: readonly Variant[],
 ): Promise<void> {
-  await page.locator('.scene[data-running="false"] svg').waitFor();
-  for (const variant of variants.filter((each) => each.language === language && each.name !== 'projector')) {
+  await page.locator('.scene[data-running="false"] .figure svg').waitFor();
+  for (const variant of shown) {
     await page.setViewportSize(variant.size);
     await page.evaluate(async () => {
       await document.fonts.ready;
@@ -162,21 +184,32 @@ for (const { id, number, lesson } of course) {
   for (const language of languageCodes)
     test.describe(language, () => {
       test.use({ locale: language });
-      test(`every step of ${id} keeps its figure in place and is legible alone ${fullOrSweep(number === 1)}`, async ({
-        page,
-      }) => {
+      test(`every step of ${id} keeps its figure in place and is legible alone @full`, async ({ page }) => {
         await open(page, `solo=${id}`);
+        // The full suite checks every lesson on a phone, and the first of each unit on the other screens too.
+        const names =
+          number === 1 || process.env['QUORATE_SWEEP_SEED'] ? ['laptop', 'phone', 'landscape'] : ['phone'];
+        const shown = variants.filter((each) => each.language === language && names.includes(each.name));
         const report = new LayoutReport(page);
         for (const [i, [step, { answer }]] of Object.entries(lesson.steps).entries()) {
           if (i > 0) await skipToNextStep(page);
           if (step === experimentStep) await page.locator('.experiment').waitFor();
-          await checkSoloStep(page, report, language, `${i + 1}-${step}`);
+          await checkSoloStep(page, report, `${i + 1}-${step}`, shown);
           if (answer !== undefined) await page.keyboard.press('a');
           if (step !== experimentStep) continue;
           await chooseLastValue(page);
           await skipTrial(page);
-          await checkSoloStep(page, report, language, `${i + 1}-trial`);
+          await checkSoloStep(page, report, `${i + 1}-trial`, shown);
         }
+        await page.setViewportSize(screens[1].size);
+        await page.locator('.lesson-buttons > :last-child').click();
+        await page.locator('.nodes-picture svg').waitFor();
+        expect
+          .soft(
+            [...(await page.evaluate(findHiddenTeaching)), ...(await page.evaluate(findOverflow))],
+            'free play',
+          )
+          .toEqual([]);
         expect(await report.finish(`${id}-solo`)).toEqual([]);
       });
     });

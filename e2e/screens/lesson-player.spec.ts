@@ -20,14 +20,14 @@ test('a keycap chooses its answer, and a wrong prediction shows the right one', 
   await expect(page.getByText('The answer: Only Jun')).toBeVisible();
 });
 
-test('a learner switches a rule off, inspects the result beside the figure, and tries again', async ({
-  page,
-}) => {
-  await page.goto(`${file}?lesson=election-restriction&step=4`);
+test('a learner switches a rule off and tries again', async ({ page }) => {
+  await page.goto(`${file}?lesson=election-restriction&step=99`);
   const [figure, next] = [page.locator('.figure'), page.getByRole('button', { name: 'Next' })];
   await expect(next).not.toHaveClass(/main/);
-  // Scroll to the switch first.
-  await page.getByRole('switch').click({ trial: true });
+  await page.getByRole('switch').waitFor();
+  // A step opens by scrolling smoothly to its scene.
+  await expect.poll(() => page.locator('.scene').boundingBox()).toMatchObject({ y: 0 });
+
   const box = await figure.boundingBox();
   await page.getByRole('switch', { checked: true }).click();
   await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
@@ -35,12 +35,6 @@ test('a learner switches a rule off, inspects the result beside the figure, and 
   await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea');
   await expect(next).toHaveClass(/main/);
   expect(await figure.ariaSnapshot()).toContain('leader, term 2');
-
-  await figure.getByRole('button', { name: /^Kim/ }).click();
-  await expect(page.getByRole('complementary')).toContainText(/leader/i);
-  const top = await page.getByRole('complementary').evaluate((panel) => panel.getBoundingClientRect().top);
-  expect(await figure.evaluate((element) => element.getBoundingClientRect().bottom)).toBeLessThan(top);
-  await page.keyboard.press('Escape');
 
   await page.getByRole('switch', { checked: false }).click();
   await expect(page.locator('.trial-list li')).toHaveText([
@@ -52,8 +46,50 @@ test('a learner switches a rule off, inspects the result beside the figure, and 
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {
   // Every arrow's layout calls this function.
   await page.addInitScript(() => Reflect.deleteProperty(Math, 'hypot'));
-  await page.goto(`${file}?lesson=election-restriction&step=3`);
+  await page.goto(`${file}?lesson=election-restriction&step=4`);
   await expect(page.locator('.figure')).toContainText('cannot be drawn');
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(page.getByRole('switch')).toBeVisible();
+});
+
+test('a learner clicks who crashes, scrubs the trial, and plays on with the nodes in their places @full', async ({
+  page,
+}) => {
+  await page.goto(`${file}?lesson=leader-election&step=99`);
+  const getNode = (name: string) => page.locator('.figure').getByRole('button', { name, exact: true });
+  const listPlaces = () =>
+    Promise.all(
+      ['Ada', 'Jun', 'Kim'].map(async (name) => {
+        const { x = 0, width = 0 } = (await getNode(name).boundingBox()) ?? {};
+        return x + width / 2;
+      }),
+    );
+  await getNode('Ada').click();
+  const scrubber = page.getByRole('slider', { name: 'Time in this step' });
+  await scrubber.press('End');
+  await expect(page.locator('.figure')).toContainText('leader, term 2');
+  await scrubber.press('Home');
+  await expect(page.locator('.figure')).not.toContainText('term 2');
+  const places = await listPlaces();
+
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(page.locator('.nodes-picture')).toContainText('leader, term 1');
+  expect(await listPlaces()).toEqual(places.map((x) => expect.closeTo(x, -1)));
+  await getNode('Ada').click();
+  await page
+    .getByRole('button', { name: /^Crash/ })
+    .first()
+    .click();
+  await expect(page.locator('.nodes-picture')).toContainText('crashed');
+  await page.getByRole('button', { name: 'Back' }).click();
+  await expect(page.locator('.experiment')).toBeVisible();
+});
+
+test('the figure shows a slider’s outcome before the thumb is released @full', async ({ page }) => {
+  await page.goto(`${file}?lesson=stable-leader&step=99`);
+  await page.getByRole('slider', { name: 'Leader changes' }).hover();
+  await page.mouse.down();
+  await expect(page.locator('.figure')).toContainText('round trips: 5');
+  await page.mouse.move(0, 500);
+  await expect(page.locator('.figure')).toContainText('round trips: 4');
 });

@@ -9,6 +9,8 @@ import {
   encodeSavedRun,
   maxSavedDurationMs,
 } from '../../client/src/cluster/simulated/saved-run.js';
+import { summaryNames } from '../../client/src/course/curriculum.js';
+import { languageCodes } from '../../client/src/ui/text/language.js';
 import { startFirefox } from '../support/firefox.js';
 import { serveFolder } from '../support/harness.js';
 import { repositoryRoot } from '../support/root.js';
@@ -84,7 +86,7 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   await expect(frame.getByRole('alert')).toBeInViewport();
 });
 
-test('a lesson opens its run in the playground in a sandboxed iframe @full', async ({ context, page }) => {
+test('a lesson leads to free play in a sandboxed iframe @full', async ({ context, page }) => {
   await context.setOffline(false);
   // A real server, because Playwright adds CORS headers to the responses that it fulfils.
   const web = await serveFolder(path.join(repositoryRoot, 'client/dist/file'));
@@ -94,8 +96,8 @@ test('a lesson opens its run in the playground in a sandboxed iframe @full', asy
       `<iframe sandbox="allow-scripts" src="${web.url}playground?lesson=election-restriction&step=7" width="360" height="600"></iframe>`,
     );
     const frame = page.frameLocator('iframe');
-    await frame.getByRole('button', { name: 'Try it yourself' }).click();
-    await expect(frame.getByRole('region', { name: 'Actions' })).toBeVisible();
+    await frame.getByRole('button', { name: 'Next' }).click();
+    await expect(frame.locator('.nodes-picture')).toBeVisible();
   } finally {
     await web.close();
   }
@@ -167,23 +169,54 @@ test('the quiz resumes from the URL and warns if another version of Quorate crea
   await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
 });
 
+test('a summary draws its figures and leads to the lab', async ({ page }) => {
+  await page.goto(file);
+  await page
+    .getByRole('region', { name: 'Raft' })
+    .getByRole('link', { name: /^Summary/ })
+    .click();
+  // Each figure simulates a lesson first.
+  await expect(page.locator('.summary-figure svg')).toHaveCount(3, { timeout: 60_000 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await page.getByRole('link', { name: 'Start the lab' }).click();
+  await expect(page).toHaveURL(/lab=crash-raft/);
+});
+
+for (const locale of languageCodes)
+  test.describe(locale, () => {
+    test.use({ locale });
+    test('every summary prints on one sheet @full', async ({ page }) => {
+      const margin = { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' };
+      for (const name of summaryNames) {
+        await page.goto(`${file}?summary=${name}`);
+        await page.locator('.summary-page:not(:has([aria-busy="true"]))').waitFor();
+        for (const format of ['A4', 'Letter']) {
+          const sheets = String(await page.pdf({ format, margin })).match(/\/Type \/Page\b/g);
+          expect.soft(sheets, `${name} on ${format}`).toHaveLength(1);
+        }
+      }
+    });
+  });
+
 test('the table of contents marks a finished quiz as completed @full', async ({ page }) => {
   await page.goto(`${file}?quiz=raft&seed=1&answers=no.no.no.no.no.no.no`);
   await page.getByRole('button', { name: /^(Don’t vote|Reject)$/ }).click();
   await page.getByRole('button', { name: 'Next' }).click();
   await page.getByRole('link', { name: 'All lessons' }).click();
   const raft = page.getByRole('region', { name: 'Raft' });
-  await expect(raft.getByRole('link', { name: 'Completed' })).toHaveText('Quiz: Be the node');
+  await expect(raft.getByRole('link', { name: 'Completed' })).toContainText('Quiz: Be the node');
 });
 
 test('a link to an unknown lesson shows a notice above the table of contents @full', async ({ page }) => {
   await page.goto(`${file}?lesson=no-such-lesson`);
   await expect(page.getByRole('alert')).toContainText('no lesson or lab called “no-such-lesson”');
-  await page.getByRole('link', { name: /^Playground/ }).click();
+  await page.getByRole('link', { name: 'Open the playground' }).click();
   await page.getByRole('banner').getByLabel('Menu').click();
   await page.getByRole('link', { name: 'All lessons' }).click();
   await page.getByRole('link', { name: /^Start: / }).click();
-  await expect(page.getByText(/ · lesson 1 of /)).toBeVisible();
+  await expect(page).toHaveURL(/lesson=why-consensus/);
+  await expect(page.getByRole('img', { name: /^Step 1 of / })).toBeVisible();
 });
 
 test('the playground can fork a simulation at an earlier time and keeps both branches after a reload @full', async ({

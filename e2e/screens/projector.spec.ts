@@ -85,7 +85,7 @@ for (const [screen, query, viewport, sentence] of [
     const poll = { topic: 'own', about: [fill(200), fill(400)], choices: Array(6).fill(fill(120)) };
     await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
     await expect(page.getByText(fill(400)).first()).toBeVisible();
-    if (query === 'page=lobby') await page.getByRole('button', { name: 'Show answers' }).click();
+    if (query === 'page=lobby') await page.getByRole('button', { name: 'Show me the answers' }).click();
     const choices = page.locator('.projected-choice, .counts, .answer-list li');
     const expectToFit = async (): Promise<void> => {
       for (const choice of await choices.all()) {
@@ -120,7 +120,7 @@ test('the teacher sees a poll’s question and answers during a run, also on a p
   await open(page, 'commands=0');
   const poll = { topic: 'own', about: ['Who wins?'], choices: ['Ada', 'Jun'] };
   await page.evaluate((given) => window.dev.sim.host.quorate.polls.open(given), poll);
-  await page.getByRole('button', { name: 'Show answers' }).click();
+  await page.getByRole('button', { name: 'Show me the answers' }).click();
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 664 });
     await expect(page.getByRole('heading', { name: 'Who wins?' })).toBeInViewport({ ratio: 0.99 });

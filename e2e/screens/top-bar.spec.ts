@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { getActionBar } from '../support/screens/cluster-view.js';
+import { getActionBar, getNodeRows } from '../support/screens/cluster-view.js';
 import { listVisibleControls } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
@@ -27,6 +27,7 @@ test('during a run, the top bar has five controls, and a menu that works by keyb
 test('the protocol changes in two taps, or after a warning if that erases work', async ({ page }) => {
   await open(page, 'page=lobby&tabs=4');
   await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
+  await expect(getNodeRows(page).filter({ hasText: /term [1-9]/ })).toHaveCount(4);
   await page.getByLabel('Protocol: Raft').click();
   await page.getByRole('button', { name: 'PBFT' }).click();
   await page.getByLabel('Protocol: PBFT').waitFor();

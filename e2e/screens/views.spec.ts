@@ -83,7 +83,7 @@ test('the command box submits a command and explains a syntax error', async ({ p
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/42.* is committed/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/a = 42.* is committed/);
   await typeCommand(page, 'put /class/a');
   await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
 });

@@ -3,19 +3,27 @@ import { getItemOrThrow } from './tabs.js';
 
 declare global {
   interface Window {
-    /** Every peer connection that the page's scripts have created. */
+    /** Every peer connection that the page's scripts have created, except the backups of slow links. */
     madeConnections?: RTCPeerConnection[];
   }
 }
 
-/** Init script that records every peer connection in `window.madeConnections`. */
+/** Init script that fills `window.madeConnections`. */
 export function trackPeerConnections(): void {
   const made: RTCPeerConnection[] = [];
   window.madeConnections = made;
+  let isBackup = false;
   window.RTCPeerConnection = class extends RTCPeerConnection {
     constructor(configuration?: RTCConfiguration) {
       super(configuration);
-      made.push(this);
+      if (!isBackup) made.push(this);
+      isBackup = false;
+    }
+
+    override createDataChannel(label: string, options?: RTCDataChannelInit): RTCDataChannel {
+      // A link opens this channel immediately before it creates its backup.
+      isBackup = label === 'signaling';
+      return super.createDataChannel(label, options);
     }
   };
 }

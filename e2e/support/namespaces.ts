@@ -1,4 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -23,7 +24,7 @@ export function canCreateNetworkNamespaces(): boolean {
   }
 }
 
-type Namespace = { readonly name: string; readonly outside: string; readonly executable: string };
+type Namespace = { readonly name: string; readonly outside: string };
 
 /**
  * A set of network namespaces joined by a bridge, like machines on a switch. Each has its own interfaces and
@@ -38,7 +39,9 @@ export class NetworkNamespaces {
   readonly #net: string;
 
   private constructor(folder: string) {
-    const number = process.pid % 200;
+    let number = process.pid % 200;
+    // Another test may be using the number, or may have been killed before it could clean up.
+    while (existsSync(`/sys/class/net/qr${number}`) || existsSync(`/run/netns/qr${number}-0`)) number += 1;
     this.#net = `10.77.${number}`;
     this.address = `${this.#net}.1`;
     this.#bridge = `qr${number}`;
@@ -56,11 +59,20 @@ export class NetworkNamespaces {
     return namespaces;
   }
 
+  nameOf(index: number): string {
+    return this.#space(index).name;
+  }
+
+  addressOf(index: number): string {
+    return `${this.#net}.${index + 10}`;
+  }
+
   /**
    * Writes a script that runs `command` with the script's arguments inside a namespace, and returns its path.
    */
   async createLauncher(index: number, command: string): Promise<string> {
-    const { name, executable } = this.#space(index);
+    const name = this.nameOf(index);
+    const executable = path.join(this.#folder, `${path.basename(command)}-${index}`);
     await writeFile(executable, `#!/bin/sh\nexec ip netns exec ${name} '${command}' "$@"\n`);
     await chmod(executable, 0o755);
     return executable;
@@ -106,14 +118,14 @@ export class NetworkNamespaces {
     const name = `${this.#bridge}-${index}`;
     const outside = `${this.#bridge}o${index}`;
     const inside = `${this.#bridge}i${index}`;
-    this.#spaces.push({ name, outside, executable: path.join(this.#folder, `run-${index}`) });
+    this.#spaces.push({ name, outside });
     await ip('netns', 'add', name);
     await ip('link', 'add', outside, 'type', 'veth', 'peer', 'name', inside, 'netns', name);
     await ip('link', 'set', outside, 'master', this.#bridge);
     await ip('link', 'set', outside, 'up');
     const within = (...args: readonly string[]): Promise<unknown> => ip('-n', name, ...args);
     await within('link', 'set', 'lo', 'up');
-    await within('address', 'add', `${this.#net}.${index + 10}/24`, 'dev', inside);
+    await within('address', 'add', `${this.addressOf(index)}/24`, 'dev', inside);
     await within('link', 'set', inside, 'up');
     // A browser without a default route considers itself offline.
     await within('route', 'add', 'default', 'via', this.address);

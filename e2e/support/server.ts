@@ -24,14 +24,20 @@ export function startServer(port = 0, ...options: readonly string[]): Promise<Ru
 }
 
 /** Starts the signaling server of a built checkout, which serves that checkout's client. */
-export async function startServerIn(
+export function startServerIn(root: string, port = 0, ...options: readonly string[]): Promise<RunningServer> {
+  return startServerWith(process.execPath, root, port, ...options);
+}
+
+/** Starts a checkout's signaling server with `node`, which may be the launcher of a network namespace. */
+export async function startServerWith(
+  node: string,
   root: string,
   port = 0,
   ...options: readonly string[]
 ): Promise<RunningServer> {
   const main = path.resolve(root, 'signaling-server/dist/src/main.js');
   const args = [main, '--port', String(port), '--host', '0.0.0.0', '--log-level', 'error', ...options];
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(node, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const listening = await readServerPort(child);
   return {
     url: `http://localhost:${listening}`,

@@ -16,6 +16,9 @@ export const repositoryRoot = path.join(import.meta.dirname, '../../..');
 export async function bundleForNode(entry: string, edits: readonly SourceEdit[] = []): Promise<Bundle> {
   // Vite is slow to load, and most commands do not need it.
   const { build, normalizePath } = await import('vite');
+  const { prosePlugin } = await import(
+    pathToFileURL(path.join(repositoryRoot, 'client/prose/compile.mjs')).href
+  );
   const unapplied = new Set(edits);
   const getId = ({ file }: SourceEdit): string => normalizePath(path.join(repositoryRoot, `${file}.ts`));
   const transform = {
@@ -35,7 +38,7 @@ export async function bundleForNode(entry: string, edits: readonly SourceEdit[] 
     logLevel: 'error',
     root: repositoryRoot,
     ssr: { noExternal: true, resolve: { conditions: ['source'] } },
-    plugins: edits.length === 0 ? [] : [{ name: 'edit', enforce: 'pre', transform }],
+    plugins: [prosePlugin, edits.length > 0 && { name: 'edit', enforce: 'pre', transform }],
     build: {
       ssr: path.join(repositoryRoot, entry),
       outDir,

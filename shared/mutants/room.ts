@@ -28,7 +28,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'switch-groups-at-work',
     description: 'A student cannot switch to another group once the groups have started.',
-    edits: [{ file: 'room/document/group-changes', find: ' || isWorking)', replace: ')' }],
+    edits: [{ file: 'room/document/groups/group-changes', find: ' || isWorking)', replace: ')' }],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },
@@ -50,7 +50,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'exhaust-group-versions',
     description: "A member cannot use up the version numbers of its group's document.",
-    edits: [{ file: 'room/document/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
+    edits: [{ file: 'room/document/groups/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
     maxSeeds: 300,
     foundBy: ['groups-restart'],
   },
@@ -141,7 +141,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/document/document-replica',
-        find: 'if (!isOwn) this.#reapplyLostChanges(before, version);',
+        find: 'this.#reapplyLostChanges(before, version);',
         replace: ';',
       },
     ],

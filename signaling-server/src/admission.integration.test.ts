@@ -126,7 +126,7 @@ describe('an applicant', () => {
 });
 
 describe('a policy', () => {
-  it('disconnects a removed member, sends it the evidence and frees its place, whoever presents it', async () => {
+  it('disconnects a removed member, sends it the evidence and frees its place, whichever tab presents it', async () => {
     const { server, code, kim, ada, eve, jun } = await openClass({ limits: { maxMembers: 3 } });
     expect(await jun.join(code)).toMatchObject(refusal('room-full'));
     const before = eve.credentials;

@@ -244,7 +244,7 @@ export class MessageDispatcher {
     }
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
-    if ('members' in answer && client.membership) {
+    if (('members' in answer || 'joined' in answer) && client.membership) {
       // A join notifies every other member. It can also replicate the room's policy, however short the presented one is.
       const { memberships, policy } = client.membership.room;
       const unpaidPoints = Math.max(0, measurePolicy(policy).extraPoints - extraPoints);

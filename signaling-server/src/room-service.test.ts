@@ -45,6 +45,16 @@ describe('rooms', () => {
     }
   });
 
+  it('joins an applicant to the room in the same request, but only if it asks', async () => {
+    const server = await startServer();
+    const { code } = await openRoom(server, 'ann');
+    const ben = await openTab(server, 'ben');
+    expect(await ben.apply(code)).not.toHaveProperty('joined');
+    expect(await ben.apply(code, { shouldJoin: true })).toMatchObject({
+      joined: { ok: true, members: [{ name: 'ann' }, { name: 'ben' }] },
+    });
+  });
+
   it('passes configured TURN credentials to members unchanged', async () => {
     const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
     const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');

@@ -90,7 +90,7 @@ export class RoomService {
   /** Obtains a ticket for an applicant. An applicant occupies no place, and can neither see nor reach the members. */
   async apply(
     client: ConnectedClient,
-    { code, hostKey, proof, ...applicant }: ApplyRequest,
+    { code, hostKey, proof, shouldJoin, ...applicant }: ApplyRequest,
   ): Promise<ApplyResponse> {
     if (client.membership) return refuse('already-in-room');
     if (!verifyMembershipProof(applicant.nodeId, proof, client.socket.id)) return refuse('bad-proof');
@@ -113,9 +113,10 @@ export class RoomService {
     if (!(await this.#applicationLimiter.admit(room.policy, applicant.nodeId, client.address)))
       return refuse('member-busy');
     const decision = await this.applications.ask(room, applicant);
-    return typeof decision === 'string'
-      ? refuse(decision)
-      : { ok: true, ticket: decision, policy: room.policy };
+    if (typeof decision === 'string') return refuse(decision);
+    const credentials = { ticket: decision, policy: room.policy };
+    if (!shouldJoin) return { ok: true, ...credentials };
+    return { ok: true, ...credentials, joined: await this.join(client, { ...credentials, proof }) };
   }
 
   async join(client: ConnectedClient, { ticket, policy, proof }: JoinRequest): Promise<RoomResponse> {

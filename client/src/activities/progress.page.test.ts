@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { stubLocalStorage } from '../../testing/local-storage.js';
 import { findResumePosition, suggestLesson } from '../app/contents/course-items.js';
 import { findLesson } from '../course/curriculum.js';
 import {
@@ -16,11 +17,7 @@ const suggest = () => suggestLesson(listCompleted(), listBookmarks())?.id;
 
 beforeEach(() => {
   stored.clear();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-    removeItem: (key: string) => stored.delete(key),
-  });
+  stubLocalStorage(stored);
   reloadProgress();
 });
 afterEach(() => vi.unstubAllGlobals());

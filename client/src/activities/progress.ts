@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { followPreference, loadPreference, savePreference } from '../preferences.js';
 
 /** A part of the course that a learner can complete. */
-export type CourseItem = `${'lesson' | 'quiz' | 'lab'}:${string}`;
+export type CourseItem = `${'lesson' | 'summary' | 'quiz' | 'lab'}:${string}`;
 
 const bookmarkSchema = v.object({
   lesson: v.string(),

@@ -52,9 +52,6 @@ export type NodeInfo = {
   readonly roundTripMs?: number | null;
 };
 
-/** Why a scenario has paused the cluster: it waits for users to submit a command on each side of a partition. */
-export type PauseReason = 'commands';
-
 /**
  * Describes one kind of Byzantine behaviour, such as equivocation, that a node shows or has shown in the
  * current run.
@@ -92,6 +89,8 @@ export type NodeSummary = {
   readonly applied: readonly [index: number, digest: string] | null;
   readonly decided: readonly string[];
   readonly tally: readonly (readonly [words: string, count: number])[];
+  /** The factor by which the node has lengthened its timeouts for a slow network. Absent if it has not. */
+  readonly timeoutScale?: number;
 };
 
 export type ClusterStatus = {
@@ -143,11 +142,8 @@ export type ClusterStatus = {
    * if no such pause is pending.
    */
   readonly until: PauseTrigger | null;
-  /**
-   * Why the run paused automatically: it reached a chosen protocol event, or a scenario is waiting
-   * for the class. Null if it is running or was paused manually.
-   */
-  readonly stoppedAt: PauseTrigger | PauseReason | null;
+  /** The chosen event at which the run has paused. Null if it is running or was paused manually. */
+  readonly stoppedAt: PauseTrigger | null;
   /**
    * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
    * events.

@@ -58,7 +58,7 @@ export const quorateErrorCodes = [
 export type QuorateErrorCode = (typeof quorateErrorCodes)[number];
 
 /**
- * The error that `window.quorate` calls reject with. `code` is for programs; `message` tells a person what to
+ * The error that `window.quorate` calls reject with. `code` is for programs; `message` explains what the user can
  * do.
  */
 export class QuorateError extends Error {

@@ -28,7 +28,10 @@ export type GroupAssignment = {
   /** The groups that tabs have most recently been moved out of. */
   readonly formerSeats?: readonly { readonly node: string; readonly number: number }[];
   /** Where a group continues its lab if none of its members has the group's document any more. */
-  readonly checkpoints?: readonly (Pick<LabProgress, 'revision' | 'round' | 'move' | 'verdicts'> & {
+  readonly checkpoints?: readonly (Pick<
+    LabProgress,
+    'revision' | 'round' | 'move' | 'verdicts' | 'solved'
+  > & {
     readonly number: number;
   })[];
 };

@@ -1,9 +1,11 @@
 import type { Facts } from './lessons.js';
 
-/** A player went absent, the set-up timed out, or the teacher moved the group. */
+/**
+ * A player went absent, the set-up timed out, or the teacher moved the group. It names nobody, because a page cannot
+ * know whether it has lost its own connection.
+ */
 export type LabSetback = {
   readonly cause: 'absent' | 'timeout' | 'moved';
-  readonly nodes: readonly string[];
 };
 
 /** A restart, a skip or a return from the summary that one user chose for the group, at this `revision`. */
@@ -53,6 +55,8 @@ export type LabProgress = {
   readonly verdict: string | null;
   /** The name of each round's latest verdict, or null if it has none. An unsuccessful replay leaves a round solved. */
   readonly verdicts: readonly (string | null)[];
+  /** The solved rounds. Their verdicts are restored if a concurrent version of the group's document lacks them. */
+  readonly solved?: readonly number[];
 };
 
 /** The fields of a `LabProgress` between attempts. */

@@ -3,8 +3,6 @@
  * other nodes.
  */
 export const maxVoters = 9;
-/** The reasons why a scenario can pause a run. */
-export const pauseReasons = ['commands'] as const;
 
 /**
  * In rooms with more tabs than this, pages subscribe only to the trace events of servers, because sending
@@ -15,3 +13,7 @@ export const maxRoomSizeForClientTraces = 12;
 
 /** Maximum length of the encoded picture in a group's report. */
 export const maxPictureLength = 4_000;
+
+/** Maximum length of a poll's choice, and of the reply to it, in characters. */
+export const maxChoiceLength = 240;
+export const maxReplyLength = 1_500;

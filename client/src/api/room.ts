@@ -175,7 +175,7 @@ export type RoomInfo = {
   readonly group: CurrentGroup | null;
   /**
    * The replay that the classroom projector shows instead of the live run, or null if there is none. `by` is
-   * the tab that started it. `serial` tells consecutive replays apart.
+   * the tab that started it. `serial` distinguishes consecutive replays.
    */
   readonly projectorReplay: (ProjectorReplay & { readonly by: string; readonly serial: number }) | null;
   /** The overlay that the host or a co-host is showing on every projector view, or null. */

@@ -33,7 +33,7 @@ test('moves neither an absent student nor one who sits alone', () => {
 
 test.each([
   ['the group that has lost members', 'gh', 2],
-  ['a group in which somebody is left', 'defgh', 1],
+  ['a group with a remaining member', 'defgh', 1],
 ])('deals a latecomer to %s', (_, absent, number) => {
   const groups = ['abc', 'efgh'].map((members, i) => ({ number: i + 1, members: [...members] }));
   const dealt = dealToGroups({ size: 6, groups }, ['z'], (node) => !absent.includes(node));

@@ -3,7 +3,7 @@ import { maxVoters } from './limits.js';
 
 /** Highest group number. A full room in groups of three fits. */
 export const maxGroups = 48;
-/** Maximum number of members of a group, including those whose tabs have closed for good. */
+/** Maximum number of members of a group, including those whose tabs have closed permanently. */
 export const maxGroupMembers = maxVoters;
 /** The range of group sizes that the labs are designed for. */
 const usualSize = { min: 3, max: 6 } as const;

@@ -12,7 +12,7 @@ import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Breakpoint, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { ClusterStatus, PauseReason, SafetyReport } from './cluster.js';
+import type { ClusterStatus, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
 import type { GroupsApi } from './groups.js';
 import type { LessonProgress, LessonView } from './lessons.js';
@@ -277,8 +277,8 @@ export interface RunControlApi {
    * as a slowdown factor, so 40 also means 1/40.
    */
   readonly speed: { set(speed: number, run?: string): Promise<void> };
-  /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
-  pause(run?: string, reason?: PauseReason): Promise<void>;
+  /** Pauses a run.  */
+  pause(run?: string): Promise<void>;
   /** Resumes a paused run. */
   resume(run?: string): Promise<void>;
   /**

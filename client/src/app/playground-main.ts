@@ -4,7 +4,7 @@ import { readPlaygroundScript } from '../browser/drafts.js';
 import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
-import { findLab, findLesson, findQuiz } from '../course/curriculum.js';
+import { findLab, findLesson, findQuiz, summaryNames } from '../course/curriculum.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import {
@@ -26,7 +26,7 @@ import { Playground } from './playground/playground.js';
 import { createReplayProgressBar } from './playground/replay-progress.js';
 import { branchesText } from './playground/text.js';
 import { startLab } from './start-lab.js';
-import { openLessonInPlayground, startLesson } from './start-lesson.js';
+import { startLesson } from './start-lesson.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It shows the table of contents,
@@ -116,6 +116,13 @@ async function startQuiz(first: Route<'quiz'>, element: Element): Promise<void> 
   );
 }
 
+async function showSummary(route: Route<'summary'>, element: Element): Promise<void> {
+  if (!summaryNames.includes(route.summary)) return showContents(route, element, route.summary);
+  const { SummaryPage } = await import('./summary/SummaryPage.js');
+  loadFonts();
+  mountPage(h(SummaryPage, { name: route.summary }), element);
+}
+
 async function showRecorded(element: Element): Promise<void> {
   const runs = await recordedRuns();
   mountRecordingViewer(runs, element);
@@ -190,13 +197,15 @@ async function showPage(route: Route, element: Element): Promise<void> {
       return startLab(route.lab, lab, route.round ?? 0, element);
     }
     case 'lesson':
-    case 'lessonRun': {
+    case 'freePlay': {
       const entry = findLesson(route.lesson);
       if (entry === undefined) return showContents(route, element, route.lesson);
-      return route.page === 'lesson' ? startLesson(entry, route, element) : openLessonInPlayground(entry);
+      return startLesson(entry, route, element);
     }
     case 'quiz':
       return startQuiz(route, element);
+    case 'summary':
+      return showSummary(route, element);
     case 'recording':
       return showRecorded(element);
     case 'playground':

@@ -89,9 +89,7 @@ async function replayStep(
   const experiment = scene?.step === experimentStep ? new ExperimentSession(lesson, stores) : null;
   const value = experiment?.definition.values.find((each) => String(each) === trial);
   if (scene === undefined || (trial !== null && value === undefined)) return null;
-  const played = experiment?.choose(value);
-  experiment?.skip();
-  await played;
+  await experiment?.choose(value, false);
   const content = (
     <RehearsedWording.Provider value={headline === null ? {} : { [`${scene.step}.headline`]: headline }}>
       <StepFigure {...{ lesson, scene, experiment }} />
@@ -107,14 +105,14 @@ function StepFigure(props: {
 }) {
   const { lesson, scene, experiment } = props;
   const stores = useStores();
-  const snapshot = useSnapshot(experiment?.source ?? getStepSource(stores, lesson, scene, false));
+  const figure = useSnapshot(getStepSource(stores, lesson, scene, false));
   const { headline } = useStepText(lesson)(scene);
   const chosen = experiment?.chosen.value;
   const note =
     chosen === undefined
       ? undefined
       : stripMarkup(`${experiment?.text?.label} → ${experiment?.formatValue(chosen)}`);
-  return <SceneView {...{ headline, snapshot, experiment, note }} />;
+  return <SceneView {...{ headline, figure, experiment, note }} />;
 }
 
 async function replayRun(

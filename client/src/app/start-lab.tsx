@@ -9,6 +9,7 @@ import { browserScheduler } from '../net/browser/ports.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { createStores } from '../workbench/stores/index.js';
+import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 
 /** Shows a lab in a simulated cluster, and saves its progress. Without a valid `first` round, it resumes. */
@@ -19,7 +20,10 @@ export async function startLab(id: string, lab: Lab, first: number, element: Ele
     ...(first - 1 in lab.rounds && { round: first }),
   });
   mountCluster(createStores({ cluster, room: null, connection: null }), element, {
-    page: { name: 'lesson', content: <LabPage driver={driver} /> },
+    page: {
+      name: 'lesson',
+      content: <LabPage driver={driver} nextLink={<NextLink after={`lab:${id}`} />} />,
+    },
     actions: [],
   });
   Object.assign(window, { quorate: createSimulationApi(cluster) });

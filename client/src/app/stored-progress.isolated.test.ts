@@ -1,12 +1,10 @@
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { stubLocalStorage } from '../../testing/local-storage.js';
 
 const page = new EventTarget();
 const stored = new Map<string, string>();
 vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
-vi.stubGlobal('localStorage', {
-  getItem: (key: string) => stored.get(key) ?? null,
-  setItem: (key: string, value: string) => stored.set(key, value),
-});
+stubLocalStorage(stored);
 // The modules subscribe when they load.
 vi.resetModules();
 const { listBookmarks, listCompleted, markCompleted } = await import('../activities/progress.js');

@@ -1,9 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { listAssignments } from '@quorate/shared/assignments';
 import { describe, expect, it } from 'vitest';
+import { getModel } from '../../testing/lab-fuzzer/models.js';
+import { solutions } from '../../testing/labs/solutions.js';
 import { experimentStep } from '../activities/lesson/lesson.js';
 import { extractFunction } from '../activities/lesson/source-code.js';
-import { course, units } from './curriculum.js';
+import { maxScenes } from '../room/document/lesson.js';
+import { course, labs, units } from './curriculum.js';
 
 it('gives every lesson its own id', () => {
   expect(new Set(course.map(({ id }) => id)).size).toBe(course.length);
@@ -26,16 +29,17 @@ it('runs at least 20 lessons on four tabs, and lets at least five switch a rule 
 });
 
 describe.each(course)('$id', ({ lesson }) => {
-  it('has at most seven steps, and asks a question in some step but not in the last', () => {
+  it('has no more steps than a room accepts, and asks a question in some step but not in the last', () => {
     const steps = Object.values(lesson.steps);
-    expect(steps.length).toBeLessThanOrEqual(7);
+    expect(steps.length).toBeLessThanOrEqual(maxScenes);
     expect(steps.some(({ answer }) => answer !== undefined)).toBe(true);
     expect(steps.at(-1)?.answer).toBeUndefined();
   });
 
-  it('has a step for its experiment, and a figure for every other step', () => {
+  it('ends with its experiment, and has a figure for every other step', () => {
     const undrawn = Object.entries(lesson.steps).filter(([, { figure }]) => figure === undefined);
     expect(undrawn.map(([name]) => name)).toEqual([experimentStep]);
+    expect(Object.keys(lesson.steps).at(-1)).toBe(experimentStep);
   });
 
   it('links to a function that exists', async () => {
@@ -45,3 +49,11 @@ describe.each(course)('$id', ({ lesson }) => {
     expect(extractFunction(source, functionName)).toMatch(new RegExp(`function ${functionName}\\b[^]*\\n}$`));
   });
 });
+
+it.each(Object.entries(labs))(
+  'every round of %s has a solution and a model for the fuzzer',
+  (id, { rounds }) => {
+    expect(solutions[id], `client/testing/labs/solutions/${id}.ts`).toHaveLength(rounds.length);
+    for (const round of rounds) getModel(round);
+  },
+);

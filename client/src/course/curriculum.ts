@@ -23,6 +23,8 @@ export const units = {
 };
 export type UnitName = keyof typeof units;
 export const unitNames = Object.keys(units) as readonly UnitName[];
+/** Each unit has a summary, and the course ends with a comparison of the protocols. */
+export const summaryNames: readonly string[] = [...unitNames, 'comparison'];
 
 /** All lessons in order. */
 export const course: readonly CourseEntry[] = unitNames.flatMap((name) => {

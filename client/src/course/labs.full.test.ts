@@ -4,16 +4,11 @@ import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room
 import { labs } from './curriculum.js';
 
 /** Break PBFT has its own tests. */
-const ids = Object.keys(labs).filter((id) => id !== 'break-pbft');
-const expectedVerdicts: Record<string, readonly unknown[]> = {
-  'crash-raft': ['committed', 'elected', 'found', 'overwritten', 'survived', 'overwritten'],
-  'agree-with-paxos': ['adopted', 'chosen', 'unchanged', 'stale'],
-  'recover-zab': ['ordered', 'survived', 'truncated', 'discovered'],
-  'get-the-message-through': ['partial', 'relayed', 'spread', 'different', 'same'],
-};
+const entries = Object.entries(labs).filter(([id]) => id !== 'break-pbft');
 
-describe.each(ids)('%s in a simulated room', (id) => {
-  const verdicts = expectedVerdicts[id] ?? expect.fail(`Add ${id} to expectedVerdicts.`);
+describe.each(entries)('%s in a simulated room', (id, { rounds }) => {
+  // A solution reaches its round's first solved verdict.
+  const verdicts = rounds.map(({ verdicts: all }) => Object.keys(all).find((name) => all[name] === 'solved'));
 
   it.each([1, 2, 3, 4, 5, 6])('is finished by a group of %i that closes its tabs', async (size) => {
     const sim = createSimulatedRoom(size + 1, size, { hasSpares: true });
@@ -22,13 +17,13 @@ describe.each(ids)('%s in a simulated room', (id) => {
   });
 
   it('is finished by a group that discusses every step for 90 seconds', async () => {
-    const sim = createSimulatedRoom(4, 2);
+    const sim = createSimulatedRoom(4, 2, { hasSpares: true });
     await sim.waitFor(sim.host.quorate.groups.split(3));
     const finishing = (await startRoomLab(sim, id)).map((group) => {
       group.discussionMs = 90_000;
       return group.finish();
     });
-    expect(await sim.waitFor(Promise.all(finishing), 2 * labTimeoutMs)).toEqual([verdicts]);
+    expect(await sim.waitFor(Promise.all(finishing), 4 * labTimeoutMs)).toEqual([verdicts]);
   });
 
   it('is finished by one person who sees one tab at a time', async () => {

@@ -19,8 +19,10 @@ type Props = {
   readonly getFigure: () => Figure | null;
   readonly label: string;
   readonly onSelect?: SelectHandler | undefined;
-  /** The run whose speed and pauses the markers of messages follow. */
-  readonly playback?: ReadonlySignal<ClusterStatus>;
+  /** Limits `onSelect` to these nodes, and marks them. */
+  readonly selectable?: readonly string[];
+  /** The run whose speed and pauses the markers of messages follow, or the cluster time of a recorded frame. */
+  readonly playback?: ReadonlySignal<ClusterStatus> | number | undefined;
   /**
    * For a figure that adapts to any canvas: the size beyond which it is magnified. Such a figure is never scaled
    * below the page's smallest text.
@@ -31,17 +33,33 @@ type Props = {
 };
 
 /** Shows a figure at the size of its container, which the figure never changes. */
-export function FigureView({ getFigure, label, onSelect, playback, preferredSize, renderMotion }: Props) {
+export function FigureView({
+  getFigure,
+  label,
+  onSelect,
+  selectable,
+  playback,
+  preferredSize,
+  renderMotion,
+}: Props) {
   const { ref, size } = useSize<HTMLElement>();
   const canvas = useMemo(() => chooseCanvas(size, preferredSize), [size, preferredSize]);
   // As a signal, the style follows each pause without redrawing the figure.
-  const style = useMemo(() => computed(() => playback && formatPlaybackStyle(playback.value)), [playback]);
+  const style = useMemo(() => computed(() => formatPlaybackStyle(playback)), [playback]);
+  const isShown = (shape: Shape): boolean =>
+    shape.type !== 'target' || (selectable?.includes(shape.subject.node ?? '') ?? true);
   const shapes = useShapes(() => {
     const figure = size.width > 0 && size.height > 0 ? getFigure() : null;
-    return figure === null ? [] : drawFigure(figure, canvas);
+    return figure === null ? [] : drawFigure(figure, canvas).filter(isShown);
   });
   return (
-    <figure class="figure" ref={ref} style={style}>
+    <figure
+      class="figure"
+      ref={ref}
+      style={style}
+      data-recorded={typeof playback === 'number'}
+      data-marks-targets={selectable !== undefined}
+    >
       {shapes === null && <p class="muted">{figureText.value.failed}</p>}
       {shapes !== null && shapes.length > 0 && (
         <>
@@ -80,7 +98,10 @@ function getKey(shape: Shape): string {
   }
 }
 
-function formatPlaybackStyle({ speed, paused }: ClusterStatus): string {
+function formatPlaybackStyle(playback: Props['playback']): string | undefined {
+  if (playback === undefined) return undefined;
+  if (typeof playback === 'number') return `--now: ${playback / slowMotionTransitMs}`;
+  const { speed, paused } = playback.value;
   return `--transit: ${slowMotionTransitMs / speed}ms; --play-state: ${paused ? 'paused' : 'running'}`;
 }
 

@@ -1,3 +1,4 @@
+import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { Component } from 'preact';
 import { getEpochColourCssVar } from '../ui/theme.js';
 import type { InspectorSubject, Shape, Tone } from './shapes.js';
@@ -47,8 +48,13 @@ function renderShape({ shape, onSelect }: Props) {
         </text>
       );
     case 'marker': {
-      const { from, to, tone } = shape;
-      const style = { color: getToneColour(tone), '--travel': `${to.x - from.x}px ${to.y - from.y}px` };
+      const { from, to, tone, sentMs = 0 } = shape;
+      const style = {
+        color: getToneColour(tone),
+        '--dx': `${to.x - from.x}px`,
+        '--dy': `${to.y - from.y}px`,
+        '--sent': `${sentMs / slowMotionTransitMs}`,
+      };
       return <circle class="figure-marker" cx={from.x} cy={from.y} r={5} style={style} />;
     }
     case 'moving':
@@ -56,7 +62,7 @@ function renderShape({ shape, onSelect }: Props) {
     case 'target':
       if (onSelect === undefined) return null;
       return (
-        <foreignObject {...shape.box} class="figure-target">
+        <foreignObject {...shape.box} class="figure-target" data-round={shape.box.width === shape.box.height}>
           <button
             type="button"
             aria-label={shape.label}

@@ -1,9 +1,15 @@
-import type { Box, Shape, Size } from './shapes.js';
+import { type Box, drawText, lineHeight, type Point, type Shape, type Size } from './shapes.js';
+
+export type Side = 'above' | 'below' | 'left' | 'right';
+/** Each actor's position as fractions of a panel, and the side of its caption. */
+export type Places = ReadonlyMap<string, Point & { readonly side: Side }>;
 
 /** One drawing of a figure, such as the network or the logs. */
 export type Panel = {
   /** The space that the panel needs. It must not change during a lesson, or the other panel would move. */
   readonly minSize: Size;
+  /** Present if the actors were placed by hand. */
+  readonly places?: Places;
   draw(box: Box): readonly Shape[];
 };
 
@@ -39,6 +45,15 @@ export function arrangePanels([main, second]: Figure, canvas: Size): readonly (r
 
 export function drawFigure(figure: Figure, canvas: Size): readonly Shape[] {
   return arrangePanels(figure, canvas).flatMap(([panel, box]) => panel.draw(box));
+}
+
+/** Adds a title and further lines to the top left corner of a panel, which must be empty there. */
+export function withTitle(panel: Panel, lines: readonly string[]): Panel {
+  const drawLines = ({ x, y }: Box) =>
+    lines.map((line, i) =>
+      drawText(line, { x: x + 2, y: y + (i + 1) * lineHeight }, { align: 'start', isBold: i === 0 }),
+    );
+  return { ...panel, draw: (box) => [...panel.draw(box), ...drawLines(box)] };
 }
 
 function isWide({ width, height }: Size): boolean {

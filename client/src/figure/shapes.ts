@@ -60,6 +60,7 @@ export type Shape =
   /** A dot that travels along a link in one message delay. */
   | {
       readonly type: 'marker';
+      readonly sentMs?: number | undefined;
       readonly key: string;
       readonly from: Point;
       readonly to: Point;

@@ -21,10 +21,10 @@ export const figureText = defineText('figure', {
   tree: {
     round: 'round',
     first: (count: number) => `first copies: ${count}`,
-    duplicate: (count: number) => `duplicates: ${count}`,
+    duplicate: (count: number) => `duplicates, dropped: ${count}`,
     waiting: (count: number) => `not reached yet: ${count}`,
-    missed: (count: number) => `missed: ${count}`,
-    repaired: (count: number, total: number) => `repaired: ${count} of ${total}`,
+    missed: (count: number) => `missed by every copy: ${count}`,
+    repaired: (count: number, total: number) => `repaired by anti-entropy: ${count} of ${total}`,
   },
   internalEntries: { 'no-op': 'no-op', session: 'session', configuration: 'config', corrupt: 'corrupt' },
   notSentYet: '(not sent yet)',

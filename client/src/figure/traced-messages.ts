@@ -51,7 +51,7 @@ export function listTracedMessages(
     if (event.type === 'held') held.set(getContentKey(event), event);
     if (event.type !== 'sent') continue;
     sent.push(event);
-    if (held.size > 0) held.delete(getContentKey(event));
+    if (held.size > 0) releaseHeld(held, event);
   }
   const waiting = [...held].map(([id, event]): TracedMessage => {
     const fate = event.untilResume ? 'ready' : 'held';
@@ -62,6 +62,15 @@ export function listTracedMessages(
     ...waiting,
     ...events.flatMap((event) => (event.type === 'sentLocally' ? describeLocal(event) : [])),
   ].sort((a, b) => a.clock - b.clock);
+}
+
+/** Removes the held message that has now been sent. A Byzantine sender may have altered it on the way out. */
+function releaseHeld(held: Map<string, EventOf<'held'>>, sent: EventOf<'sent'>): void {
+  if (held.delete(getContentKey(sent))) return;
+  for (const [key, { node, incarnation, to, info, untilResume }] of held) {
+    const isSameLink = node === sent.node && incarnation === sent.incarnation && to === sent.to;
+    if (untilResume && isSameLink && info.kind === sent.info.kind) held.delete(key);
+  }
 }
 
 function describe({

@@ -27,7 +27,7 @@ it('shows a reopened tab’s node as crashed until the script restarts it', asyn
   expect(getScene()?.task).toEqual({ action: 'reopenTab', nodes: [leader.id] });
   expect(traceRun(cluster).isUp(leader.id)).toBe(true);
   expect(traceRun(cluster, undefined, getScene()).isUp(leader.id)).toBe(false);
-  await next(2);
+  await next();
   expect(getScene()?.step).toBe('conclusion');
   expect(traceRun(cluster, undefined, getScene()).isUp(leader.id)).toBe(true);
 });

@@ -1,12 +1,9 @@
-import { signal } from '@preact/signals';
-import { exampleValues, findExampleName } from '../ui/text/example-values.js';
+import { exampleValues, findExampleName, presetSource } from '../ui/text/example-values.js';
 import type { Tone } from './shapes.js';
 import { figureText } from './text.js';
 
 /** Number of colours for values that are neither presets nor examples. */
 const otherToneCount = 11;
-
-const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
 
 /** Reserves the most distinct colours for the values that `getPresets` returns. */
 export function reserveValueTones(getPresets: () => readonly string[] | undefined): void {

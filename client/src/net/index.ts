@@ -26,3 +26,4 @@ export type {
   SignalRoute,
   SingleTransportMesh,
 } from './types.js';
+export { BACKUP_CHANNEL_OFFSET, SLOW_ROUND_TRIP_MS } from './types.js';

@@ -151,7 +151,7 @@ export type Mesh = {
    */
   send(peer: string, lane: FrameLane, frame: Uint8Array): SendOutcome;
   /**
-   * Opens an extra data channel to a linked peer, which must open its end with the same id. The channel
+   * Opens an extra, unordered data channel to a linked peer, which must open its end with the same id. The channel
    * closes with the link, and the mesh does not inspect its traffic. Returns null if there is no link or it
    * does not support extra channels.
    */
@@ -160,7 +160,7 @@ export type Mesh = {
   /** Adds a listener and returns an unsubscribe function. */
   on(listener: MeshListener): () => void;
   /**
-   * Tells every peer that this tab is going away, and closes all links. After `crash`, the links are restored
+   * Notifies every peer that this tab is going away, and closes all links. After `crash`, the links are restored
    * if the page returns from the back/forward cache. After `leave`, they have to be requested again with
    * `want`.
    */
@@ -196,3 +196,12 @@ export type Scheduler = {
   after(delayMs: number, run: () => void): () => void;
   soon(run: () => void): void;
 };
+
+/**
+ * Adding this to an id makes `Mesh#openChannel` use a second connection to the peer. All channels of one connection
+ * share a congestion window, so a lost packet on any of them can delay the others.
+ */
+export const BACKUP_CHANNEL_OFFSET = 200;
+
+/** With a longer round trip and some loss, a WebRTC connection carries only a few kB per second. */
+export const SLOW_ROUND_TRIP_MS = 150;

@@ -28,7 +28,7 @@ export type ProtocolView = {
   readonly headline?: HeadlineRules;
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
-  /** Describes the nodes that try in vain to replace a working leader. Returns null if there are none. */
+  /** Describes the nodes that try and fail to replace a working leader. Returns null if there are none. */
   readonly describeStalledNodes?: (run: NarratedRun) => ExplainedSentence | null;
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;

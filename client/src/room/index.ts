@@ -5,7 +5,8 @@ export { checkDisplayName } from './api/checks.js';
 export { createConsoleApi } from './api/console.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
-export { emptyStoredGroups, StoredGroupsSchema } from './document/group-report.js';
+export { emptyStoredGroups, StoredGroupsSchema } from './document/groups/group-report.js';
+export { spareNames } from './document/groups/spares.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export { WordingSchema } from './document/lesson.js';
 export {
@@ -17,7 +18,6 @@ export {
   type Signer,
   verifyDocumentSignatures,
 } from './document/signed.js';
-export { spareNames } from './document/spares.js';
 export { ByzantineRecordsSchema, emptyByzantineRecords } from './remote-commands/byzantine-records.js';
 export { emptyStoredAnswers, StoredPollAnswersSchema } from './remote-commands/stored-answers.js';
 export { Room } from './room.js';

@@ -7,9 +7,9 @@ import { createGossipOverlayEnvironment } from './control-plane/lazy-overlay.js'
 import { RoomQuotas } from './control-plane/room-quotas.js';
 import { SignedRecords } from './control-plane/signed-records.js';
 import { DataPlane } from './data-plane/data-plane.js';
+import { findSpare } from './document/groups/spares.js';
 import { getRoomRole } from './document/permissions.js';
 import { RoomDocuments } from './document/room-documents.js';
-import { findSpare } from './document/spares.js';
 import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
 import { RoomLinks } from './links/room-links.js';

@@ -6,7 +6,7 @@ import type { Admission } from './admission/admission.js';
 import type { StoredHolders } from './admission/ticket-holders.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
 import type { ChangeLoader } from './document/document-replica.js';
-import type { StoredGroups } from './document/group-report.js';
+import type { StoredGroups } from './document/groups/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
 import type { StoredPollAnswers } from './remote-commands/stored-answers.js';

@@ -1,5 +1,5 @@
 import type { TicketHolders } from './admission/ticket-holders.js';
-import { emptyStoredGroups, type StoredGroups } from './document/group-report.js';
+import { emptyStoredGroups, type StoredGroups } from './document/groups/group-report.js';
 import type { RoomDocuments } from './document/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
 import type { TabPresenceTracker } from './tabs/presence.js';

@@ -11,11 +11,11 @@ import type { NodeAction } from './control-plane/remote-command.js';
 import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
 import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
+import { findSpare } from './document/groups/spares.js';
 import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole, listSigners } from './document/permissions.js';
 import { getCurrentKey, listDistrusted } from './document/replaced-keys.js';
 import type { RoomDocumentVersion } from './document/signed.js';
-import { findSpare } from './document/spares.js';
 import type { GroupReports } from './groups/group-reports.js';
 import type { GroupSync } from './groups/group-sync.js';
 import type { RoomLinks } from './links/room-links.js';
@@ -124,6 +124,8 @@ export class Room {
     mesh.on({ onChange: () => this.#components.changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
       presence.own.write({});
+      // A phone that locks may not run another timer.
+      if (page.isHidden() && this.document?.group) presence.own.publish();
       this.trace.follow();
     });
     this.#scheduleRepair();

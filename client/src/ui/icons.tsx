@@ -1,5 +1,4 @@
 export const PauseIcon = () => <FilledIcon path="M2 1h3v10H2zM7 1h3v10H7z" />;
-export const DownloadIcon = () => <FilledIcon path="M5 0h2v4h3L6 8.5 2 4h3zM1 10h10v1.5H1z" />;
 export const PlayIcon = () => <FilledIcon path="M2.5 1l8 5-8 5z" />;
 
 export function CheckIcon() {

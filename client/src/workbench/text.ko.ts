@@ -18,7 +18,6 @@ export const offline: typeof offlineText.value = {
   youHosted:
     '이름이 같은 호스트가 오프라인입니다. 본인이라면 이 브라우저가 호스트 키를 저장하지 않은 것입니다(시크릿 창 등).',
   coHosts: (who) => `${appendKoreanParticle(summarizeNames(who), '이/가')} 호스트를 대신할 수 있습니다.`,
-  pageGone: '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
 };
 
 export const membershipStatus: typeof membershipStatusText.value = {

@@ -14,7 +14,6 @@ export const offlineText = defineText('offline', {
   youHosted:
     'The host has your name and is offline. If that was you, this browser did not store the host key, as in a private window.',
   coHosts: (who: readonly string[]) => `${summarizeNames(who)} can act for the host.`,
-  pageGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
 });
 
 /** Labels for a node whose membership is changing. */

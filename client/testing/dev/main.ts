@@ -40,7 +40,11 @@ async function enter(): Promise<void> {
   if (solo !== undefined) {
     const { startLesson } = await import('../../src/app/start-lesson.js');
     setCurrentFolder('playground/');
-    return startLesson(solo, { step: 1, choices: {} }, place);
+    return startLesson(
+      solo,
+      { page: 'lesson', lesson: solo.id, step: 1, choices: {}, plan: undefined },
+      place,
+    );
   }
   if (lesson !== null) {
     const { SimulatedClass } = await import('./simulated-class.js');

@@ -1,4 +1,4 @@
-import { type CourseEntry, experimentStep } from '../../src/activities/lesson/lesson.js';
+import type { CourseEntry } from '../../src/activities/lesson/lesson.js';
 import { mountCluster } from '../../src/app/mount.js';
 import { followTraceScope } from '../../src/app/trace-scope.js';
 import { setCurriculum } from '../../src/classroom/curriculum.js';
@@ -80,8 +80,8 @@ export class SimulatedClass {
    */
   async next(): Promise<boolean> {
     const lesson = this.#lesson;
-    if (isLastStep(lesson)) return false;
-    if (lesson.scene?.step === experimentStep && lesson.view === undefined) {
+    if (isLastStep(lesson)) {
+      if (lesson.view !== undefined) return false;
       const index = (lesson.entry.lesson.experiment?.values.length ?? 1) - 1;
       const trial = { index, serial: 1, isSkipped: true };
       await this.#waitFor(this.#sim.host.quorate.setLessonView({ step: lesson.scenes.length, trial }));

@@ -7,13 +7,19 @@ import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-fa
 import { submitValue } from '../labs/virtual-players.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { press } from './moves.js';
-import type { Page, Table } from './table.js';
+import { type Network, network, type Page, type Table } from './table.js';
 
 const idleMs = 300_000;
 const claimRetryMs = 3_000;
 
-/** Keeps a student away from their phone for a while. */
-function keepAway(table: Table, tab: VirtualTab, event: string, ms: number, onReturn?: () => void): void {
+/** Keeps a person away from their phone, or the network disturbed, for a while. */
+function keepAway(
+  table: Table,
+  tab: VirtualTab | Network,
+  event: string,
+  ms: number,
+  onReturn?: () => void,
+): void {
   table.note(`${tab.name} ${event} for ${ms} ms`);
   table.away.add(tab);
   table.room.clock.after(ms, () => {
@@ -24,7 +30,10 @@ function keepAway(table: Table, tab: VirtualTab, event: string, ms: number, onRe
 
 function lock(table: Table, tab: VirtualTab, ms = table.pick([3_000, 8_000, 30_000, 60_000])): void {
   const losesLinks = ms > 10_000 && table.chance(0.5);
-  table.room.lock(tab, losesLinks);
+  // Some phones keep running for long enough to report that the page is hidden.
+  tab.setHidden(true);
+  if (table.chance(0.5)) table.room.lock(tab, losesLinks);
+  else table.room.clock.after(1_000, () => table.room.lock(tab, losesLinks));
   keepAway(table, tab, losesLinks ? 'locks without links' : 'locks', ms, () => table.room.unlock(tab));
 }
 
@@ -45,46 +54,113 @@ function changeNetwork(table: Table, tab: VirtualTab): void {
   stall(table, tab);
 }
 
+function leaveWifi(table: Table, tab: VirtualTab): void {
+  const ms = table.pick([20_000, 50_000]);
+  table.room.disconnect(tab, ms);
+  keepAway(table, tab, 'is offline', ms);
+}
+
+function partition(table: Table, tab: VirtualTab): void {
+  const { room } = table;
+  if (table.away.has(network)) return;
+  const side = [tab, table.pick(room.students)];
+  room.partition(side);
+  const event = `separates ${side.map(({ name }) => name)}`;
+  keepAway(table, network, event, table.pick([5_000, 40_000]), () => room.partition([]));
+}
+
+function restartServer(table: Table): void {
+  if (table.away.has(network)) return;
+  table.room.setServerUp(false);
+  keepAway(table, network, 'has no server', table.pick([1_000, 20_000]), () => table.room.setServerUp(true));
+}
+
 function reload(table: Table, tab: VirtualTab): void {
   tab.close();
   keepAway(table, tab, 'reloads', table.pick([100, 1_000, 4_000]), () => tab.open());
 }
 
-function kill(table: Table, tab: VirtualTab): void {
+function kill(table: Table, tab: VirtualTab, ms = table.pick([1_000, 8_000, 40_000])): void {
   tab.kill();
-  keepAway(table, tab, 'is killed', table.pick([1_000, 8_000, 40_000]), () => tab.open());
+  keepAway(table, tab, 'is killed', ms, () => tab.open());
+}
+
+/** Returns whether a result could be on one phone alone. */
+function mayHoldOnlyCopy({ away, pages, room }: Table): boolean {
+  return away.size > 0 || pages.length < room.students.length;
+}
+
+function goHome(table: Table, tab: VirtualTab): void {
+  const { students, teacher, disks } = table.room;
+  if (students.length <= 2 || mayHoldOnlyCopy(table)) return;
+  const remover = table.chance(0.5) ? teacher : undefined;
+  table.note(`${tab.name} goes home${remover ? ' and is removed' : ''}`);
+  table.disturbedAtMs = table.nowMs;
+  tab[table.pick(['close', 'kill'] as const)]();
+  students.splice(students.indexOf(tab), 1);
+  for (const { id } of [tab, ...tab.spares.values()]) disks.erase(id);
+  table.act(() => remover?.quorate.members.remove(tab.id));
 }
 
 export function loseStorage(table: Table, tab: VirtualTab): void {
-  const { host, clock, students } = table.room;
-  // Otherwise this phone could hold the only copy of a result.
-  if (table.away.size > 0 || table.pages.length < students.length) return;
+  if (mayHoldOnlyCopy(table)) return;
+  // Nobody could admit the only member of a study group, who would have to start a new cluster.
+  if (table.room.teacher === undefined && table.pages.length < 2) return;
   const seat = tab.id;
   table.note(`${tab.name} returns without storage`);
-  table.away.add(tab);
   tab[table.pick(['close', 'kill'] as const)]();
   for (const spare of tab.spares.values()) spare.clearStorage();
   tab.clearStorage();
+  takeSeat(table, tab, seat);
+}
+
+export function arriveLate(table: Table): void {
+  const tab = table.room.latecomers.pop();
+  if (tab === undefined) return;
+  table.note(`${tab.name} arrives`);
+  table.room.students.push(tab);
+  takeSeat(table, tab, null);
+}
+
+/** Opens a newcomer's tab, and claims an absent member's seat or a new one. */
+function takeSeat(table: Table, tab: VirtualTab, seat: NodeId | null): void {
+  const { teacher, clock } = table.room;
+  table.away.add(tab);
   const claim = (): void => {
-    if (host.quorate.groups.list().some(({ members }) => members.includes(tab.id)))
-      return void table.away.delete(tab);
+    if (tab.isOpen && tab.quorate.status().group !== null) return void table.away.delete(tab);
     clock.after(claimRetryMs, claim);
     if (!tab.isOpen) return tab.open();
-    const confirmer = table.pick([host, ...table.pages.map((page) => page.tab)]);
+    const confirmers = [...(teacher?.isOpen ? [teacher] : []), ...table.pages.map((page) => page.tab)];
+    if (confirmers.length === 0) return;
+    const confirmer = table.pick(confirmers);
     const asked = confirmer.room.document?.groupWork?.claims?.find(({ node }) => node === tab.id);
     table.act(() =>
-      asked ? confirmer.quorate.groups.answerClaim(asked, true) : tab.quorate.groups.claimSeat(seat),
+      asked?.seat ? confirmer.quorate.groups.answerClaim(asked, true) : tab.quorate.groups.claimSeat(seat),
     );
   };
   clock.after(claimRetryMs, claim);
 }
 
 function pauseClass(table: Table): void {
-  const { host } = table.room;
-  if (table.away.has(host)) return;
-  const setPaused = (isPaused: boolean) => table.act(() => host.quorate.groups.setPaused(isPaused));
-  setPaused(true);
-  keepAway(table, host, 'pauses', table.pick([2_000, 20_000]), () => setPaused(false));
+  const { teacher } = table.room;
+  if (teacher === undefined || table.away.has(teacher)) return;
+  table.act(() => teacher.quorate.groups.setPaused(true));
+  keepAway(table, teacher, 'pauses', table.pick([2_000, 20_000]));
+}
+
+/** Presses Resume if the teacher's own screen offers it, which it does again if the tab closed during a press. */
+export function resumeClass(table: Table): void {
+  const { teacher } = table.room;
+  if (teacher === undefined || table.away.has(teacher)) return;
+  if (teacher.room.document?.groupWork?.assignment?.paused)
+    table.act(() => teacher.quorate.groups.setPaused(false));
+}
+
+function closeTeacherTab(table: Table): void {
+  const { teacher } = table.room;
+  if (teacher === undefined || table.away.has(teacher)) return;
+  teacher[table.pick(['close', 'kill'] as const)]();
+  keepAway(table, teacher, 'closes the tab', table.pick([2_000, 90_000]), () => teacher.open());
 }
 
 export function haveAccident(table: Table, victim?: VirtualTab): void {
@@ -101,14 +177,23 @@ export function haveAccident(table: Table, victim?: VirtualTab): void {
     switchApp,
     changeNetwork,
     loseStorage,
+    goHome,
     pauseClass,
+    closeTeacherTab,
+    leaveWifi,
+    partition,
+    restartServer,
   ]);
   if (tabs.length > 0) accident(table, table.pick(tabs));
 }
 
-/** Locks every phone for five minutes. They are unlocked at different times. */
+/** Locks every phone for five minutes. They are unlocked at different times, and some have discarded the page. */
 export function idle(table: Table): void {
-  for (const tab of table.room.students) lock(table, tab, idleMs + table.pick([0, 2_000, 6_000, 25_000]));
+  for (const tab of table.room.students) {
+    const ms = idleMs + table.pick([0, 2_000, 6_000, 25_000]);
+    if (tab.isOpen && table.chance(0.2)) kill(table, tab, ms);
+    else lock(table, tab, ms);
+  }
 }
 
 async function expireTimer(control: ClusterControl, node: NodeId, timer: string): Promise<void> {

@@ -63,7 +63,7 @@ export class Checker {
     const statements = {
       ...(goal === before.goal ? {} : claims?.(facts, oracle)),
       ...(facts['scene'] === before.facts['scene'] ? {} : checkScene(facts, oracle)),
-      'the named members were away': setback?.nodes.every((node) => oracle.wasAway(node)) ?? true,
+      'a player was away': setback?.cause !== 'absent' || before.players.some((node) => oracle.wasAway(node)),
     };
     for (const failure of listFalse(step, statements)) table.fail(failure);
   }
@@ -80,7 +80,9 @@ export class Checker {
       ...(remark
         ? listFalse(
             `${progress.round}/${remark.name} ${JSON.stringify(remark.facts)}`,
-            claims?.(Object.assign({}, progress.facts, remark.facts), oracle),
+            claims?.(Object.assign({}, progress.facts, remark.facts), oracle) ?? {
+              'has a text and a model': false,
+            },
           )
         : []),
       ...driver

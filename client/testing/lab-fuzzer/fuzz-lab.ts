@@ -3,10 +3,11 @@ import { onTestFinished, vi } from 'vitest';
 import { findGoal, findOutcome } from '../../src/activities/lab/progress.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { findLab } from '../../src/course/curriculum.js';
-import { startGroups } from '../simulated-room/groups.js';
-import { haveAccident, idle, makeWrongMove } from './accidents.js';
+import { startGroups, startStudyGroup } from '../simulated-room/groups.js';
+import { arriveLate, haveAccident, idle, makeWrongMove, resumeClass } from './accidents.js';
 import { Checker } from './checker.js';
 import { getModel } from './models.js';
+import type { Attendance } from './phone-room.js';
 import { Students } from './students.js';
 import { Table, turnMs } from './table.js';
 
@@ -16,19 +17,29 @@ const discussionMs = 16_000;
 const roundLimitMs = 1_500_000;
 
 /** Assigns a lab to a table, and taps its workers until the test ends. */
-export async function seatTable(id: string, size: number, seed: number): Promise<Table> {
+export async function seatTable(
+  id: string,
+  size: number,
+  seed: number,
+  attendance: Attendance = {},
+): Promise<Table> {
   const lab = findLab(id);
   assert(lab !== undefined, `there is no lab ${id}`);
-  const table = new Table(lab, size, seed);
+  const table = new Table(lab, size, seed, attendance);
   onTestFinished(table.oracle.tap());
   seedSecretRoles(seed);
-  await startGroups(table.room, [table.room.students], { kind: 'lab', id });
+  const { room } = table;
+  const activity = { kind: 'lab', id } as const;
+  await (room.teacher ? startGroups(room, [room.students], activity) : startStudyGroup(room, activity));
   return table;
 }
 
 /** Plays a whole lab with accidents and wrong moves. Throws at a false statement, a lost round or a dead end. */
 export async function fuzzLab(id: string, seed: number): Promise<void> {
-  const table = await seatTable(id, 2 + (seed % 5), seed);
+  const table = await seatTable(id, 2 + (seed % 5), seed, {
+    isStudyGroup: seed % 2 === 0,
+    hasLatecomer: seed % 3 === 0,
+  });
   const { lab } = table;
   for (const round of lab.rounds) getModel(round);
   const [checker, students] = [new Checker(table), new Students(table)];
@@ -45,7 +56,9 @@ export async function fuzzLab(id: string, seed: number): Promise<void> {
   };
   while (!isFinished()) {
     checker.checkPages();
+    resumeClass(table);
     students.play();
+
     disturb();
     await table.turn();
     await yieldToEventLoop();
@@ -63,6 +76,7 @@ function scheduleDisturbances(table: Table): () => void {
     table.room.clock.after(table.pick([0, 5, 100, 400]), () => haveAccident(table, tab));
   });
   return () => {
+    if (table.nowMs - current.sinceMs > roundLimitMs) table.fail(`round ${current.round} does not end`);
     if (table.pages.length === 0) return;
     const page = table.pick(table.pages);
     const { progress, goal } = page.driver;
@@ -79,11 +93,11 @@ function scheduleDisturbances(table: Table): () => void {
         wrongMoveMs,
       };
     }
-    if (table.nowMs - current.sinceMs > roundLimitMs) table.fail(`round ${current.round} does not end`);
     if (current.round >= idleRound && table.away.size === 0 && table.chance(turnMs / 10_000)) {
       idleRound = Number.POSITIVE_INFINITY;
       return idle(table);
     }
+    if (table.chance(turnMs / 60_000)) arriveLate(table);
     if (current.left === 0) return;
     const showsCluster = goal !== undefined && goal.View === undefined && goal.byHand === undefined;
     if (table.chance(turnMs / current.accidentMs)) haveAccident(table);

@@ -19,9 +19,9 @@ const models: RoundModels = {
 
 /** Returns a round's model. Throws unless it covers every verdict, remark and goal with a condition. */
 export function getModel(round: Round): RoundModel {
-  const { title, remarks = {} } = round.text();
+  const { title, remarks } = round.text();
   const model = models[title];
-  assert(model !== undefined, `the round "${title}" has no truth conditions`);
+  assert(model !== undefined, `the round "${title}" needs a model in client/testing/lab-fuzzer/rounds`);
   const goals = Object.entries(round.goals).flatMap(([name, goal]) =>
     goal.check && !goal.byHand ? name : [],
   );

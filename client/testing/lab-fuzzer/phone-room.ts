@@ -5,17 +5,41 @@ import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /** Time after which the real server drops the socket of a suspended page. */
 const socketTimeoutMs = 18_000;
+/** The longest time that the mesh takes to retry a link after an outage: a set-up timeout and a backoff. */
+const relinkMs = 30_000;
 const rejoinMs = 500;
 const names = ['Teacher', 'Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Flo'];
 
-/** A simulated room with a teacher, and students whose phones lock and whose Wi-Fi stalls. */
+export type Attendance = {
+  /** Whether the host is one of the students. Otherwise the host is a teacher. */
+  readonly isStudyGroup?: boolean;
+  /** Whether the last student misses the start. */
+  readonly hasLatecomer?: boolean;
+};
+
+/** A simulated room with students whose phones lock and whose Wi-Fi stalls. */
 export class PhoneRoom extends SimulatedRoom {
+  readonly teacher: VirtualTab | undefined;
+  /** The students who have arrived and not gone home. */
+  readonly students: VirtualTab[];
+  readonly latecomers: VirtualTab[];
+  #isPartitioned = false;
+  #relinkDeadlineMs = 0;
   readonly #sockets = new Map<string, VirtualServerConnection>();
   readonly #stalledUntilMs = new Map<string, number>();
   readonly #cancelTimeouts = new Map<VirtualTab, () => void>();
 
-  constructor(studentCount: number, seed: number, maxDelayMs: number) {
-    super(studentCount + 1, seed, { isFast: true, hasSpares: true, names });
+  constructor(
+    studentCount: number,
+    seed: number,
+    maxDelayMs: number,
+    { isStudyGroup, hasLatecomer }: Attendance,
+  ) {
+    const present = names.slice(isStudyGroup ? 1 : 0, studentCount + 1);
+    super(present.length, seed, { isFast: true, hasSpares: true, names: present });
+    this.teacher = isStudyGroup ? undefined : this.host;
+    this.students = this.tabs.slice(-studentCount);
+    this.latecomers = hasLatecomer ? this.students.splice(-1) : [];
     const connect = this.server.connect.bind(this.server);
     this.server.connect = (socket) => {
       this.#sockets.set(socket.member.nodeId, socket);
@@ -35,12 +59,8 @@ export class PhoneRoom extends SimulatedRoom {
       this.network.latencyMs = () => sampleDelay('link', from, to);
     };
     this.relay.delayMs = ({ from, to }) => sampleDelay('signal', from, to);
-    for (const tab of this.tabs) tab.open();
+    for (const tab of this.tabs) if (!this.latecomers.includes(tab)) tab.open();
     this.advance(3_000);
-  }
-
-  get students(): readonly VirtualTab[] {
-    return this.tabs.slice(1);
   }
 
   /** The students' tabs and those of their spare nodes. */
@@ -63,8 +83,48 @@ export class PhoneRoom extends SimulatedRoom {
       if (this.findOwner(connection.owner) === phone) connection.fail('ice-failed');
   }
 
-  isStalled({ id }: VirtualTab): boolean {
-    return this.clock.now() < (this.#stalledUntilMs.get(id) ?? 0);
+  /** Takes a phone out of the Wi-Fi's range for longer than its links and sockets survive. Its page keeps running. */
+  disconnect(phone: VirtualTab, ms: number): void {
+    this.stall(phone, ms);
+    this.clock.after(socketTimeoutMs, () => {
+      this.dropLinks(phone);
+      for (const socket of this.#listSockets(phone)) this.server.leave(socket, false);
+    });
+    this.clock.after(ms, () => this.#rejoin(phone));
+  }
+
+  /** Blocks the links between these phones and all others. Every phone still reaches the server. */
+  partition(side: readonly VirtualTab[]): void {
+    const isInside = (node: string) => side.some((tab) => tab === this.findOwner(node));
+    this.#isPartitioned = side.length > 0;
+    this.#relinkDeadlineMs = this.clock.now() + relinkMs;
+    this.network.isCut = (one, other) => isInside(one) !== isInside(other);
+    for (const connection of this.network.live)
+      if (connection.remote && this.network.isCut(connection.owner, connection.remote.owner))
+        connection.fail('ice-failed');
+  }
+
+  setServerUp(isUp: boolean): void {
+    this.relay.isDown = !isUp;
+    this.#relinkDeadlineMs = this.clock.now() + relinkMs;
+    this.server[isUp ? 'start' : 'stop']();
+  }
+
+  /** Returns whether the network keeps a tab's traffic from some other tab. A new link needs the server. */
+  isStalled(tab: VirtualTab): boolean {
+    const nowMs = this.clock.now();
+    if (this.#isPartitioned || !this.server.isUp) return true;
+    return (
+      nowMs < (this.#stalledUntilMs.get(tab.id) ?? 0) ||
+      (nowMs < this.#relinkDeadlineMs && this.#lacksLink(tab))
+    );
+  }
+
+  #lacksLink(tab: VirtualTab): boolean {
+    const awake = this.nodeTabs.filter(({ isOpen, isFrozen }) => isOpen && !isFrozen);
+    return (
+      awake.includes(tab) && awake.some((peer) => peer !== tab && !tab.room.reachability.peers.has(peer.id))
+    );
   }
 
   /** Suspends a phone's page, which keeps its memory. Some phones also turn off their radio, and lose their links. */
@@ -84,6 +144,10 @@ export class PhoneRoom extends SimulatedRoom {
     this.#cancelTimeouts.get(phone)?.();
     phone.thaw();
     phone.setHidden(false);
+    this.#rejoin(phone);
+  }
+
+  #rejoin(phone: VirtualTab): void {
     for (const socket of this.#listSockets(phone))
       if (!this.server.members.includes(socket.member))
         this.clock.after(rejoinMs, () => socket.isOpen() && this.server.join(socket));

@@ -6,14 +6,15 @@ import { loseStorage } from './accidents.js';
 import { Checker } from './checker.js';
 import { seatTable } from './fuzz-lab.js';
 import { playMove } from './moves.js';
+import type { Attendance } from './phone-room.js';
 import { Students } from './students.js';
 import { turnMs } from './table.js';
 
 const broadcastLab = 'get-the-message-through';
 
 /** Plays a round as far as a goal or phase. The checker compares every page with the oracle throughout. */
-async function playTo(id: string, round: number, step: string, size = 3) {
-  const table = await seatTable(id, size, 1);
+async function playTo(id: string, round: number, step: string, size = 3, attendance?: Attendance) {
+  const table = await seatTable(id, size, 1, attendance);
   const [checker, students] = [new Checker(table), new Students(table)];
   const pageOf = (node?: string) =>
     (node === undefined ? table.pages[0] : table.findPage(node)) ?? expect.fail('no page');
@@ -97,7 +98,7 @@ describe('a locked phone', () => {
     await playUntil('elected');
   });
 
-  it('does not undo a round that was solved without it, if it is the first to be unlocked', async () => {
+  it('does not undo a round that was solved without it, if it is unlocked first and the others reload', async () => {
     const { table, room, main, others, facts, pageOf, wait } = await playTo(broadcastLab, 1, 'crash');
     const { tab, driver } = pageOf(without(others, String(facts['reached']))[0]);
     room.lock(tab, true);
@@ -112,9 +113,34 @@ describe('a locked phone', () => {
     await wait(2_000);
     table.act(() => driver.start());
     await wait(8_000);
-    for (const each of room.students) room.unlock(each);
+    for (const each of room.students.filter(({ isFrozen }) => isFrozen)) {
+      each.kill();
+      each.open();
+    }
+    // The pages receive the other version before they have loaded the lab.
+    room.advance(5_000);
+    for (const each of room.students) each.setHidden(false);
     await wait(20_000);
     expect(driver.progress.verdicts[0]).toBe('partial');
+  });
+
+  it('keeps a lease on a slowed clock', async () => {
+    const { main, others, lockFor, playUntil } = await playTo('agree-with-paxos', 4, 'write');
+    await lockFor(300_000, main, ...others);
+    await playUntil('stale');
+  });
+
+  it('does not keep the only other member of a study group from continuing', async () => {
+    const { room, pageOf, wait, getStep } = await playTo('crash-raft', 2, 'predict', 2, {
+      isStudyGroup: true,
+    });
+    room.host.setHidden(true);
+    room.advance(20);
+    room.lock(room.host);
+    await wait(6_000);
+    await room.waitFor(pageOf().driver.start());
+    await wait(10_000);
+    expect(getStep()).toBe('elect');
   });
 
   it('is not called down if it reloaded while the observer was locked too', async () => {
@@ -178,6 +204,33 @@ it.each([
   await wait(20_000);
   await playUntil('elected');
   expect(pageOf().driver.progress.attempt).toBe(1);
+});
+
+it('passes a solved round on once the links are back after a partition', async () => {
+  const { room, main, others, facts, pageOf, wait } = await playTo(broadcastLab, 1, 'crash');
+  const { tab, driver } = pageOf(without(others, String(facts['reached']))[0]);
+  room.partition([tab]);
+  await room.waitFor(pageOf(main).tab.quorate.crash(main));
+  await wait(40_000);
+  expect(driver.progress.verdicts).toEqual([]);
+  room.partition([]);
+  await wait(30_000);
+  expect(driver.progress.verdicts[0]).toBe('partial');
+});
+
+it('does not ask for more crashes on a page without a link to the node that has vanished', async () => {
+  const { table, room, main, other, others, pageOf, wait } = await playTo('crash-raft', 3, 'survive', 4);
+  const { tab, driver } = pageOf(others[1]);
+  room.network.isCut = (...ends) => ends.includes(tab.id) && ends.includes(other);
+  room.dropLinks(tab);
+  await wait(3_000);
+  playMove(table, { submit: 'pizza', at: main });
+  await wait(3_000);
+  const { goal, context } = pageOf(main).driver;
+  expect(goal?.remark?.(context)).toMatchObject({ name: 'tooFew' });
+  pageOf(other).tab.kill();
+  await wait(8_000);
+  expect(driver.goal?.remark?.(driver.context)).toBe(false);
 });
 
 it('counts a crash without a goodbye only once the group has confirmed it', async () => {

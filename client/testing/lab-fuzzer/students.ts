@@ -12,7 +12,7 @@ const watchMs = 20_000;
 /** A step is a dead end if it lasts this long after the last disturbance. */
 const deadEndMs = 180_000;
 
-/** Does what the screens ask for. The students never restart a round unless a screen offers that. */
+/** Does what the screens ask for. The students never restart a round unless a screen offers that, or a player has gone home. */
 export class Students {
   readonly #table: Table;
   #step = '';
@@ -104,8 +104,11 @@ export class Students {
     }
     const isNewRunOffered =
       progress.run !== driver.cluster.readStatus().run || driver.listReplaced().length > 0;
-    if (isNewRunOffered && hasWaited) {
-      table.note('the group accepts the offer of a new run');
+    const hasLostPlayer = table.room.tabs.some(
+      (tab) => progress.players.includes(tab.id) && !table.room.students.includes(tab),
+    );
+    if ((isNewRunOffered || hasLostPlayer) && hasWaited) {
+      table.note('the group starts a new run');
       return table.act(() => driver.restart(progress));
     }
     if (this.#plan.length === 0) {

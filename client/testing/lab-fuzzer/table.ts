@@ -8,9 +8,12 @@ import type { Room } from '../../src/room/index.js';
 import { driveLab } from '../labs/room-lab.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { Oracle } from './oracle.js';
-import { PhoneRoom } from './phone-room.js';
+import { type Attendance, PhoneRoom } from './phone-room.js';
 
 export const turnMs = 500;
+
+export const network = { name: 'the network' } as const;
+export type Network = typeof network;
 
 export type Page = { readonly tab: VirtualTab; readonly driver: LabDriver };
 
@@ -19,27 +22,28 @@ export class Table {
   readonly lab: Lab;
   readonly room: PhoneRoom;
   readonly oracle: Oracle;
-  /** The students who cannot use their phones because of an accident. */
-  readonly away = new Set<VirtualTab>();
+  /** The people and the network, while they are having an accident. */
+  readonly away = new Set<VirtualTab | Network>();
   /** The latest time at which an accident was in progress, or a wrong move was made. */
   disturbedAtMs = 0;
   /** The time until which the group talks instead of playing. */
   talksUntilMs = 0;
   /** Called when a page is about to record a progress. */
   readonly recordListeners: ((page: Page, next: LabProgress) => void)[] = [];
+  readonly #description: string;
   readonly #random: RandomState;
   readonly #drivers = new WeakMap<Room, LabDriver>();
   readonly #names = new Map<string, string>();
   readonly #log: string[] = [];
   readonly #errors: unknown[] = [];
 
-  constructor(lab: Lab, size: number, seed: number) {
+  constructor(lab: Lab, size: number, seed: number, attendance: Attendance) {
     this.lab = lab;
     this.#random = seedRandom(seed, lab.text.value.title);
     const maxDelayMs = this.pick([3, 30, 150]);
-    this.room = new PhoneRoom(size, seed, maxDelayMs);
+    this.room = new PhoneRoom(size, seed, maxDelayMs, attendance);
     this.oracle = new Oracle(this.room);
-    this.note(`${size} students, with delays of up to ${maxDelayMs} ms`);
+    this.#description = `${size} students, delays of up to ${maxDelayMs} ms, ${JSON.stringify(attendance)}`;
   }
 
   get nowMs(): number {
@@ -77,7 +81,9 @@ export class Table {
 
   /** Makes the current turn throw. */
   fail(reason: string): void {
-    const text = [`${reason}, at ${this.nowMs / 1_000} s`, ...this.#log.slice(-60)].join('\n');
+    const text = [`${reason}, at ${this.nowMs / 1_000} s`, this.#description, ...this.#log.slice(-60)].join(
+      '\n',
+    );
     this.#errors.push(
       new Error([...this.#names].reduce((named, [id, name]) => named.replaceAll(id, name), text)),
     );

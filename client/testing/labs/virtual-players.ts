@@ -13,12 +13,15 @@ const thinkingMs = 1_000;
 const pollMs = 100;
 const timeoutMs = 90_000;
 
-/** Submits a value as the action bar does. Under ZAB, that writes to a znode of the node's own. */
-export function submitValue({ context: { stage } }: LabDriver, node: string, value: string): void {
-  stage.beginSubmit(
-    node,
-    stage.status.protocol === 'zab' ? { op: 'put', path: `/menu/${node}`, value } : value,
-  );
+/** Submits a value as the action bar does. */
+export function submitValue(
+  { lab, progress, context: { stage } }: LabDriver,
+  node: string,
+  value: string,
+): void {
+  const path =
+    getRound(lab, progress).writePath ?? (stage.status.protocol === 'zab' ? `/menu/${node}` : null);
+  stage.beginSubmit(node, path === null ? value : { op: 'put', path, value });
 }
 
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */
@@ -58,6 +61,11 @@ export abstract class VirtualPlayers implements LabPlayers {
   }
 
   async untilGoal(name: string): Promise<LabProgress> {
+    const { goals, text } = getRound(this.driverOf().lab, this.progress);
+    assert(
+      name in goals,
+      `"${text().title}" has no goal "${name}". Are the solutions in the order of the rounds?`,
+    );
     const reached = await this.until(() => {
       const { progress } = this;
       return progress.goal === name && progress;
@@ -93,6 +101,8 @@ export abstract class VirtualPlayers implements LabPlayers {
 
   async reconnect(player: string): Promise<void> {
     const { cluster } = this.driverOf(player);
+    // A hidden page updates its faults, and with them its button, only when it is shown again.
+    await this.until(() => cluster.faults.value.length > 0);
     for (const { id, fault } of cluster.faults.value)
       if (fault.kind === 'cut' && [fault.from, fault.to].includes(player))
         await requireControl(cluster).faults.remove(id);
@@ -169,7 +179,7 @@ export abstract class VirtualPlayers implements LabPlayers {
     const outcome = findOutcome(lab, progress);
     assert(outcome !== undefined, 'the verdict has no text');
     const logs = progress.players.map((node) => listDecided(context.stage, node));
-    return { ...progress, ...outcome, logs, explanation: outcome.explain(progress.facts as never) };
+    return { ...progress, ...outcome, logs, explanation: outcome.explain(progress.facts) };
   }
 
   /** Makes every present member predict correctly, starts the round, plays a script, and returns the result. */

@@ -112,7 +112,7 @@ async function untilWaiting(
 ): Promise<ClassLesson> {
   const identify = (lesson: ClassLesson | null) => `${lesson?.scenes.length ?? 0} ${lesson?.poll?.phase}`;
   const startMs = room.nowMs;
-  const patienceMs = room.choose([2_000, 10_000, 60_000]);
+  const reactionMs = room.choose([2_000, 10_000, 60_000]);
   let [offeredAtMs, ignoredMs] = [startMs, 0];
   for (;;) {
     const lesson = controls.read();
@@ -143,7 +143,7 @@ async function untilWaiting(
     }
     ignoredMs = offer === null ? 0 : ignoredMs + turnMs;
     if (offer !== null) offeredAtMs = room.nowMs;
-    if (offer !== null && ignoredMs % patienceMs === 0) controls.press(offer);
+    if (offer !== null && ignoredMs % reactionMs === 0) controls.press(offer);
     // A simulated step plays again if the page that paces it is lost.
     const waitedMs = lesson?.isSimulated
       ? room.nowMs - Math.max(offeredAtMs, room.accidentAtMs) - playbackMs

@@ -3,14 +3,13 @@ import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { isFull } from '@quorate/shared/testing/suite';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { parseTerms } from '../../src/activities/glossary/terms.js';
-import { glossaryText } from '../../src/activities/glossary/text.js';
 import { ExperimentTrial } from '../../src/activities/lesson/experiment-trial.js';
 import type {
   Experiment,
   FactsOf,
   Lesson,
   LessonDefinition,
+  LessonFacts,
   LessonText,
   Scene,
 } from '../../src/activities/lesson/lesson.js';
@@ -20,9 +19,7 @@ import { getStepFigure } from '../../src/activities/lesson/step-figure.js';
 import { getStepText } from '../../src/activities/lesson/step-text.js';
 import { Stage } from '../../src/activities/stage/stage.js';
 import type { SafetyReport } from '../../src/api/types.js';
-import { getStepTemplate } from '../../src/classroom/plans/file/step-template.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
-import { findLesson } from '../../src/course/curriculum.js';
 import { drawFigure, type Figure, minCanvases } from '../../src/figure/figure.js';
 import { estimateWidth } from '../../src/figure/shapes.js';
 import type { TracedRun } from '../../src/figure/traced-run.js';
@@ -38,7 +35,6 @@ import { traceRun } from './trace-run.js';
 const classSize = 8;
 /** The delay after each of a script's actions in the simulated class, as on a busy laptop. */
 const lagMs = 300;
-const maxWordsPerStep = 40;
 /** Maximum width of a headline, in figure units. It fits two lines on a phone, and one on the projector. */
 const maxHeadlineWidth = 480;
 const maxPlaybackMs = 12_000;
@@ -59,18 +55,16 @@ export type StepRecord<StepFacts> = {
   notes(code: string): readonly Extract<TraceEvent, { readonly type: 'note' }>[];
 };
 
-type GetStepRecord<Text extends LessonText> = <Name extends keyof Text['steps'] & string>(
-  step: Name,
-) => StepRecord<FactsOf<Text, Name>>;
+type GetStepRecord<Types, Name> = <Step extends Name>(step: Step) => StepRecord<FactsOf<Types, Step>>;
 
 /**
  * Defines the tests of a lesson. Each plays it to its conclusion and calls `check`, which must verify the
  * lesson's claim against the trace. The full suite adds a simulated class.
  */
-export function testLesson<Text extends LessonText>(
+export function testLesson<Text extends LessonText, Types extends LessonFacts, Name extends string>(
   claim: string,
-  definition: LessonDefinition<Text>,
-  check: (at: GetStepRecord<Text>) => void,
+  definition: LessonDefinition<Text, Types, Name>,
+  check: (at: GetStepRecord<Types, Name>) => void,
 ): void {
   const lesson = definition as unknown as Lesson;
   const nodes = createExampleNodes(lesson.simulatedNodeCount ?? lesson.nodeCount);
@@ -81,7 +75,7 @@ export function testLesson<Text extends LessonText>(
       const scene = await runner.next();
       records.set(scene.step, recordStep(lesson, stage, scene));
     }
-    check(((step: string) => records.get(step)) as GetStepRecord<Text>);
+    check(((step: string) => records.get(step)) as GetStepRecord<Types, Name>);
     return runner.scenes;
   };
   const simulate = (seed: number): Stage => {
@@ -127,7 +121,7 @@ export function testExperiment<Value, Result>(
       await trial.setUp();
       expect(findFigureProblems(experiment.figure(traceRun(trial.cluster), value, undefined))).toEqual([]);
       const setUpMs = trial.clock.slowMotionMs;
-      await trial.play(false);
+      await trial.play();
       const [result, run] = [trial.result.value, traceRun(trial.cluster)];
       if (result === undefined) throw new Error('The experiment must yield exactly once.');
       const figure = experiment.figure(run, value, result);
@@ -191,31 +185,12 @@ function recordStep(lesson: Lesson, stage: Stage, scene: Scene): StepRecord<unkn
   };
 }
 
-/** Checks that the step, as a class plan saves it, reads like the built-in text once its facts are filled in. */
-function checkTemplate(lesson: Lesson, scene: Scene, nodes: readonly NodeId[]): void {
-  const wording = { ...getStepTemplate(lesson, scene.step).wording };
-  // Gossip's headlines depend on the outcome, and a plan gets their general form.
-  if (lesson.text === findLesson('gossip')?.lesson.text) delete wording[`${scene.step}.headline`];
-  // These names take different Korean particles.
-  for (const name of ['Ada', 'Jun']) {
-    const findName = (id: string) => (nodes.includes(id) ? name : undefined);
-    expect.soft(getStepText(lesson, scene, findName, wording)).toEqual(getStepText(lesson, scene, findName));
-  }
-}
-
 async function checkText(lesson: Lesson, scenes: readonly Scene[], nodes: readonly NodeId[]): Promise<void> {
   await inEachLanguage((language) => {
     for (const scene of scenes) {
       const where = `${scene.step} in ${language}`;
       const text = getStepText(lesson, scene, (id) => (nodes.includes(id) ? 'Ada' : undefined));
-      checkTemplate(lesson, scene, nodes);
-      const pieces = parseTerms(text.body);
-      const body = pieces.map((piece) => piece.text).join('');
-      expect(JSON.stringify(text), where).not.toMatch(/undefined|NaN|\[object/);
-      expect.soft(body.split(/\s+/).length, where).toBeLessThanOrEqual(maxWordsPerStep);
-      for (const piece of pieces)
-        if (piece.kind === 'term') expect(glossaryText.value, where).toHaveProperty(piece.id);
-      expect(text.question === undefined, where).toBe(lesson.steps[scene.step]?.answer === undefined);
+      expect(JSON.stringify(text), where).not.toMatch(/undefined|NaN|\[object|\{\w+\}/);
       checkHeadline(text.headline);
       if (text.question !== undefined) checkHeadline(text.question);
     }

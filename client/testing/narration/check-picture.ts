@@ -51,7 +51,7 @@ export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): r
         actor.isTentative === true,
         node.isUp && (latest === undefined ? real.protocol === 'paxos' : !latest.isCommitted),
       ],
-      [`"${status}"`, true, status.split(', ').every((label) => isStatusTrue(label, node, real))],
+      [`"${status}"`, true, status.split(/, (?!needs )/).every((label) => isStatusTrue(label, node, real))],
       ...cells,
     ].flatMap(([what, shown, actual]) =>
       shown === actual ? [] : `${node.name}, ${what}: shown as ${shown}, but is ${actual}`,
@@ -97,7 +97,8 @@ function nameRole(node: RealNode, real: RealCluster): string {
 
 /** An unknown label counts as false. */
 function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean {
-  const [, count, needed, what = ''] = /^(\d+)\/(\d+) (\w+)$/.exec(label) ?? [];
+  const [, count, noun = '', needed = count] = /^(\d+) (\w+)(?:, needs (\d+))?$/.exec(label) ?? [];
+  const what = count !== '1' || noun === 'accepted' ? noun : `${noun.replace(/y$/, 'ie')}s`;
   if (count !== undefined)
     return (
       Number(needed) === real.quorum &&

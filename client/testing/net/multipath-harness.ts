@@ -35,13 +35,17 @@ export function createMultipathHarness() {
   const signals = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
   const packets = new VirtualRelayServer(clock);
-  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): VirtualMultipathPage => {
+  const open = (
+    id: string,
+    { hasWebRtc = true, hasRelay = true, roundTripMs = 0 } = {},
+  ): VirtualMultipathPage => {
     const events = new EventTarget();
     const identity = createFakeIdentityProvider(id, (run) => clock.soon(run));
     const ports = { identity, scheduler: clock, random: () => 0.5, page: events };
     const mesh = new MultipathMesh({
       ...ports,
       webrtc: hasWebRtc ? createMesh({ ...ports, signal: signals.join(id), connect: network.connect }) : null,
+      getServerRoundTripMs: () => roundTripMs,
       hasRelay: () => hasRelay,
     });
     const newKeyShare: EphemeralKeyPairFactory = (done) =>

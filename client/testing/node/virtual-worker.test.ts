@@ -60,6 +60,7 @@ class TestCluster {
         onFrames: (frames) => {
           for (const { to, frame } of frames) this.#carry(self, to, frame.slice());
         },
+        onWantBackup: () => undefined,
         onWantLink: () => undefined,
         onBreakpointHit: () => undefined,
         onSummary: () => undefined,

@@ -3,8 +3,8 @@ import { type ControlMessage, encodeControlMessage } from '../../src/room/contro
 import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
 import { stopRuns } from '../../src/room/document/document.js';
-import { signGroupDocument } from '../../src/room/document/group-document.js';
-import { getGeneration } from '../../src/room/document/group-generation.js';
+import { signGroupDocument } from '../../src/room/document/groups/group-document.js';
+import { getGeneration } from '../../src/room/document/groups/group-generation.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /**

@@ -23,7 +23,8 @@ test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and c
   expect(violation, transcript.join('\n')).toBeNull();
 });
 
-test.each(listSeeds([20, 40], 4))(
+// With the first seed, a locked phone's record still lists a link to the student who returns.
+test.each([155_036_680, ...listSeeds([20, 40], 4)])(
   'students with seed %d keep their seats however they return',
   async (seed) => {
     const { violation, transcript } = await fuzzSeats({ seed, tabs: 7 + (seed % 3), steps: 30 });

@@ -1,4 +1,5 @@
 import type { SeatClaim } from '../../src/api/groups.js';
+import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';
 import { listPossibleSeats } from '../../src/room/groups/seat-claims.js';
 import type { SimulatedRoom } from './simulated-room.js';
@@ -28,6 +29,16 @@ export async function startGroups(
     (activity.kind !== 'protocol' || tab.room.run !== null);
   sim.advanceUntil(() => started.flat().every(isWorking));
   return started;
+}
+
+/** Makes the open tabs a study group, which runs Raft as after "Start a cluster" and then chooses an activity. */
+export async function startStudyGroup(sim: SimulatedRoom, activity: GroupActivity): Promise<void> {
+  const { groups } = sim.host.quorate;
+  await sim.waitFor(groups.split(maxGroupMembers, { includesHost: true }));
+  for (const each of [raftActivity, activity]) {
+    await sim.waitFor(groups.start(each));
+    await sim.advanceWithPromises(5_000);
+  }
 }
 
 /** Returns each group's tabs, according to the host's copy of the room document. */

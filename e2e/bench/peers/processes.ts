@@ -25,12 +25,13 @@ export class ChildProcesses {
     for (const signal of signals) process.once(signal, exitOnSignal);
   }
 
-  start(command: string, args: readonly string[]): void {
+  start(command: string, args: readonly string[]): ChildProcess {
     const log = openSync(this.#log, 'a');
     // Each child leads its own process group, so that its descendants can be killed with it.
     const child = spawn(command, args, { stdio: ['ignore', log, log], detached: true });
     closeSync(log);
     this.#running = [...this.#running, child];
+    return child;
   }
 
   /** Registers a path outside the temporary folder for removal on exit. */

@@ -1,21 +1,25 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium, type Page } from '@playwright/test';
 import { chooseLastValue } from '../../support/screens/lesson-player.js';
 import { browserOptions } from '../browser.js';
 import { log } from '../report-parts.js';
 
-const maxSteps = 7;
+/** Time for which a learner reads the experiment's text before acting, in ms. */
+const readingMs = 3_000;
 
-/** Makes a choice in every lesson's experiment. Returns the ms from each key press until its trial is drawn. */
-export async function measureChoices(url: string): Promise<readonly number[]> {
+/** Operates every lesson's experiment. Returns the ms until each trial starts, and until each slider position's outcome is drawn. */
+export async function measureChoices(url: string): Promise<Record<'choices' | 'drags', readonly number[]>> {
   const browser = await chromium.launch(browserOptions());
   try {
     const page = await browser.newPage();
-    const tookMs: number[] = [];
+    const tookMs = { choices: [] as number[], drags: [] as number[] };
     for (const id of await listLessons(page, url)) {
-      await openExperiment(page, `${url}/playground/?lesson=${id}`);
-      const ms = await measureChoice(page);
-      log(`${id}: ${Math.round(ms)} ms`);
-      tookMs.push(ms);
+      await page.goto(`${url}/playground/?lesson=${id}&step=99`);
+      await page.locator('.experiment').waitFor();
+      const isSlider = await page.locator('.experiment input').isVisible();
+      const times = isSlider ? await measureDrag(page) : [await measureChoice(page)];
+      log(`${id}: ${times.map(Math.round).join(', ')} ms`);
+      tookMs[isSlider ? 'drags' : 'choices'].push(...times);
     }
     return tookMs;
   } finally {
@@ -33,14 +37,22 @@ async function listLessons(page: Page, url: string): Promise<ReadonlySet<string>
   );
 }
 
-/** Opens the step with the experiment, which is usually near the end. */
-async function openExperiment(page: Page, lessonUrl: string): Promise<void> {
-  for (let step = maxSteps; step > 0; step = (await page.locator('.lesson-progress .reached').count()) - 1) {
-    await page.goto(`${lessonUrl}&step=${step}`);
-    await page.locator('.scene[data-running="false"]').waitFor();
-    if (await page.locator('.experiment').isVisible()) return;
-  }
-  throw new Error(`${lessonUrl} has no experiment.`);
+/** Moves the slider through its positions without releasing it. */
+async function measureDrag(page: Page): Promise<readonly number[]> {
+  await sleep(readingMs);
+  return page.locator('.experiment input').evaluate(async (slider: HTMLInputElement) => {
+    const times: number[] = [];
+    for (let position = 1; position <= Number(slider.max); position++) {
+      const startMs = performance.now();
+      slider.valueAsNumber = position;
+      slider.dispatchEvent(new Event('input'));
+      do await new Promise(requestAnimationFrame);
+      while (document.querySelectorAll('.trial-list li').length < position);
+      await new Promise((resolve) => setTimeout(resolve));
+      times.push(performance.now() - startMs);
+    }
+    return times;
+  });
 }
 
 async function measureChoice(page: Page): Promise<number> {
@@ -51,7 +63,7 @@ async function measureChoice(page: Page): Promise<number> {
     const measure = async (): Promise<number> => {
       const { timeStamp } = await new Promise<Event>((resolve) => addEventListener('keydown', resolve));
       do await new Promise(requestAnimationFrame);
-      while (document.querySelector('.scene[data-running="true"], .trial-list') === null);
+      while (document.querySelector('.scrubber, .trial-list') === null);
       await new Promise((resolve) => setTimeout(resolve));
       return performance.now() - timeStamp;
     };

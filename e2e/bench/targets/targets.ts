@@ -80,8 +80,21 @@ const groups: { readonly [group in TargetGroup]: Measure } = {
     return [{ name: 'Frames per second of a throttled projector / 60', value, reference: 60, atLeast: 1 }];
   },
   choice: async (url) => {
-    const value = Math.max(...(await measureChoices(url)));
-    return [{ name: 'Slowest start of a choice in a lesson / 300 ms', value, reference: 300, atMost: 1 }];
+    const { choices, drags } = await measureChoices(url);
+    return [
+      {
+        name: 'Slowest start of a choice in a lesson / 300 ms',
+        value: Math.max(...choices),
+        reference: 300,
+        atMost: 1,
+      },
+      {
+        name: 'Slowest response to a dragged slider / 100 ms',
+        value: Math.max(...drags),
+        reference: 100,
+        atMost: 1,
+      },
+    ];
   },
   lesson: async (url, { tabs }) => {
     // This throws unless every tab completes the lesson.

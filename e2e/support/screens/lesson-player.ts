@@ -25,5 +25,5 @@ export async function skipTrial(page: Page): Promise<void> {
   await page.evaluate(() =>
     document.querySelector<HTMLElement>('[data-playing="true"] .experiment-control > .button')?.click(),
   );
-  await page.locator('[data-playing="false"] .trial-list').waitFor();
+  await page.locator('.lesson:has([data-playing="false"]) .trial-list').waitFor();
 }

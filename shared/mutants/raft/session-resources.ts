@@ -151,7 +151,11 @@ export const sessionResourceMutants: readonly Mutant[] = [
     name: 'renew-too-late',
     description: 'A client with session resources renews its session three times per timeout.',
     edits: [
-      { file: ownership, find: 'Math.floor(ownership.sessionMs / 3)', replace: '1.1 * ownership.sessionMs' },
+      {
+        file: ownership,
+        find: 'Math.floor(ownership.sessionMs / 3 / (ownership.timeoutScale ?? 1))',
+        replace: '1.1 * ownership.sessionMs',
+      },
     ],
     nodes: 3,
     maxSeeds: 100,

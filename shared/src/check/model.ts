@@ -52,13 +52,13 @@ export type StoreModelState = {
 
 /**
  * The value ID that stands for a path with no value. A stored `null` has the same ID, because `get` and
- * compare-and-set cannot tell the two apart.
+ * compare-and-set cannot distinguish the two.
  */
 const absentValueId = 0;
 
 /**
  * A sequential model of the key-value store, against which a history is checked for linearizability. It
- * covers one group of related paths. Version numbers are capped where the history cannot tell them apart,
+ * covers one group of related paths. Version numbers are capped where the history cannot distinguish them,
  * which keeps the number of states small.
  */
 export class StoreModel {

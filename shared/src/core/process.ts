@@ -146,6 +146,11 @@ export type ProcessEvent<Message> =
       readonly isPaused: boolean;
     }
   /**
+   * The node's clock now runs `scale` times slower than cluster time, so that its timeouts fit a slow network. Only a
+   * `client` process gets this event, because it must still renew its session before a faster server expires it.
+   */
+  | { readonly type: 'timeoutsScaled'; readonly now: number; readonly scale: number }
+  /**
    * The node's clock has jumped, so a leader can no longer trust its lease. `byMs` is how long the machine
    * slept. It is 0 if the cause was that the cluster resumed or changed speed.
    */

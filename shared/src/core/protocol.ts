@@ -214,6 +214,11 @@ export interface Protocol<State, ClientState, Message, Options> {
    * a simulation rewinds by replaying from the beginning.
    */
   readonly hasExternalState?: boolean;
+  /**
+   * Returns the timeout that a slow network would trigger first, such as the minimum election timeout. If it is too
+   * short for the real network, all of the node's timeouts are lengthened in proportion. If absent, they never are.
+   */
+  criticalTimeoutMs?(options: Options): number;
   /** The time after which the runtime fails a user's request with `timeout`. If absent, the process must end it. */
   readonly requestTimeoutMs?: number;
   /** Absent if the protocol is not included in the cost measurements. */

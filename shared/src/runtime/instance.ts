@@ -112,7 +112,13 @@ export class Instance implements Stepper {
 
   /** Returns a `state` trace event, or null if the state has not changed since the last call. */
   takeStateChange(): Extract<TraceEventBody, { type: 'state' }> | null {
-    const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
+    const { timeoutScale } = this.run;
+    const body = {
+      type: 'state',
+      observation: this.observe(),
+      timers: this.timers(),
+      ...(timeoutScale > 1 && { timeoutScale }),
+    } as const;
     const serialised = JSON.stringify(body);
     if (serialised === this.lastTracedState) return null;
     this.lastTracedState = serialised;
@@ -157,7 +163,6 @@ export class Instance implements Stepper {
   /** Performs one step and its effects. Only the loop calls this, because steps must not nest. */
   step(event: ProcessEvent<unknown>, snapshot: Uint8Array | null): void {
     const { node, spec } = this.run;
-    if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);
     node.options.onStep?.(spec.run, this.name, this.state, event, effects);
     this.receivedSnapshot = snapshot;

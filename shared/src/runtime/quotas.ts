@@ -38,7 +38,7 @@ const limits = {
   refusals: { quota: 'requests', isCertain: true, burst: 512, perSecond: 100 },
 } as const satisfies Record<string, RateQuotaLimits>;
 
-/** Limits the work that each member can cause at one node. The limits apply anew in each run. */
+/** Limits the work that each member can cause at one node. The limits are reset for each run. */
 export class NodeQuotas {
   private readonly options: RuntimeOptions;
   private readonly rates = new Map<keyof typeof limits, RateQuota>();

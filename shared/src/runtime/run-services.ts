@@ -22,6 +22,8 @@ export class RunServices {
   readonly signing: MessageSigner;
   readonly tracer: RunTracer;
   readonly loops = new Map<InstanceName, ProcessLoop>();
+  /** The factor by which the local clock is slowed, and so every timeout lengthened, to fit the network. */
+  timeoutScale = 1;
 
   constructor(spec: RunSpec, node: NodeServices) {
     const { self, room = '', seed, ports } = node.options;

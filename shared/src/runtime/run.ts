@@ -1,6 +1,8 @@
 import {
   type ClockAssumptions,
+  clientInstanceName,
   type InstanceName,
+  minClusterSpeed,
   type NodeId,
   serverInstanceName,
   truncateText,
@@ -39,6 +41,8 @@ export class Run {
   private readonly clockFaults: ClockFaults;
   private readonly instancesByName = new Map<InstanceName, Instance>();
   private readonly peersUp = new Set<NodeId>();
+  /** The highest speed of the local clock at which the timeouts fit the network, as a fraction of real time. */
+  private maxSpeed = Number.POSITIVE_INFINITY;
 
   constructor(spec: RunSpec, node: NodeServices) {
     const services = new RunServices(spec, node);
@@ -183,24 +187,63 @@ export class Run {
     return this.spec.protocol.faultModel.clocks?.(this.spec.options) ?? null;
   }
 
-  /** Notifies the server of the cluster's speed and pause state, if the protocol's safety depends on clocks. */
-  notifyOfSpeed({ speed, paused }: { readonly speed: number; readonly paused: boolean }): void {
-    if (this.clockDriftBound === null) return;
-    this.services.loops.get(serverInstanceName)?.dispatch({ type: 'speedChanged', speed, isPaused: paused });
+  /** The leader according to this node's server, if it has one and knows any. */
+  get leader(): NodeId | null {
+    return this.services.loops.get(serverInstanceName)?.leadershipStatus().leader ?? null;
   }
 
   /**
-   * Notifies the processes that the cluster resumed or changed speed, which ends a leader's lease. Does
-   * nothing if an injected fault has made the clock too slow for leases to be safe. Otherwise pausing would
-   * prevent the stale read that the fault is meant to demonstrate.
+   * Makes the protocol's critical timeout last at least `realMs`, by slowing the local clock. This has no effect if
+   * the options or slow motion already make it that long. Leases stay safe as with any other change of speed.
    */
-  speedChanged(): void {
-    if (!this.clockFaults.isSlowerThan(this.clockDriftBound)) this.clockJumped(0);
+  setMinTimeout(realMs: number): void {
+    const { protocol, options } = this.spec;
+    const { node, loops } = this.services;
+    const { speed } = node.clock;
+    const before = Math.min(speed, this.maxSpeed);
+    const timeoutMs = protocol.criticalTimeoutMs?.(options) ?? Number.POSITIVE_INFINITY;
+    this.maxSpeed = Math.max(minClusterSpeed, timeoutMs / realMs);
+    if (Math.min(speed, this.maxSpeed) === before) return;
+    // No time may pass at the new speed before the server has adjusted its lease or grant.
+    this.clock.setPaused(true);
+    this.notifyOfSpeed(node.clock);
+    const bound = this.clockDriftBound;
+    // A follower would restart its election timer, so a changing network could postpone an election for ever.
+    if (bound !== null && !this.clockFaults.isSlowerThan(bound) && this.leader === node.self)
+      loops.get(serverInstanceName)?.dispatch({ type: 'clockJumped', byMs: 0 });
+    this.clock.setPaused(false);
+    node.scheduleFlush();
   }
 
+  /**
+   * Adjusts the local clock to the cluster's speed. Notifies the server of the resulting speed and the pause state, if
+   * the protocol's safety depends on clocks.
+   */
+  notifyOfSpeed(cluster: { readonly speed: number; readonly paused: boolean }): void {
+    const speed = Math.min(cluster.speed, this.maxSpeed);
+    const scale = cluster.speed / speed;
+    const wasScaled = this.services.timeoutScale > 1;
+    this.services.timeoutScale = scale;
+    this.clockFaults.setBaseRate(1 / scale);
+    if (scale > 1 || wasScaled)
+      this.services.loops.get(clientInstanceName)?.dispatch({ type: 'timeoutsScaled', scale });
+    if (this.clockDriftBound === null) return;
+    this.services.loops
+      .get(serverInstanceName)
+      ?.dispatch({ type: 'speedChanged', speed, isPaused: cluster.paused });
+  }
+
+  /**
+   * Notifies the processes that the machine slept, or that the cluster resumed or changed speed, which ends a
+   * leader's lease. Does nothing if an injected fault has made the clock too slow for leases to be safe. Otherwise
+   * a pause or a locked phone would prevent the stale read that the fault is meant to demonstrate.
+   */
   clockJumped(byMs: number): void {
-    for (const instance of this.instancesByName.values())
+    if (this.clockFaults.isSlowerThan(this.clockDriftBound)) return;
+    for (const instance of this.instancesByName.values()) {
+      instance.store.sessionExpiry.reset();
       instance.loop.dispatch({ type: 'clockJumped', byMs });
+    }
   }
 
   /**

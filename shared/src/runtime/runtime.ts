@@ -152,8 +152,7 @@ export class Runtime implements NodeControl {
     if (isChanged) this.changeSpeed(speed, paused);
     for (const run of this.runs.keys()) this.traceSpeed(run);
     if (paused !== wasPaused) this.node.sleepDetector.reset(this.runs.size > 0);
-    if (!isChanged || paused) return;
-    for (const run of this.runs.values()) run.speedChanged();
+    if (isChanged && !paused) this.clockJumped(0);
   }
 
   /**
@@ -181,7 +180,7 @@ export class Runtime implements NodeControl {
     this.runs.get(id)?.breakpoints.replace(entries);
   }
 
-  /** Notifies every process that the machine has slept. */
+  /** Notifies every process that the machine has slept or, if `byMs` is 0, that the speed has changed. */
   clockJumped(byMs: number): void {
     for (const run of this.runs.values()) run.clockJumped(byMs);
   }

@@ -156,6 +156,8 @@ export type TraceEventBody =
       readonly type: 'state';
       readonly observation: Observation;
       readonly timers: { readonly [timer: string]: RunningTimer };
+      /** The factor by which the node has lengthened its timeouts for a slow network. Absent if it has not. */
+      readonly timeoutScale?: number;
       readonly applied?: readonly [Index, string];
       readonly decided?: readonly string[];
       readonly tally?: readonly (readonly [value: string, count: number])[];

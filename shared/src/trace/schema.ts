@@ -198,6 +198,7 @@ const schemas = {
   state: event('state', {
     observation,
     timers,
+    timeoutScale: v.exactOptional(v.pipe(v.number(), v.minValue(1), v.maxValue(1_000))),
     applied: v.exactOptional(v.tuple([CounterSchema, name])),
     decided: v.exactOptional(v.pipe(v.array(commandText), v.maxLength(maxRecentCommands))),
     tally: v.exactOptional(

@@ -296,16 +296,12 @@ export const ApplyRequestSchema = fields({
   hostKey: v.nullable(NodeIdSchema),
   ...ApplicantSchema.entries,
   proof: MembershipProofSchema,
+  /** Also joins the room with the new ticket, which saves a round trip. */
+  shouldJoin: v.optional(v.boolean()),
 });
 
 /** What a tab presents in order to join: its ticket, and the newest policy that it knows. */
 export const CredentialsSchema = fields({ ticket: TicketSchema, policy: RoomPolicySchema });
-
-/** The response to `apply`. The ticket is null for the host, which signs its own. */
-export const ApplyResponseSchema = v.variant('ok', [
-  v.object({ ok: v.literal(true), ticket: v.nullable(TicketSchema), policy: RoomPolicySchema }),
-  refused,
-]);
 
 /** An issuer's response to the `applicant` event: a ticket, or the reason why there is none. */
 export const AdmissionDecisionSchema = v.union([
@@ -346,6 +342,18 @@ export const RoomResponseSchema = v.variant('ok', [
     members: v.pipe(v.array(MemberSchema), v.maxLength(signalingLimits.maxMembers)),
     iceServers: IceServersSchema,
     relay: hasRelay,
+  }),
+  refused,
+]);
+
+/** The response to `apply`. The ticket is null for the host, which signs its own. */
+export const ApplyResponseSchema = v.variant('ok', [
+  v.object({
+    ok: v.literal(true),
+    ticket: v.nullable(TicketSchema),
+    policy: RoomPolicySchema,
+    /** The response to `join`, if the request asked for it. */
+    joined: v.optional(RoomResponseSchema),
   }),
   refused,
 ]);

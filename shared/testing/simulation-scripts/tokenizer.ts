@@ -94,7 +94,7 @@ export class TokenReader {
     return this.#words[this.#at + ahead]?.text ?? '';
   }
 
-  /** Consumes the next token. If there is none, throws an error saying that `what` was expected. */
+  /** Consumes the next token. If there is none, throws an error stating that `what` was expected. */
   take(what: string): ScriptToken {
     const word = this.#words[this.#at];
     if (word === undefined) this.fail(`write ${what} here`);

@@ -1,14 +1,13 @@
 import { useState } from 'preact/hooks';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import { parseTerms, type TextPiece } from './terms.js';
-import { type GlossaryEntry, glossaryText } from './text.js';
+import { glossaryText } from './text.js';
 import './glossary.css';
 
 /** Renders a paragraph whose glossary terms show their definition below it when they are pressed. */
 export function TextWithTerms({ text }: { readonly text: string }) {
   const [openId, setOpenId] = useState<string | null>(null);
-  const glossary: { readonly [id: string]: GlossaryEntry } = glossaryText.value;
-  const open = openId === null ? undefined : glossary[openId];
+  const open = openId === null ? undefined : glossaryText.value[openId];
   const pieces = parseTerms(text);
   return (
     <>

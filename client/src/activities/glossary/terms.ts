@@ -18,6 +18,13 @@ function parsePiece(text: string): TextPiece {
 }
 
 /** Prevents line breaks within a formula such as `2f + 1`. */
-function keepFormulasTogether(text: string): string {
+export function keepFormulasTogether(text: string): string {
   return text.replace(/ ([+−=≥]) /g, '\u00a0$1\u00a0');
+}
+
+/** Replaces each glossary link with its label. */
+export function stripTerms(text: string): string {
+  return parseTerms(text)
+    .map((piece) => piece.text)
+    .join('');
 }

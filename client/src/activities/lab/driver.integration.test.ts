@@ -38,6 +38,18 @@ describe('a lab in a group', () => {
       expect(group.driverOf(String(facts['oldLeader'])).progress).toMatchObject({ phase: 'result', facts });
     }));
 
+  it('gives a group that has finished a free cluster, until it reopens a round', () =>
+    withGroup(2, async (group) => {
+      const driver = group.driverOf();
+      await driver.open(7);
+      await driver.startFreeRun();
+      await group.until(() => driver.progress.run !== null);
+      await group.submit(String(driver.progress.players[1]), 'tea');
+      await group.until(() => driver.context.history.listCommitted().length === 3);
+      await driver.open(1);
+      await group.until(() => driver.cluster.readStatus().run === null);
+    }));
+
   it('stays at a result until every player is ready', () =>
     withGroup(3, async (group) => {
       const { players } = await group.playRound(solve(1));
@@ -95,7 +107,7 @@ describe('a lab in a group', () => {
       const starter = await group.until(() => findFirstPage(group));
       await group.close(starter);
       await group.until(() => group.progress.phase === 'predict');
-      expect(group.progress.setback).toEqual({ cause: 'absent', nodes: [starter] });
+      expect(group.progress.setback).toEqual({ cause: 'absent' });
       expect((await group.playRound(solve(2))).players).toHaveLength(3);
     }));
 
@@ -105,7 +117,7 @@ describe('a lab in a group', () => {
       await group.driverOf().open(2);
       await group.driverOf().start();
       await group.until(() => group.progress.phase === 'predict');
-      expect(group.progress.setback).toEqual({ cause: 'timeout', nodes: [] });
+      expect(group.progress.setback).toEqual({ cause: 'timeout' });
       expect((await group.playRound(solve(2))).isSolved).toBe(true);
     }));
 

@@ -9,6 +9,7 @@ import { without } from '../stage/nodes.js';
 import { Stage, StageCancelledError, type StageClock } from '../stage/stage.js';
 import { listAvailableTabs } from '../stage/start.js';
 import { deadlinesMs, throwIfStalled, watchScript } from '../stage/watch-script.js';
+import { labSpeed } from './common/cluster.js';
 import type { Goal, GoalResult, Lab, LabMove, RoundContext } from './lab.js';
 import {
   abandonAttempt,
@@ -16,6 +17,7 @@ import {
   createReadyAnswer,
   findGoal,
   findOutcome,
+  getMistakesKey,
   getPredictionKey,
   getRound,
   isAwaitingPlayers,
@@ -82,8 +84,6 @@ export class LabDriver {
   #observer: Pick<RoundContext, 'stage' | 'history'> | null = null;
   /** The stage of the task in progress. */
   #task: Stage | null = null;
-  /** The verdict of each round that this page has seen solved. */
-  #solved: readonly (string | undefined)[] = [];
   #revision = -1;
   /** How long this revision, a player's absence and a due task have lasted while this page was running. */
   #waitedMs = { revision: 0, absence: 0, task: 0 };
@@ -167,7 +167,7 @@ export class LabDriver {
     return this.store.read().members.filter((node) => tabs.some(({ id }) => id === node));
   }
 
-  /** Returns the silent nodes on whose crash the goal depends. Only the group can tell whether they have crashed. */
+  /** Returns the silent nodes on whose crash the goal depends. Only the group can confirm whether they have crashed. */
   listUnconfirmed(): readonly NodeId[] {
     const awaited = without(
       this.goal?.awaitsCrashOf?.(this.context) ?? [],
@@ -196,6 +196,21 @@ export class LabDriver {
 
   answer(node: NodeId, choice: string, seen = this.progress): Promise<void> {
     return this.store.answer({ node, question: attemptQuestion, choice: `${seen.attemptId}/${choice}` });
+  }
+
+  /** Adds a rule to those that a member has broken in this round. */
+  recordMistake(node: NodeId, rule: number, seen = this.progress): Promise<void> {
+    const question = getMistakesKey(seen.round);
+    const earlier = this.store
+      .read()
+      .answers.find((each) => each.node === node && each.question === question);
+    const rules = new Set(earlier?.choice.split(',')).add(String(rule));
+    return this.store.answer({ node, question, choice: [...rules].join() });
+  }
+
+  /** Starts a run without a goal, once the lab is finished. */
+  startFreeRun(seen = this.progress): Promise<void> {
+    return this.#record({ ...seen, players: this.listPresent(), run: null });
   }
 
   /** Starts the round with the members that are present. */
@@ -249,10 +264,6 @@ export class LabDriver {
       this.error.value = null;
       this.#cancelTask();
     }
-    this.#solved = this.lab.rounds.map(({ verdicts }, i) => {
-      const verdict = progress.verdicts[i] ?? '';
-      return verdicts[verdict] === 'solved' ? verdict : this.#solved[i];
-    });
     if (rank === null) return;
     const waitedMs = this.#waitedMs;
     waitedMs.revision = isPausedByTeacher ? 0 : waitedMs.revision + elapsedMs;
@@ -260,7 +271,8 @@ export class LabDriver {
     try {
       const override = this.#findOverride(state);
       // Two pages must not start a run each.
-      const mayWork = !isPausedByTeacher && (rank === 0 || (progress.phase !== 'setUp' && !this.isStaging));
+      const mayStartRun = progress.phase === 'setUp' || progress.phase === 'finished' || this.isStaging;
+      const mayWork = !isPausedByTeacher && (rank === 0 || !mayStartRun);
       if (override !== null || !mayWork) this.#cancelTask();
       if (this.#task !== null || this.#scheduler.now() < this.#retryAtMs) return;
       const task = override === null ? mayWork && this.#findTask(progress) : async () => override;
@@ -277,17 +289,12 @@ export class LabDriver {
       return {
         ...openRound(this.lab, progress, move.round),
         move: move.serial,
-        setback: { cause: 'moved', nodes: [] },
+        setback: { cause: 'moved' },
       };
     // Only a modified tab records a round that does not exist.
     if (progress.round > this.lab.rounds.length) return openRound(this.lab, progress, 1);
-    // A member who slept through a result, and then played on alone, may have replaced the group's progress.
-    const verdicts = this.#solved.map((verdict, i) => verdict ?? progress.verdicts[i] ?? null);
-    if (verdicts.some((verdict, i) => verdict !== (progress.verdicts[i] ?? null)))
-      return { ...progress, verdicts };
     if (progress.phase !== 'setUp' || this.cluster.hasSharedClock) return null;
-    if (this.#waitedMs.absence >= returnMs)
-      return abandonAttempt(this.lab, progress, 'absent', this.#listAbsent(progress));
+    if (this.#waitedMs.absence >= returnMs) return abandonAttempt(this.lab, progress, 'absent');
     return this.#waitedMs.revision >= deadlinesMs.limit
       ? abandonAttempt(this.lab, progress, 'timeout')
       : null;
@@ -295,6 +302,8 @@ export class LabDriver {
 
   #findTask(progress: LabProgress): Task | false {
     const { phase, reached } = progress;
+    if (phase === 'finished' && progress.players.length > 0)
+      return progress.run === null && ((stage) => this.#setUpFreeRun(stage, progress));
     if (phase === 'predict' || phase === 'finished')
       return this.cluster.readStatus().run !== null && ((stage) => stage.stop().then(() => null));
     if (phase === 'setUp') return (stage) => this.#setUp(stage, progress);
@@ -360,6 +369,15 @@ export class LabDriver {
     const facts = (await round.setUp?.(stage, [...players, ...spares], progress.facts)) ?? {};
     const incarnations = [...players, ...spares].map((node) => stage.findIncarnation(node) ?? 0);
     return this.#advance(stage, { ...progress, spares, incarnations, run: stage.status.run }, { facts });
+  }
+
+  async #setUpFreeRun(stage: Stage, progress: LabProgress): Promise<LabProgress> {
+    await stage.stop();
+    const players = this.listPresent();
+    const spares = await this.#provideSpares(stage, { ...progress, players });
+    await stage.setSpeed(labSpeed);
+    await stage.start({ protocol: this.lab.protocol, voters: [...players, ...spares] });
+    return { ...progress, players, spares, run: stage.status.run };
   }
 
   async #provideSpares(stage: Stage, progress: LabProgress): Promise<readonly NodeId[]> {

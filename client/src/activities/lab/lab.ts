@@ -19,21 +19,21 @@ export type GoalText = Pick<StepText, 'body' | 'question' | 'choices'> & {
 };
 
 /** The text of one round. Its functions receive the facts with names in place of node ids. */
-export type RoundText<RoundFacts = never> = {
+export type RoundText = {
   readonly title: string;
   /** What the round is about, in one sentence that does not give away the prediction. */
   readonly goal: string;
   /** The prediction. It mentions no facts, so that the teacher can compare groups of different sizes. */
   readonly question: string;
   readonly choices: NonNullable<StepText['choices']>;
-  readonly goals: { readonly [goal: string]: (facts: RoundFacts) => GoalText };
-  readonly remarks?: { readonly [remark: string]: (facts: RoundFacts) => string };
+  readonly goals: { readonly [goal: string]: (facts: Facts) => GoalText };
+  readonly remarks: { readonly [remark: string]: (facts: Facts) => string };
   readonly verdicts: {
     readonly [verdict: string]: {
       /** The outcome in a few words, for the result's heading and the teacher's comparison. */
       readonly summary: string;
       /** Explains the outcome with the textbook's term. `[label](id)` links to the glossary. */
-      readonly explain: (facts: RoundFacts) => string;
+      readonly explain: (facts: Facts) => string;
     };
   };
 };
@@ -109,8 +109,8 @@ export type Goal<RoundFacts = Facts> = {
 };
 
 export type Round<RoundFacts = Facts> = {
-  /** Returns the text in the current language. */
-  text(): RoundText<RoundFacts>;
+  /** Returns the text in the current language. Create it with `defineRoundText`. */
+  text(): RoundText;
   /** The correct prediction. */
   readonly answer: string;
   /** Starts a new run and returns the first facts. No run is active before. Omit it if the round needs none. */
@@ -121,6 +121,10 @@ export type Round<RoundFacts = Facts> = {
   readonly minPeople?: number;
   /** True for an extra round, whose first page offers to skip it. */
   readonly isOptional?: boolean;
+  /** The path in the store to which the Submit buttons write. */
+  readonly writePath?: string;
+  /** Returns the rules that a wrong choice by hand can break, in the current language. */
+  listRules?(): readonly string[];
   /** The goals, in the order in which they are shown. */
   readonly goals: { readonly [goal: string]: Goal<RoundFacts> };
   /** Prepares the cluster for the result and for further experiments. It must be idempotent. */
@@ -139,6 +143,8 @@ export type Lab = {
     /** What the lab has shown, for its last page. */
     readonly conclusion: string;
   }>;
+  /** The protocol with which a group can experiment freely once it has finished. */
+  readonly protocol: string;
   /** With fewer members present, spare nodes fill the remaining places. */
   readonly minPlayers: number;
   /** Number of players in a simulation. */

@@ -32,6 +32,11 @@ export function getPredictionKey(round: number): string {
   return `predict/${round}`;
 }
 
+/** Returns the `question` that records a round's mistakes. A choice lists the broken rules' positions, such as `0,3`. */
+export function getMistakesKey(round: number): string {
+  return `mistakes/${round}`;
+}
+
 /** Returns each member's prediction for a round. */
 export function getPredictions(
   answers: readonly GroupAnswer[],
@@ -86,13 +91,8 @@ export function openRound(lab: Lab, progress: LabProgress, round: number): LabPr
 }
 
 /** Returns to the prediction of the current round, and records why. */
-export function abandonAttempt(
-  lab: Lab,
-  progress: LabProgress,
-  cause: LabSetback['cause'],
-  nodes: readonly NodeId[] = [],
-): LabProgress {
-  return { ...openRound(lab, progress, progress.round), setback: { cause, nodes } };
+export function abandonAttempt(lab: Lab, progress: LabProgress, cause: LabSetback['cause']): LabProgress {
+  return { ...openRound(lab, progress, progress.round), setback: { cause } };
 }
 
 /** Starts an attempt at the current round with the members that are present. */
@@ -134,5 +134,8 @@ export function completeGoal(
   const verdicts = lab.rounds.map(
     (_, i) => (i + 1 === progress.round && !staysSolved ? verdict : progress.verdicts[i]) ?? null,
   );
-  return { ...progress, facts, phase: 'result', goal: null, verdict, verdicts };
+  const solved = lab.rounds.flatMap((each, i) =>
+    each.verdicts[verdicts[i] ?? ''] === 'solved' ? i + 1 : [],
+  );
+  return { ...progress, facts, phase: 'result', goal: null, verdict, verdicts, solved };
 }

@@ -1,3 +1,4 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
 import type { labsText } from './text.js';
 
 export const labs: typeof labsText.value = {
@@ -13,9 +14,9 @@ export const labs: typeof labsText.value = {
   needsPartner: '이번 라운드에는 두 사람이 필요합니다. ⋯ 메뉴에서 친구를 초대하거나 라운드를 건너뛰세요.',
   newCluster: '이번 라운드는 새 클러스터에서 시작합니다. 이전 상태는 이어지지 않습니다.',
   setbacks: {
-    absent: (names) => `${names} 님과 연결되지 않아 라운드를 시작하지 못했습니다.`,
-    timeout: () => '클러스터가 제시간에 시작되지 않았습니다. 모두 화면을 켜 둔 채 다시 시작하세요.',
-    moved: () => '호스트가 진도를 이 라운드의 처음으로 옮겼습니다.',
+    absent: '연결이 끊긴 그룹원이 있어 라운드를 시작하지 못했습니다.',
+    timeout: '클러스터가 제시간에 시작되지 않았습니다. 모두 화면을 켜 둔 채 다시 시작하세요.',
+    moved: '호스트가 진도를 이 라운드의 처음으로 옮겼습니다.',
   },
   settingUp: '새 클러스터를 시작하는 중…',
   retrying: (error) => `${error} 다시 시도하는 중…`,
@@ -31,6 +32,8 @@ export const labs: typeof labsText.value = {
   silent: (name) => `${name} 님의 응답이 없습니다. 탭을 닫았나요, 화면만 꺼졌나요?`,
   confirmCrash: '탭을 닫았음',
   experiment: '더 실험하기',
+  experimentFreely: '자유롭게 실험하기',
+  summary: '요약',
   showResult: '결과 보기',
   howToAct: '노드를 누르면 다운시키거나, 링크를 끊거나, 그 노드에서 제출할 수 있습니다.',
   howToReturn: (address) =>
@@ -50,6 +53,9 @@ export const labs: typeof labsText.value = {
   restart: '라운드 다시 시작',
   skip: '라운드 건너뛰기',
   warnings: {
+    newRun: '클러스터와 로그를 지웁니다.',
+    crash:
+      '그 휴대폰을 먼저 확인하세요. 화면만 꺼진 노드는 다운된 것이 아니며, 화면을 켜면 이어서 동작합니다.',
     restart: '클러스터와 로그를 지우고, 역할을 바꿔 라운드를 다시 시작합니다.',
     skip: '이 라운드를 끝내고 클러스터와 로그를 지웁니다.',
     reopen: '요약을 닫고 이 라운드부터 다시 진행합니다. 라운드 결과가 바뀔 수 있습니다.',
@@ -71,4 +77,5 @@ export const labs: typeof labsText.value = {
   playAgain: '다시 하기',
   unknown: '이 라운드를 표시할 수 없습니다. ⋯ 메뉴에서 다시 시작하세요.',
   unknownLab: '배정된 실습이 이 페이지에 없습니다. 탭을 새로고침하세요.',
+  joinWithAnd: (first, last) => `${appendKoreanParticle(first, '과/와')} ${last}`,
 };

@@ -13,9 +13,9 @@ export const labsText = defineText('labs', {
   needsPartner: 'This round needs a second person. Invite someone or skip the round from the ⋯ menu.',
   newCluster: 'This round starts a new cluster. Nothing carries over from the last one.',
   setbacks: {
-    absent: (names: string) => `The round could not start, because the group had no connection to ${names}.`,
-    timeout: (): string => 'The cluster did not start in time. Keep every screen on, and start again.',
-    moved: (): string => 'The host moved the group to the start of this round.',
+    absent: 'The round could not start, because a player’s connection was lost.',
+    timeout: 'The cluster did not start in time. Keep every screen on, and start again.',
+    moved: 'The host moved the group to the start of this round.',
   },
   settingUp: 'Starting a new cluster…',
   retrying: (error: string) => `${error} Retrying…`,
@@ -32,7 +32,9 @@ export const labsText = defineText('labs', {
   newRun: 'New run',
   silent: (name: string) => `${name} does not respond. Is that tab closed, or only asleep?`,
   confirmCrash: 'It is closed',
-  experiment: 'Keep experimenting',
+  experiment: 'Experiment',
+  experimentFreely: 'Experiment freely',
+  summary: 'Summary',
   showResult: 'Show result',
   howToAct: 'Select any node to crash it, cut its links or submit there.',
   howToReturn: (address: string) =>
@@ -52,6 +54,9 @@ export const labsText = defineText('labs', {
   restart: 'Restart round',
   skip: 'Skip round',
   warnings: {
+    newRun: 'This discards the cluster and its logs.',
+    crash:
+      'Look at that phone first. A locked phone has not crashed, and its node continues when it is unlocked.',
     restart: 'This discards the cluster and its logs. The round starts again with new roles.',
     skip: 'This ends the round, and discards its cluster and logs.',
     reopen: 'This leaves the summary. The lab continues from this round, whose result may be replaced.',
@@ -73,4 +78,5 @@ export const labsText = defineText('labs', {
   playAgain: 'Play again',
   unknown: 'This page cannot display the round. Restart it from the ⋯ menu.',
   unknownLab: 'This page does not have the lab that was assigned. Reload this tab.',
+  joinWithAnd: (first: string, last: string) => `${first} and ${last}`,
 });

@@ -27,38 +27,37 @@ export const chooseByKey: Action = {
 
 export type LessonActions = { readonly back: Action; readonly next: Action; readonly skipPrediction: Action };
 
-/** Returns the actions of a lesson's page. `goBack` replaces the session with one at the previous step. */
-export function createLessonActions(session: LessonSession, goBack: () => Promise<void>): LessonActions {
+/** Returns the actions of a lesson's page. `open` replaces the session with one at a step, or with free play. */
+export function createLessonActions(
+  session: LessonSession,
+  open: (step: number | 'freePlay') => Promise<void>,
+): LessonActions {
   const { steps } = session.entry.lesson;
   const getScene = () => session.scenes.value.at(-1);
   const isQuestion = (): boolean => steps[getScene()?.step ?? '']?.answer !== undefined;
   const needsPrediction = (): boolean =>
     isQuestion() && !session.isRunning.value && session.choices.value[getScene()?.step ?? ''] === undefined;
+  const getPreviousStep = (): number => session.position.step - Number(!session.isRunning.value);
   return {
     back: {
       label: () => playerText.value.back,
       shortcut: previousStepShortcut,
-      disabledReason: () => {
-        if (session.isRunning.value) return playerText.value.isRunning;
-        return session.position.step === 1 ? playerText.value.isFirstStep : null;
-      },
-      perform: goBack,
+      disabledReason: () => (getPreviousStep() < 1 ? playerText.value.isFirstStep : null),
+      perform: () => open(getPreviousStep()),
     },
     next: {
       label: ({ roster }) => {
         const text = playerText.value;
         const task = getScene()?.task;
         if (session.isRunning.value) return text.skip;
-        // An experiment has a cluster of its own, in which the task's effect would not show.
-        if (task !== undefined && Object.keys(steps)[session.position.step] !== experimentStep)
+        if (task !== undefined)
           return text.tasks[task.action](task.nodes.map((id) => roster.nameOf(id)).join(', '));
         return isQuestion() ? text.run : text.next;
       },
       kind: () => (session.isRunning.value ? 'plain' : 'main'),
       shortcut: nextStepShortcut,
-      isAvailable: () => session.position.step < Object.keys(steps).length,
       disabledReason: () => (needsPrediction() ? playerText.value.chooseFirst : null),
-      perform: () => session.next(),
+      perform: () => (getScene()?.step === experimentStep ? open('freePlay') : session.next()),
     },
     // A presentation remote cannot choose an answer. This action has no button, so that learners still predict.
     skipPrediction: {

@@ -10,11 +10,10 @@ import { Stage } from '../stage/stage.js';
 import { ExperimentSession } from './experiment-session.js';
 import { ExperimentTrial } from './experiment-trial.js';
 
-const { lesson } = findLesson('election-restriction') ?? expect.fail('the lesson is missing');
-
 beforeEach(() => stubBrowser());
 
-async function createExperiment(): Promise<ExperimentSession> {
+async function createExperiment(id = 'election-restriction'): Promise<ExperimentSession> {
+  const { lesson } = findLesson(id) ?? expect.fail('the lesson is missing');
   const cluster = new SimulatedCluster({ names: ['Sora', 'Kofi', 'Oto'] });
   await cluster.waitFor(
     cluster.control.start({ protocol: 'raft', voters: cluster.nodes.value.map(({ id }) => id) }),
@@ -31,7 +30,7 @@ async function chooseAndSkip(experiment: ExperimentSession, ...values: readonly 
 it('only sets up the safe trial before the first choice', async () => {
   const experiment = await createExperiment();
   await experiment.choose();
-  expect(experiment.source).toMatchObject({ isRunning: false, warning: undefined });
+  expect(experiment.figure).toMatchObject({ isRunning: false, warning: undefined });
   expect(experiment.outcomes).toEqual([]);
 });
 
@@ -40,7 +39,7 @@ it('cancels a trial at the next choice, and names the voters as the lesson does'
   await chooseAndSkip(experiment, 'on', 'off');
   expect(experiment.outcomes).toMatchObject([{ value: 'off', isViolation: true }]);
   expect(stripMarkup(experiment.outcome?.headline ?? '')).toMatch(/^Oto wins/);
-  expect(experiment.source?.warning).toContain('unsafe');
+  expect(experiment.figure?.warning).toContain('unsafe');
 });
 
 it('submits the example values of the room’s lesson', async () => {
@@ -73,6 +72,31 @@ it('gives ZAB’s leader the name of the lesson’s leader, wherever that is in 
   const page = createStores({ cluster, room: null, connection: null });
   const experiment = new ExperimentSession(zab, page);
   await experiment.choose();
-  const trial = experiment.source?.stores;
-  expect(trial?.roster.nameOf(trial.cluster.readStatus().leader ?? '')).toBe(page.roster.nameOf(leader));
+  const { run } = experiment.figure ?? expect.fail('no figure');
+  expect(run.nameOf(run.observe(run.voters[0] ?? '')?.leader ?? '')).toBe(page.roster.nameOf(leader));
+});
+
+it('shows a slider’s outcome without playing or simulating, once it is prepared', async () => {
+  const experiment = await createExperiment('stable-leader');
+  await experiment.prepare();
+  const advance = vi.spyOn(SimulatedCluster.prototype, 'advance');
+  onTestFinished(() => advance.mockRestore());
+  const shown = experiment.choose(2, false);
+  // A group's slider would be disabled under the finger.
+  expect(experiment.isPlaying).toBe(false);
+  await shown;
+  expect(experiment.outcome?.summary).toBe('6 round trips');
+  expect(advance).not.toHaveBeenCalled();
+});
+
+it('crashes each clicked node, and restores it at a second click', async () => {
+  const experiment = await createExperiment('leader-election');
+  await experiment.choose();
+  for (const position of [0, 2, 0]) await experiment.choose(experiment.findClickedValue(position), false);
+  expect(experiment.outcomes.map(({ summary }) => summary)).toEqual([
+    'same leader',
+    'no leader',
+    'new leader',
+  ]);
+  expect(stripMarkup(experiment.formatValue(experiment.value))).toBe('Oto');
 });

@@ -1,11 +1,26 @@
 import { batch, signal } from '@preact/signals';
+import type { NodeId } from '@quorate/shared/core';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { ExperimentTrial } from './experiment-trial.js';
+import { FramePlayer } from './frame-player.js';
 import type { Experiment, ExperimentResult, ExperimentText, ExperimentValue, Lesson } from './lesson.js';
-import { createSimulationStores } from './simulation-stores.js';
+import { toggleNode } from './node-set.js';
+import { createRenamer } from './simulation-stores.js';
 import { playerText } from './text.js';
-import type { FigureSource } from './use-snapshot.js';
+import type { ShownFigure } from './use-snapshot.js';
+
+export type TrialOutcome = ExperimentResult &
+  ReturnType<ExperimentText['describe']> & { readonly value: ExperimentValue };
+
+type ShownTrial = {
+  readonly value: ExperimentValue;
+  /** Undefined if only the situation before the choice is shown. */
+  readonly result: ExperimentResult | undefined;
+  readonly player: FramePlayer;
+  readonly voters: readonly NodeId[];
+  readonly nameOf: (node: NodeId) => string;
+};
 
 /** A page's trials of a lesson's experiment. It includes the simulator, so a room's page imports it lazily. */
 export class ExperimentSession {
@@ -14,12 +29,13 @@ export class ExperimentSession {
   readonly chosen = signal<ExperimentValue | undefined>(undefined);
   readonly #lesson: Lesson;
   readonly #page: Stores;
-  /** The latest trial, or null while it is being set up. */
-  readonly #shown = signal<{ readonly trial: ExperimentTrial; readonly stores: Stores } | null>(null);
-  readonly #names = signal<readonly string[] | null>(null);
-  readonly #finished = signal<ReadonlyMap<ExperimentValue, FinishedTrial>>(new Map());
-  #latest: ExperimentTrial | null = null;
-  #isSkipped = false;
+  /** Trials are deterministic, so each value is simulated only once. */
+  readonly #trials = new Map<ExperimentValue, ExperimentTrial>();
+  readonly #shown = signal<ShownTrial | null>(null);
+  readonly #finished = signal<readonly ShownTrial[]>([]);
+  readonly #isPlaying = signal(false);
+  /** Identifies the latest choice. The work for earlier ones is discarded. */
+  #serial = 0;
 
   constructor(lesson: Lesson, page: Stores) {
     this.definition = lesson.experiment;
@@ -29,38 +45,54 @@ export class ExperimentSession {
 
   /** The experiment's text, or undefined until the names of its voters are known. */
   get text(): ExperimentText | undefined {
-    return this.#names.value === null ? undefined : this.#lesson.text.value.experiment(this.#names.value);
+    return this.#shown.value === null ? undefined : this.#lesson.text.value.experiment(this.names);
   }
 
+  /** The names of the displayed trial's voters. */
+  get names(): readonly string[] {
+    return this.#shown.value === null ? [] : listNames(this.#shown.value);
+  }
+
+  /** The latest choice, or the first value before that. */
+  get value(): ExperimentValue {
+    return this.chosen.value ?? this.definition.values[0];
+  }
+
+  /** Whether the latest choice is animated and has not reached its end yet. */
   get isPlaying(): boolean {
-    return this.chosen.value !== undefined && this.outcome === undefined;
+    return this.#isPlaying.value;
+  }
+
+  /** Whether the figure still shows another value, because the chosen one is being simulated. */
+  get isBusy(): boolean {
+    return this.#shown.value?.value !== this.value;
+  }
+
+  get player(): FramePlayer | undefined {
+    return this.#shown.value?.player;
   }
 
   /** The outcome of each value that has been played to its end, most recent first. */
   get outcomes(): readonly TrialOutcome[] {
-    return [...this.#finished.value].toReversed().map(([value, { result, names }]) => {
-      const description = this.#lesson.text.value.experiment(names).describe(result);
-      return { value, isViolation: result.isViolation, ...description };
-    });
+    return this.#finished.value.flatMap((trial) => this.#describe(trial) ?? []);
   }
 
-  /** The outcome of the displayed trial, once it has ended. */
+  /** The outcome of the displayed trial, while its end is shown. */
   get outcome(): TrialOutcome | undefined {
-    const trial = this.#shown.value?.trial;
-    return trial?.result.value && this.outcomes.find(({ value }) => value === trial.value);
+    const shown = this.#shown.value;
+    return shown?.player.isAtEnd.value && !this.isPlaying ? this.#describe(shown) : undefined;
   }
 
-  get source(): FigureSource | null {
-    if (this.#shown.value === null) return null;
-    const { trial, stores } = this.#shown.value;
-    const { value } = trial;
-    const result = trial.result.value;
+  get figure(): ShownFigure | null {
+    const shown = this.#shown.value;
+    const frame = shown?.player.frame;
+    if (shown === null || frame === undefined) return null;
+    const result = shown.player.isAtEnd.value ? shown.result : undefined;
     return {
-      stores,
-      key: `${value} ${result !== undefined}`,
+      run: frame.toRun(shown.nameOf),
       isRunning: this.isPlaying,
-      warning: this.isUnsafe(value) ? playerText.value.ruleWarning : undefined,
-      draw: (run) => this.definition.figure(run, value, result),
+      warning: this.isUnsafe(shown.value) ? playerText.value.ruleWarning : undefined,
+      draw: (run) => this.definition.figure(run, shown.value, result),
     };
   }
 
@@ -73,58 +105,88 @@ export class ExperimentSession {
     return this.text?.formatValue?.(value) ?? String(value);
   }
 
-  /** Cancels the current trial and plays a new one. Without a value, it only sets up the first value's trial. */
-  async choose(value?: ExperimentValue): Promise<void> {
-    const trial = new ExperimentTrial(this.definition, value ?? this.definition.values[0]);
-    batch(() => {
-      this.cancel();
-      this.chosen.value = value;
-    });
-    this.#latest = trial;
-    this.#isSkipped = false;
-    try {
-      await this.#run(trial, value);
-    } catch (error) {
-      // A group's buttons are disabled for as long as the trial counts as playing.
-      if (trial === this.#latest) this.chosen.value = undefined;
-      throw error;
+  /** Returns the value that a click on a voter chooses, if any. `position` is its index in `TracedRun.voters`. */
+  findClickedValue(position: number): ExperimentValue | undefined {
+    const { definition, value } = this;
+    const voters = this.#shown.value?.voters ?? [];
+    const rank = (this.#lesson.rankVoters?.(voters) ?? voters).indexOf(voters[position] ?? '');
+    if (rank < 0) return undefined;
+    const clicked =
+      definition.control === 'nodes' ? toggleNode(Number(value), position) : definition.click?.(rank, value);
+    return definition.values.find((each) => each === clicked);
+  }
+
+  /** Simulates each position of a slider in advance, so that the figure can follow the thumb. */
+  async prepare(): Promise<void> {
+    if (this.definition.control !== 'slider') return;
+    for (const value of this.definition.values) {
+      const frames = await this.#getTrial(value).play();
+      // The frame keeps its reduced trace.
+      frames.at(-1)?.toRun(String);
     }
   }
 
-  async #run(trial: ExperimentTrial, value: ExperimentValue | undefined): Promise<void> {
-    await trial.setUp();
-    if (trial !== this.#latest) return;
-    const stores = createSimulationStores(
-      trial.cluster,
-      this.#page,
-      this.#page.cluster.status.peek().voters,
-      this.#lesson,
-    );
-    const listNames = () => trial.stage.status.voters.map((id) => markUpNodeName(stores.roster.nameOf(id)));
-    this.#names.value = listNames();
-    this.#shown.value = { trial, stores };
-    if (value === undefined) return;
-    await trial.play(!this.#isSkipped);
-    const result = trial.result.peek();
-    if (result === undefined) return;
-    const others = [...this.#finished.peek()].filter(([other]) => other !== value);
-    this.#finished.value = new Map([...others, [value, { result, names: listNames() }]]);
+  /** Replaces the current trial with this value's. Without a value, it shows the situation before the first one's. */
+  async choose(value?: ExperimentValue, isAnimated = true): Promise<void> {
+    batch(() => {
+      this.cancel();
+      this.chosen.value = value;
+      this.#isPlaying.value = isAnimated && value !== undefined;
+    });
+    const serial = this.#serial;
+    try {
+      const shown = await this.#simulate(value);
+      if (serial !== this.#serial) return;
+      this.#shown.value = shown;
+      if (this.isPlaying) await shown.player.playToEnd();
+      else shown.player.skip();
+      if (serial === this.#serial && value !== undefined)
+        this.#finished.value = [shown, ...this.#finished.peek().filter((each) => each.value !== value)];
+    } finally {
+      if (serial === this.#serial) this.#isPlaying.value = false;
+    }
   }
 
-  /** Plays the rest of the current trial without animation. */
+  /** Shows the end of the current trial. */
   skip(): void {
-    this.#isSkipped = true;
-    if (this.#latest !== null) this.#latest.clock.isAnimated = false;
+    this.#isPlaying.value = false;
+    this.player?.skip();
   }
 
   cancel(): void {
-    this.#latest?.stage.cancel();
-    this.#latest = null;
-    this.#shown.value = null;
+    this.#serial += 1;
+    this.skip();
+  }
+
+  #getTrial(value: ExperimentValue): ExperimentTrial {
+    const trial = this.#trials.get(value) ?? new ExperimentTrial(this.definition, value);
+    this.#trials.set(value, trial);
+    return trial;
+  }
+
+  async #simulate(value: ExperimentValue | undefined): Promise<ShownTrial> {
+    const trial = this.#getTrial(value ?? this.definition.values[0]);
+    const frames = value === undefined ? (await trial.setUp()).slice(-1) : await trial.play();
+    const { cluster, roster } = this.#page;
+    const findName = (id: NodeId) => roster.tab(id) && roster.nameOf(id);
+    const rename = createRenamer(trial.cluster, cluster.status.peek().voters, findName, this.#lesson);
+    const nodes = rename(trial.cluster.nodes.peek());
+    return {
+      value: trial.value,
+      result: value === undefined ? undefined : trial.result.peek(),
+      player: new FramePlayer(frames),
+      voters: trial.stage.status.voters,
+      nameOf: (node) => nodes.find(({ id }) => id === node)?.name ?? node,
+    };
+  }
+
+  #describe(trial: ShownTrial): TrialOutcome | undefined {
+    const { value, result } = trial;
+    const text = this.#lesson.text.value.experiment(listNames(trial));
+    return result && { value, isViolation: result.isViolation, ...text.describe(result) };
   }
 }
 
-type FinishedTrial = { readonly result: ExperimentResult; readonly names: readonly string[] };
-
-export type TrialOutcome = ExperimentResult &
-  ReturnType<ExperimentText['describe']> & { readonly value: ExperimentValue };
+function listNames({ voters, nameOf }: ShownTrial): readonly string[] {
+  return voters.map((node) => markUpNodeName(nameOf(node)));
+}

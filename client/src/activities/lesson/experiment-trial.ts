@@ -1,7 +1,8 @@
 import { signal } from '@preact/signals';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
-import { Stage, StageCancelledError } from '../stage/stage.js';
+import { Stage } from '../stage/stage.js';
+import type { Frame } from './frame.js';
 import type { Experiment, ExperimentResult, ExperimentValue } from './lesson.js';
 import { PlaybackClock } from './playback-clock.js';
 
@@ -14,6 +15,8 @@ export class ExperimentTrial {
   /** The outcome, once the trial has played to its end. */
   readonly result = signal<ExperimentResult | undefined>(undefined);
   readonly #script: AsyncGenerator<void, ExperimentResult>;
+  #setUp: Promise<readonly Frame[]> | undefined;
+  #played: Promise<readonly Frame[]> | undefined;
 
   constructor(experiment: Experiment, value: ExperimentValue) {
     this.value = value;
@@ -23,24 +26,23 @@ export class ExperimentTrial {
     this.#script = experiment.run(this.stage, value);
   }
 
-  /** Runs without animation to the situation in which the learner chooses, and pauses. */
-  setUp(): Promise<void> {
-    return this.#advance();
+  /** Runs once to the situation in which the learner chooses. The last frame shows it. */
+  setUp(): Promise<readonly Frame[]> {
+    this.#setUp ??= this.#record();
+    return this.#setUp;
   }
 
-  /** Runs from that situation to the outcome. Resolves without a result if `stage` is cancelled. */
-  play(isAnimated: boolean): Promise<void> {
-    this.clock.isAnimated = isAnimated;
-    return this.#advance();
+  /** Runs once from that situation to the outcome, and returns the recording. */
+  play(): Promise<readonly Frame[]> {
+    this.#played ??= this.setUp().then(() => this.#record());
+    return this.#played;
   }
 
-  async #advance(): Promise<void> {
-    try {
+  #record(): Promise<readonly Frame[]> {
+    return this.clock.record(async () => {
       const { done, value } = await this.#script.next();
       if (!this.stage.status.paused) await this.stage.pause();
       if (done === true) this.result.value = value;
-    } catch (error) {
-      if (!(error instanceof StageCancelledError)) throw error;
-    }
+    });
   }
 }

@@ -1,6 +1,7 @@
 import type { LessonWording } from '../../api/types.js';
 import type { ExportedFigure } from '../../workbench/figure-export/figure-url.js';
 import type { CourseEntry, ExperimentValue } from './lesson.js';
+import { findReworded } from './wording.js';
 
 /** Returns the figure of a step, counted from 1. `trial` is the chosen value, if the step is an experiment. */
 export function describeStepFigure(
@@ -9,7 +10,7 @@ export function describeStepFigure(
   trial: ExperimentValue | undefined,
   wording: LessonWording | undefined,
 ): ExportedFigure {
-  const headline = wording?.[`${Object.keys(lesson.steps)[step - 1]}.headline`];
+  const headline = findReworded(wording, `${Object.keys(lesson.steps)[step - 1]}.headline`);
   return {
     title: lesson.text.value.title,
     name: [id, step, trial ?? []].flat().join('-'),

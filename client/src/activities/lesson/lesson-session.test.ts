@@ -65,3 +65,21 @@ it('provides a step’s facts while it plays, except for the answer to a predict
   for (let step = 2; step <= 5; step++) await Promise.all([session.next(), session.next()]);
   expect(announced).toEqual(session.scenes.value.slice(1).filter(({ step }) => step !== 'refused'));
 });
+
+it('scrubs a step in both directions, and reaches it only at its last frame', async () => {
+  const session = new LessonSession(entry);
+  await session.replayTo({ step: 2, choices: {} });
+  const played = session.next();
+  while (session.recordings.value.length < 3) await yieldToEventLoop();
+  const player = session.player ?? expect.fail('no recording');
+  const countRefusals = (index: number) => {
+    player.pause(index);
+    const responses = session.getFigure()?.run.messages('RequestVoteResponse');
+    return responses?.filter(({ answer }) => answer === 'no').length;
+  };
+  expect([player.frames.length - 2, 0].map(countRefusals)).toEqual([1, 0]);
+  expect(session.position.step).toBe(2);
+  player.skip();
+  await played;
+  expect([countRefusals(0), session.position.step]).toEqual([0, 3]);
+});

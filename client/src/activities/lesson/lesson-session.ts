@@ -1,12 +1,14 @@
 import { signal } from '@preact/signals';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
-import { formatPlaygroundLink } from '../../workbench/setup/playground-url.js';
 import { markCompleted } from '../progress.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
-import type { CourseEntry, Lesson, Scene } from './lesson.js';
+import { FramePlayer } from './frame-player.js';
+import { type CourseEntry, experimentStep, type Lesson, type Scene } from './lesson.js';
 import { LessonRunner } from './lesson-runner.js';
 import { PlaybackClock } from './playback-clock.js';
+import { getStepFigure } from './step-figure.js';
+import type { ShownFigure } from './use-snapshot.js';
 
 /** Virtual time after each step, in which the markers of delivered messages fade. */
 const settleMs = 1_000;
@@ -34,6 +36,8 @@ export class LessonSession {
   readonly isRunning = signal(false);
   /** The step that is playing, unless it answers a prediction. Its text accompanies the animation. */
   readonly upcoming = signal<Scene | undefined>(undefined);
+  /** The recording of each step that has been simulated. The last one is displayed. */
+  readonly recordings = signal<readonly { readonly scene: Scene; readonly player: FramePlayer }[]>([]);
   readonly #clock: PlaybackClock;
   readonly #stage: Stage;
   readonly #runner: LessonRunner;
@@ -41,8 +45,7 @@ export class LessonSession {
   #followed = { step: 0, playsNext: false };
   /** Whether a call to `follow` is in progress. Unlike `isRunning`, it stays true between two steps. */
   #isFollowing = false;
-  /** A copy of this session that runs ahead, because a step's facts are known only at its end. */
-  #lookahead: LessonSession | undefined;
+  #isSkipped = false;
 
   constructor(entry: CourseEntry) {
     const { lesson } = entry;
@@ -57,6 +60,23 @@ export class LessonSession {
     return { step: this.scenes.value.length, choices: this.choices.value };
   }
 
+  get player(): FramePlayer | undefined {
+    return this.recordings.value.at(-1)?.player;
+  }
+
+  /** Returns the displayed frame of a step's figure, or null at the experiment. `index` is as in `Array.at`. */
+  getFigure(index = -1): ShownFigure | null {
+    const { scene, player } = this.recordings.value.at(index) ?? {};
+    if (scene === undefined || player?.frame === undefined || scene.step === experimentStep) return null;
+    const nameOf = (node: string) => this.cluster.nodes.peek().find(({ id }) => id === node)?.name ?? node;
+    const drawn = player.isAtEnd.value ? scene : { step: scene.step };
+    return {
+      run: player.frame.toRun(nameOf, { facts: scene.facts }),
+      isRunning: this.isRunning.value,
+      draw: (run) => getStepFigure(this.entry.lesson, drawn, run),
+    };
+  }
+
   /** Replays the lesson without animation up to a position, or to its end if it has fewer steps. */
   async replayTo({ step, choices }: LessonPosition): Promise<void> {
     this.choices.value = choices;
@@ -66,9 +86,10 @@ export class LessonSession {
 
   /** Plays the next step. If one is already playing, skips to its end. */
   async next(): Promise<void> {
-    this.#clock.isAnimated = !this.isRunning.peek();
-    if (this.isRunning.peek() || this.#runner.isFinished) return;
-    await this.#advance({ looksAhead: true });
+    this.#isSkipped = this.isRunning.peek();
+    this.player?.skip();
+    if (this.#isSkipped || this.#runner.isFinished) return;
+    await this.#advance({ playsRecording: true });
     if (this.#runner.isFinished) markCompleted(`lesson:${this.entry.id}`);
   }
 
@@ -109,27 +130,20 @@ export class LessonSession {
     this.choices.value = { ...this.choices.value, [step]: choice };
   }
 
-  /** Returns a link that opens the playground in the cluster's current state. */
-  formatPlaygroundLink(): string {
-    const { run, nodes } = this.cluster;
-    if (run === null) throw new Error('The lesson has not started.');
-    return formatPlaygroundLink(nodes.peek().length, { setup: run.setup, branch: run.history.branch });
-  }
-
-  async #findUpcomingScene(): Promise<Scene | undefined> {
-    const { scenes } = this.#runner;
-    if (this.entry.lesson.steps[scenes.at(-1)?.step ?? '']?.answer !== undefined) return undefined;
-    this.#lookahead ??= new LessonSession(this.entry);
-    await this.#lookahead.follow(scenes.length + 1, false);
-    return this.#lookahead.scenes.peek().at(-1);
-  }
-
-  async #advance({ looksAhead = false } = {}): Promise<void> {
+  async #advance({ playsRecording = false } = {}): Promise<void> {
+    const isAnswer = this.entry.lesson.steps[this.scenes.peek().at(-1)?.step ?? '']?.answer !== undefined;
     this.isRunning.value = true;
     try {
-      if (looksAhead) this.upcoming.value = await this.#findUpcomingScene();
-      await this.#runner.next();
-      this.cluster.advance(settleMs);
+      const frames = await this.#clock.record(async () => {
+        await this.#runner.next();
+        this.cluster.advance(settleMs);
+      });
+      const player = new FramePlayer(frames);
+      const scene = this.#runner.scenes.at(-1);
+      if (scene !== undefined) this.recordings.value = [...this.recordings.peek(), { scene, player }];
+      if (playsRecording && !isAnswer) this.upcoming.value = scene;
+      if (playsRecording && !this.#isSkipped) await player.playToEnd();
+      else player.skip();
       this.scenes.value = this.#runner.scenes;
     } finally {
       this.upcoming.value = undefined;

@@ -1,24 +1,26 @@
-import type { ReadonlySignal } from '@preact/signals';
+import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Scene } from '../../api/types.js';
 import type { Figure } from '../../figure/figure.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { defineProse } from '../../ui/text/prose.js';
+import type { Prose } from '../../ui/text/translations.js';
 import type { Stage } from '../stage/stage.js';
 
 export type { Facts, Scene, StudentTask } from '../../api/types.js';
 
-/**
- * The values inserted into a step's text: a string for each key in `Strings`, and a number for each in
- * `Numbers`.
- */
+/** Values for a text function: a string for each key in `Strings`, and a number for each in `Numbers`. */
 export type NamedFacts<Strings extends string, Numbers extends string = never> = {
   readonly [Name in Strings | Numbers]: Name extends Numbers ? number : string;
 };
+
+/** The type of each value that a step yields for its text and its figure. `Array` is a list of strings. */
+type FactTypes = { readonly [name: string]: StringConstructor | NumberConstructor | ArrayConstructor };
+export type LessonFacts = { readonly [step: string]: FactTypes };
 
 /** The text of one step. `[label](id)` in the body links to an entry of the glossary. */
 export type StepText = {
   /** One sentence above the figure. It is the only text that the projector shows. */
   readonly headline: string;
-  /** The step's explanation, in at most 40 words. */
   readonly body: string;
   /** A prediction that the learner makes before the run continues. */
   readonly question?: string;
@@ -41,11 +43,13 @@ export type ExperimentText<Value = ExperimentValue, Result = ExperimentResult> =
 
 /** The learner's choice in a lesson. Each trial runs the real protocol in a new simulation. */
 export type Experiment<Value = ExperimentValue, Result = ExperimentResult> = {
-  /** A button for each value, a slider, or a switch whose values are `ruleValues`. */
-  readonly control: 'target' | 'slider' | 'rule';
+  /** A button for each value, a slider, a switch for `ruleValues`, or a toggle for each voter in `listNodeSets`. */
+  readonly control: 'target' | 'slider' | 'rule' | 'nodes';
   /** The values on offer. A slider or a switch starts at the first. */
   readonly values: readonly [Value, ...Value[]];
   readonly nodeCount: number;
+  /** Returns the value that a click on the voter at this position chooses. One that is not on offer is ignored. */
+  click?(position: number, current: Value): ExperimentValue | undefined;
   /** Sets up the situation, yields once, plays it in slow motion, and returns the outcome that the trace shows. */
   run(stage: Stage, value: Value): AsyncGenerator<void, Result>;
   /** `result` is undefined until the trial has ended. */
@@ -55,31 +59,38 @@ export type Experiment<Value = ExperimentValue, Result = ExperimentResult> = {
 export const ruleValues = ['on', 'off'] as const;
 export type RuleValue = (typeof ruleValues)[number];
 
-/** The name of the step at which the learner runs the lesson's experiment. */
+/** The name of the last step, at which the learner runs the lesson's experiment. */
 export const experimentStep = 'explore';
 
 export type LessonText = {
   /** Returns the experiment's text, given the names of its voters. */
   readonly experiment: (names: readonly string[]) => ExperimentText;
+};
+
+/** The content of a lesson's `en.md` or its translation. */
+type LessonProse = {
   readonly title: string;
   /** One sentence for the table of contents. It names the lesson's terms without answering its question. */
   readonly summary: string;
   /** The paper and section that the lesson is based on. */
   readonly source: string;
+  /** What to try in the free play that follows the last step. */
+  readonly suggestion: string;
   /** Textbook terms for the index in the table of contents, by the name of the step that shows them. */
   readonly keyTerms: { readonly [step: string]: readonly string[] };
-  readonly steps: { readonly [step: string]: (facts: never) => StepText };
+  /** The text of each step, with placeholders such as `{leader}`. */
+  readonly steps: { readonly [step: string]: StepText };
 };
 
 /** What a step displays, apart from its text. */
-export type Step<StepFacts = never, Choice = string> = {
+export type Step<StepFacts = never> = {
   /**
    * Draws the step, also while the cluster is running to it. `facts` is undefined until then, and contains node
    * ids. Only `experimentStep` has no figure.
    */
   figure?(run: TracedRun, facts: StepFacts | undefined): Figure;
   /** The correct choice, if the step has a question. */
-  readonly answer?: Choice;
+  readonly answer?: string;
 };
 
 /** The function that implements what a lesson teaches. */
@@ -91,25 +102,25 @@ export type CodeReference = {
   load(): Promise<{ readonly default: string }>;
 };
 
-type StepName<Text extends LessonText> = keyof Text['steps'] & string;
-export type FactsOf<Text extends LessonText, Name extends StepName<Text>> =
-  Parameters<Text['steps'][Name]> extends [infer StepFacts] ? StepFacts : Record<string, never>;
-type ChoiceOf<Text extends LessonText, Name extends StepName<Text>> = string &
-  keyof ReturnType<Text['steps'][Name]>['choices'];
-type SceneOf<Text extends LessonText> = {
-  [Name in StepName<Text>]: Scene<Name, FactsOf<Text, Name>>;
-}[StepName<Text>];
+type FactOf<Type> = Type extends StringConstructor
+  ? string
+  : Type extends NumberConstructor
+    ? number
+    : readonly string[];
+export type FactsOf<Types, Name> = Name extends keyof Types
+  ? { readonly [Fact in keyof Types[Name]]: FactOf<Types[Name][Fact]> }
+  : Record<string, never>;
+type SceneOf<Types, Name extends string> = { [Each in Name]: Scene<Each, FactsOf<Types, Each>> }[Name];
 
 type ExperimentOf<Text extends LessonText> =
   ReturnType<Text['experiment']> extends ExperimentText<infer Value, infer Result>
     ? Experiment<unknown extends Value ? RuleValue : Value, Result & ExperimentResult>
     : never;
 
-/** A type that no object satisfies if a key term names a step that does not exist. */
-type KeyTermCheck<Text extends LessonText> = Record<Exclude<keyof Text['keyTerms'], StepName<Text>>, never>;
-
-/** A lesson whose steps, facts, answers and key terms the compiler checks against its text. */
-export type LessonDefinition<Text extends LessonText> = {
+/** A lesson's script. The build checks its steps, facts and answers against its Markdown. */
+type LessonScript<Text extends LessonText, Types extends LessonFacts, Name extends string> = {
+  readonly prose: Prose;
+  /** The labels of the experiment and the figures. */
   readonly text: ReadonlySignal<Text>;
   /** Number of nodes that the script needs, including the teacher's. */
   readonly nodeCount: number;
@@ -117,27 +128,37 @@ export type LessonDefinition<Text extends LessonText> = {
   readonly simulatedNodeCount?: number;
   /** Sorts voters by their roles, if those do not follow their positions. Simulations reuse names in this order. */
   readonly rankVoters?: (voters: readonly string[]) => readonly string[];
+  /** The protocol's options for free play, if its suggestion needs other ones than the playground's. */
+  readonly freePlayOptions?: object;
   readonly code: CodeReference;
-  /** The steps in order. There are at most seven, and the last one concludes the lesson. */
-  readonly steps: {
-    readonly [Name in StepName<Text>]: Step<FactsOf<Text, Name>, ChoiceOf<Text, Name>>;
-  } & KeyTermCheck<Text>;
+  /** The steps in order. There are at most ten, and the last one concludes the lesson. */
+  readonly steps: { readonly [Each in Name]: Step<NoInfer<FactsOf<Types, Each>>> };
+  /** The facts of each step that has any. They are the placeholders that its text may use. */
+  readonly facts: Types;
   readonly experiment: ExperimentOf<Text>;
   /** Drives the cluster, and yields once for each step. The run is paused at every step. */
-  play(stage: Stage): AsyncGenerator<SceneOf<Text>, void>;
+  play(stage: Stage): AsyncGenerator<SceneOf<Types, Name>, void>;
 };
 
+export type LessonDefinition<Text extends LessonText, Types extends LessonFacts, Name extends string> = Omit<
+  LessonScript<Text, Types, Name>,
+  'prose' | 'text'
+> & { readonly text: ReadonlySignal<Text & LessonProse> };
+
 /** Any lesson. The same definition runs in a simulation and on a class's tabs. */
-export type Lesson = Omit<LessonDefinition<LessonText>, 'steps' | 'play'> & {
-  readonly steps: { readonly [step: string]: Step<never, string> };
+export type Lesson = Omit<LessonDefinition<LessonText, LessonFacts, string>, 'steps' | 'play'> & {
+  readonly steps: { readonly [step: string]: Step };
   play(stage: Stage): AsyncGenerator<Scene, void>;
 };
 
-/** Returns the definition unchanged. It exists to infer the types of the steps from the text. */
-export function defineLesson<Text extends LessonText>(
-  lesson: LessonDefinition<Text>,
-): LessonDefinition<Text> {
-  return lesson;
+/** Returns a lesson whose `text` combines its prose and its labels in the current language. */
+export function defineLesson<Text extends LessonText, Types extends LessonFacts, Name extends string>({
+  prose,
+  text,
+  ...script
+}: LessonScript<Text, Types, Name>): LessonDefinition<Text, Types, Name> {
+  const translated = defineProse<LessonProse>(prose);
+  return { ...script, text: computed(() => ({ ...text.value, ...translated.value })) };
 }
 
 /** A lesson and its place in the course. */

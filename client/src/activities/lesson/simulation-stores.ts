@@ -23,9 +23,8 @@ export function createSimulationStores(
   );
   const nodes = computed(() => rename(cluster.nodes.value));
   const own = createStores({ cluster: { ...withoutControl(cluster), nodes }, room: null, connection: null });
-  // The page's shortcuts act on its own stores, so Escape closes the inspector only if `selection` is shared.
-  const { room, connection, commands, navigation, selection } = page;
-  return { ...own, room, connection, commands, navigation, selection };
+  const { room, connection, commands, navigation } = page;
+  return { ...own, room, connection, commands, navigation };
 }
 
 type Nodes = Cluster['nodes']['value'];

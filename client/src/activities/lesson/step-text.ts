@@ -1,8 +1,9 @@
+import { getOwn } from '@quorate/shared/core';
 import type { LessonWording } from '../../api/types.js';
-import { quoteUserText } from '../../ui/redaction/redact.js';
+import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Facts, Lesson, Scene, StepText } from './lesson.js';
-import { fillTemplate, mapStepText } from './wording.js';
+import { fillTemplate, findReworded, mapStepText } from './wording.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
 export type FindNodeName = (id: string) => string | undefined;
@@ -14,12 +15,12 @@ export function getStepText(
   findName: FindNodeName,
   wording: LessonWording = {},
 ): StepText {
-  const render = lesson.text.value.steps[step] as ((facts: Facts) => StepText) | undefined;
-  if (render === undefined) throw new Error(`The lesson has no step "${step}".`);
+  const builtIn = getOwn(lesson.text.value.steps, step);
+  if (builtIn === undefined) throw new Error(`The lesson has no step "${step}".`);
   const shown = markUpFacts(facts, findName);
-  return mapStepText(step, render(shown), (key, builtIn) => {
-    const template = wording[key];
-    return template === undefined ? builtIn : fillTemplate(template, shown);
+  return mapStepText(step, builtIn, (key, template) => {
+    const reworded = findReworded(wording, key);
+    return reworded === undefined ? fillTemplate(template, shown) : fillTemplate(reworded, shown, redact);
   });
 }
 

@@ -16,11 +16,18 @@ export type FigureSource = {
   readonly key: string;
   /** Whether a script is driving the cluster. */
   readonly isRunning: boolean;
-  /** The warning to display if a rule is switched off in this cluster. */
-  readonly warning?: string | undefined;
   /** The latest step. */
   readonly scene?: TracedScene;
   draw(run: TracedRun): Figure | null;
+};
+
+/** A figure at one instant. */
+export type ShownFigure = Pick<FigureSource, 'isRunning' | 'draw'> & {
+  readonly run: TracedRun;
+  /** The cluster that keeps running after that instant. A recorded frame has none. */
+  readonly stores?: Stores;
+  /** The warning to display if a rule is switched off. */
+  readonly warning?: string | undefined;
 };
 
 export type Snapshot = FigureSource & { readonly run: TracedRun };
@@ -39,7 +46,7 @@ export function useSnapshot(source: FigureSource | Snapshot | null): Snapshot | 
     return source === null
       ? undefined
       : takeSnapshots(source, snapshot?.stores === source.stores, setSnapshot);
-  }, [fixed, source?.stores, source?.key, source?.isRunning, source?.warning]);
+  }, [fixed, source?.stores, source?.key, source?.isRunning]);
   return snapshot;
 }
 
@@ -52,7 +59,7 @@ function takeSnapshots(
   const { cluster, viewStore, roster } = source.stores;
   let drawn: ViewState | null = null;
   let dueMs = 0;
-  // A picture of another cluster, such as the previous trial's, is replaced as soon as there is a run.
+  // A picture of another cluster, such as an earlier step's, is replaced as soon as there is a run.
   let mayKeep = showsCluster;
   const stopWatching = effect(() => {
     void [cluster.nodes.value, cluster.status.value, cluster.faults.value, cluster.byzantineNodes.value];

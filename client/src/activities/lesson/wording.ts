@@ -1,8 +1,8 @@
 import { getOwn } from '@quorate/shared/core';
 import { createContext } from 'preact';
 import type { LessonWording, RoomInfo } from '../../api/types.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { appendKoreanParticle, particlePairs } from '../../ui/text/josa.js';
+import { language } from '../../ui/text/language.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import type { Facts, StepText } from './lesson.js';
 import { playerText } from './text.js';
@@ -22,6 +22,11 @@ export function getRoomWording(room: RoomInfo | null): LessonWording | undefined
   return activity?.kind === 'lesson' ? activity.wording : undefined;
 }
 
+/** Returns the teacher's text for a key in the current language, or undefined if the built-in text applies. */
+export function findReworded(wording: LessonWording | undefined, key: string): string | undefined {
+  return wording?.[`${key}.${language.value}`] ?? wording?.[key];
+}
+
 /** Replaces each string of a step's text. `replace` receives the string's key in a `LessonWording`. */
 export function mapStepText(
   step: string,
@@ -38,13 +43,24 @@ export function mapStepText(
   return { ...text, question: map('question', question), choices: Object.fromEntries(mapped) };
 }
 
+/** Returns all strings of a lesson's steps, by their keys. */
+export function toWording(steps: { readonly [step: string]: StepText }): LessonWording {
+  const wording: Record<string, string> = {};
+  for (const [step, text] of Object.entries(steps))
+    mapStepText(step, text, (key, template) => {
+      wording[key] = template;
+      return template;
+    });
+  return wording;
+}
+
 /** Replaces placeholders with facts, and adapts a Korean particle to each. An unknown placeholder stays as it is. */
-export function fillTemplate(template: string, facts: Facts): string {
+export function fillTemplate(template: string, facts: Facts, mapLiteral = (text: string) => text): string {
   const pieces = stripMarkup(template).split(placeholderPattern);
   let filled = '';
   for (let i = 0; i < pieces.length && filled.length < maxFilledLength; i += 3) {
     const [literal = '', name, particle = ''] = pieces.slice(i, i + 3);
-    filled += redact(literal);
+    filled += mapLiteral(literal);
     if (name === undefined) break;
     const fact = getOwn(facts, name) ?? `{${name}}`;
     const value = typeof fact === 'object' ? playerText.value.joinList(fact) : String(fact);

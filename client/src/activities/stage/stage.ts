@@ -5,7 +5,7 @@ import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
-import type { ClusterStatus, Command, NodeInfo, PauseReason, StartOptions } from '../../api/types.js';
+import type { ClusterStatus, Command, NodeInfo, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { without } from './nodes.js';
@@ -304,8 +304,8 @@ export class Stage {
   }
 
   /** Pauses the run, and waits until every running voter has paused and reported its state. */
-  async pause(reason?: PauseReason): Promise<void> {
-    await this.control((control, run) => control.pause(run, reason));
+  async pause(): Promise<void> {
+    await this.control((control, run) => control.pause(run));
     await this.#untilVotersPaused();
   }
 

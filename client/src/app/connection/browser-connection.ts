@@ -38,7 +38,9 @@ import { errorsText } from '../../workbench/stores/text.js';
 import { createBrowserRoom, getIdentityScope, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
+import { preloadRoom } from './preload-room.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
+import { firstConfigResponse } from './server/head-start.js';
 import { ServerLocator } from './server/server-locator.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
@@ -64,7 +66,7 @@ export class BrowserConnection implements RoomConnection {
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
   readonly #signaling = new SignalingClient();
-  readonly #server = new ServerLocator(this.#signaling);
+  readonly #server = new ServerLocator(this.#signaling, undefined, () => firstConfigResponse);
   readonly #notices = new ConnectionNotices(this.room, this.#signaling);
   readonly notice = this.#notices.current;
   readonly addresses = this.#server.pages;
@@ -79,6 +81,7 @@ export class BrowserConnection implements RoomConnection {
   #room: Room | null = null;
 
   constructor() {
+    this.#signaling.onState((state) => state === 'online' && preloadRoom());
     effect(() => {
       // Another member has joined, so stop asking whether to continue the reopened room.
       if (this.room.info.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
@@ -279,7 +282,7 @@ export class BrowserConnection implements RoomConnection {
   }
 
   /**
-   * Loads this node's stored room state. It does so even if the room has ended, so that it can tell members
+   * Loads this node's stored room state. It does so even if the room has ended, so that it can notify members
    * that were offline at the time.
    */
   async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
@@ -293,7 +296,7 @@ export class BrowserConnection implements RoomConnection {
 
   /**
    * Handles the end of the room or this tab's removal from it. If the room ended, the tab stays connected to
-   * tell members that return later.
+   * notify members that return later.
    */
   async #onRoomOver(why: RoomEndReason, changedAtMs: number): Promise<void> {
     // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
@@ -390,6 +393,7 @@ export class BrowserConnection implements RoomConnection {
     });
     this.#room = room;
     this.#serveApplicants(room, member);
+    room.setMembers(this.#signaling.members);
     await this.#waitForDisk(room, claim?.origin === 'returning');
     this.room.api.attach(room);
     this.#connect(room);

@@ -93,15 +93,24 @@ function isAuthentic(policy: RoomPolicy): Promise<boolean> {
 async function apply({ signaling, member, ...known }: JoinOptions): Promise<Credentials> {
   const { code, nodeId, name, claim } = member;
   const hostKey = known.policy?.host ?? known.hostKey;
-  const { ticket, policy } = await signaling.apply({ code, hostKey, nodeId, name, watch: claim === null });
+  const { ticket, policy, joined } = await signaling.apply({
+    code,
+    hostKey,
+    nodeId,
+    name,
+    watch: claim === null,
+    shouldJoin: true,
+  });
   const isOwnTicket = (ticket?.nodeId ?? policy.host) === nodeId;
   if (
     !isOwnTicket ||
     policy.code !== code ||
     !policy.host.startsWith(hostKey ?? '') ||
     !(await isAuthentic(policy))
-  )
+  ) {
+    if (joined?.ok) await signaling.leave();
     throw new SignalingError('other-host', 'The server offered the room of another host.');
+  }
   return {
     policy,
     ticket: ticket ?? (await (await loadHosting()).signHostTicket(member.identity, name, policy, 0)),

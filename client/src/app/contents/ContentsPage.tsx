@@ -1,6 +1,6 @@
 import { homeText } from '../../classroom/home/text.js';
 import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
-import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
+import { PageHeader } from '../../workbench/frame/PageHeader.js';
 import { TableOfContents } from './TableOfContents.js';
 import { contentsText } from './text.js';
 import './contents.css';
@@ -17,18 +17,13 @@ export function ContentsPage({ unknownId, isChallengeLink }: Props) {
   const text = contentsText.value;
   return (
     <>
-      <header class="bar">
-        <span class="brand">Quorate</span>
+      <PageHeader>
         {!isOfflineFile && (
           <a class="button quiet" href={formatRoute('home', {})}>
             <span aria-hidden="true">←</span> {text.home}
           </a>
         )}
-        <span class="space" />
-        <div class="preferences">
-          <LanguageAndThemeButtons />
-        </div>
-      </header>
+      </PageHeader>
       <main class="home contents-page">
         {(unknownId !== null || isChallengeLink) && (
           <p class="panel contents-notice" role="alert">

@@ -3,7 +3,7 @@ import { formatRoute } from '../../ui/platform/routes.js';
 import { topBarText } from '../../workbench/frame/text.js';
 import { findNextItem } from './course-items.js';
 
-/** The link to the next lesson or quiz. At the end of the course, it leads to the table of contents. */
+/** The link to the next lesson, summary, lab or quiz. At the end of the course, it leads to the table of contents. */
 export function NextLink({ after }: { readonly after: CourseItem }) {
   const { url, label } = findNextItem(after) ?? {
     url: formatRoute('contents', {}),

@@ -6,12 +6,20 @@ import { setCurriculum } from '../../classroom/curriculum.js';
 import { currentPlan } from '../../classroom/plans/plan.js';
 import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
 import { plansText } from '../../classroom/plans/text.js';
-import { course, curriculum, labs, type UnitName, unitNames } from '../../course/curriculum.js';
+import { course, curriculum, type UnitName, unitNames } from '../../course/curriculum.js';
 import { unitsText } from '../../course/text.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
+import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import { topBarText } from '../../workbench/frame/text.js';
-import { findResumePosition, listKeyTerms, listQuizzes, suggestLesson } from './course-items.js';
+import {
+  type CourseCard,
+  findResumePosition,
+  getComparison,
+  listKeyTerms,
+  listUnitReview,
+  suggestLesson,
+} from './course-items.js';
 import { ResetProgress } from './ResetProgress.js';
 import { contentsText } from './text.js';
 import './contents.css';
@@ -21,17 +29,17 @@ setCurriculum(curriculum);
 
 const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);
 
-/** Lists the units of the course with their lessons and quizzes, and marks the completed ones. */
+/** Lists the units of the course with their lessons, summaries, labs and quizzes, and marks the completed ones. */
 export function TableOfContents() {
   const text = contentsText.value;
-  const [showsPlan, setShowsPlan] = useState(currentPlan.peek() !== null);
-  const playgroundUrl = formatRoute('playground', { tabs: defaultTabCount });
+  // The plan is for teachers, so it comes last unless one is open already.
+  const [hadPlan] = useState(currentPlan.peek() !== null);
   return (
     <section class="contents" aria-label={text.title}>
       <header class="contents-header">
         <h2>{text.title}</h2>
         <p class="muted">{text.about}</p>
-        <a class="button" href={playgroundUrl}>
+        <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
           {text.openPlayground}
         </a>
         <a class="button" href={formatRoute('editor', {})}>
@@ -49,33 +57,26 @@ export function TableOfContents() {
         </nav>
         <div class="buttons">
           <ResetProgress />
-          <button
-            type="button"
-            class="button quiet"
-            aria-expanded={showsPlan}
-            onClick={() => setShowsPlan(!showsPlan)}
-          >
-            {plansText.value.show}
-          </button>
         </div>
       </div>
-      {showsPlan && <Rehearsal />}
-      <LabsSection />
+      {hadPlan && <ClassPlan />}
       {unitNames.map((unit) => (
         <UnitSection key={unit} unit={unit} />
       ))}
-      <section class="contents-unit">
+      <section id="comparison" class="contents-unit" aria-label={text.conclusion}>
         <div class="unit-heading">
-          <h3>{text.more}</h3>
+          <h3>{text.conclusion}</h3>
         </div>
-        <div class="unit-lessons">
-          <a class="panel contents-card" href={playgroundUrl}>
-            <CardText {...text.playground} />
-          </a>
-          <a class="panel contents-card" href={formatRoute('editor', {})}>
-            <CardText title={topBarText.value.writeProtocol} summary={text.editorSummary} />
-          </a>
-          {!isOfflineFile && (
+        <ol class="unit-lessons">
+          <ItemCard {...getComparison()} />
+        </ol>
+      </section>
+      {!isOfflineFile && (
+        <section class="contents-unit">
+          <div class="unit-heading">
+            <h3>{text.more}</h3>
+          </div>
+          <div class="unit-lessons">
             <a
               class="panel contents-card"
               href={`${formatRoute('contents', {})}../file/playground/index.html`}
@@ -83,9 +84,10 @@ export function TableOfContents() {
             >
               <CardText {...text.offline} />
             </a>
-          )}
-        </div>
-      </section>
+          </div>
+        </section>
+      )}
+      {!hadPlan && <ClassPlan />}
     </section>
   );
 }
@@ -105,23 +107,37 @@ function SuggestedLessonLink() {
   );
 }
 
-function LabsSection() {
-  const { title, summary } = contentsText.value.labs;
+function ClassPlan() {
+  const [isShown, setIsShown] = useState(currentPlan.peek() !== null);
   return (
-    <section id="labs" class="contents-unit" aria-label={title}>
-      <div class="unit-heading">
-        <h3>{title}</h3>
-        <p class="muted">{summary}</p>
+    <>
+      <div class="buttons">
+        <button
+          type="button"
+          class="button quiet"
+          aria-expanded={isShown}
+          onClick={() => setIsShown(!isShown)}
+        >
+          {plansText.value.show}
+        </button>
       </div>
-      <div class="unit-lessons">
-        {Object.entries(labs).map(([id, lab], i) => (
-          <a key={id} class="panel contents-card" href={formatRoute('lab', { lab: id })}>
-            <ProgressMark item={`lab:${id}`} number={i + 1} />
-            <CardText {...lab.text.value} />
-          </a>
-        ))}
-      </div>
-    </section>
+      {isShown && (
+        <div ref={scrollIntoView}>
+          <Rehearsal />
+        </div>
+      )}
+    </>
+  );
+}
+
+function ItemCard({ item, url, title, summary }: CourseCard) {
+  return (
+    <li>
+      <a class="panel contents-card" href={url}>
+        <ProgressMark item={item} />
+        <CardText title={title} summary={summary} />
+      </a>
+    </li>
   );
 }
 
@@ -141,19 +157,10 @@ function UnitSection({ unit }: { readonly unit: UnitName }) {
         {lessons.map((entry) => (
           <LessonCard key={entry.id} entry={entry} />
         ))}
-      </ol>
-      <ul class="buttons unit-quizzes">
-        {listQuizzes(unit).map(({ item, url, title }) => (
-          <li key={item}>
-            <a class="button quiet" href={url}>
-              <ProgressMark item={item} />
-              <span>
-                <span class="muted">{text.quiz}</span> {title}
-              </span>
-            </a>
-          </li>
+        {listUnitReview(unit).map((card) => (
+          <ItemCard key={card.item} {...card} />
         ))}
-      </ul>
+      </ol>
     </section>
   );
 }

@@ -2,17 +2,21 @@ import { expect, it } from 'vitest';
 import { findNextItem, listKeyTerms, suggestLesson } from './course-items.js';
 
 it.each([
-  ['lesson:why-consensus', 'Next unit: Broadcast', 'playground/?lesson=best-effort'],
+  ['summary:introduction', 'Next unit: Broadcast', 'playground/?lesson=best-effort'],
   ['lesson:best-effort', 'Next lesson', 'playground/?lesson=failure-detection'],
-  ['lesson:atomic-broadcast', 'Take the quiz', 'playground/?quiz=broadcast'],
+  ['lesson:atomic-broadcast', 'Read the summary', 'playground/?summary=broadcast'],
+  ['summary:broadcast', 'Start the lab', 'playground/?lab=get-the-message-through'],
+  ['lab:get-the-message-through', 'Take the quiz', 'playground/?quiz=broadcast'],
   ['quiz:broadcast', 'Next unit: Raft', 'playground/?lesson=leader-election'],
-  ['lesson:leases', 'Next unit: ZAB', 'playground/?lesson=zab-broadcast'],
+  ['summary:multiPaxos', 'Start the lab', 'playground/?lab=agree-with-paxos'],
+  ['lab:agree-with-paxos', 'Next unit: ZAB', 'playground/?lesson=zab-broadcast'],
+  ['quiz:pbft', 'Compare the protocols', 'playground/?summary=comparison'],
 ] as const)('leads from %s to "%s"', (item, label, url) => {
-  expect(findNextItem(item)).toEqual({ label, url });
+  expect(findNextItem(item)).toMatchObject({ label, url });
 });
 
-it('finds nothing after the last quiz', () => {
-  expect(findNextItem('quiz:pbft')).toBeNull();
+it('finds nothing after the comparison', () => {
+  expect(findNextItem('summary:comparison')).toBeNull();
 });
 
 it('links a key term to the step that shows it', () => {

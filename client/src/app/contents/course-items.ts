@@ -5,19 +5,34 @@ import { unitsText } from '../../course/text.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { contentsText } from './text.js';
 
-/** A lesson or quiz, with the URL that opens it. */
-type CourseLink = {
-  readonly item: CourseItem;
-  readonly kind: 'lesson' | 'quiz';
-  readonly unit: UnitName;
-  readonly title: string;
-  readonly url: string;
-};
+/** An item on the path through the course. `label` is the text of the Next button that leads to it. */
+type CourseLink = { readonly item: CourseItem; readonly url: string; readonly label: string };
+export type CourseCard = CourseLink & { readonly title: string; readonly summary: string };
 
-export function listQuizzes(unit: UnitName): readonly CourseLink[] {
-  if (units[unit].quiz === undefined) return [];
-  const url = formatRoute('quiz', { quiz: unit });
-  return [{ item: `quiz:${unit}`, kind: 'quiz', unit, title: contentsText.value.quizTitle, url }];
+/** Returns what follows a unit's lessons: its summary, its labs and its quiz. */
+export function listUnitReview(unit: UnitName): readonly CourseCard[] {
+  const text = contentsText.value;
+  const labs = Object.entries(units[unit].labs ?? {}).map(([id, lab]): CourseCard => {
+    const { title, summary } = lab.text.value;
+    return {
+      item: `lab:${id}`,
+      url: formatRoute('lab', { lab: id }),
+      label: text.next.lab,
+      title: text.lab(title),
+      summary,
+    };
+  });
+  const quiz: CourseCard = { item: `quiz:${unit}`, url: formatRoute('quiz', { quiz: unit }), ...text.quiz };
+  return [
+    { item: `summary:${unit}`, url: formatRoute('summary', { summary: unit }), ...text.summary },
+    ...labs,
+    ...(units[unit].quiz === undefined ? [] : [quiz]),
+  ];
+}
+
+export function getComparison(): CourseCard {
+  const url = formatRoute('summary', { summary: 'comparison' });
+  return { item: 'summary:comparison', url, ...contentsText.value.comparison };
 }
 
 /** Returns a unit's key terms in the order of the course, each with the URL of the step that shows it. */
@@ -31,24 +46,21 @@ export function listKeyTerms(unit: UnitName): readonly { readonly term: string; 
 }
 
 function listLessons(unit: UnitName): readonly CourseLink[] {
-  return Object.entries(units[unit].lessons).map(([id, lesson]) => ({
+  const text = contentsText.value.next;
+  return Object.keys(units[unit].lessons).map((id, i) => ({
     item: `lesson:${id}`,
-    kind: 'lesson',
-    unit,
-    title: lesson.text.value.title,
+    label: i === 0 ? text.unit(unitsText.value[unit].title) : text.lesson,
     url: formatRoute('lesson', { lesson: id }),
   }));
 }
 
 /** Returns the link to what follows an item in the course, and its label. Returns null after the last item. */
-export function findNextItem(item: CourseItem): { readonly url: string; readonly label: string } | null {
-  const all = unitNames.flatMap((unit) => [...listLessons(unit), ...listQuizzes(unit)]);
-  const at = all.findIndex((each) => each.item === item);
-  const next = all[at + 1];
-  if (next === undefined) return null;
-  const text = contentsText.value.next;
-  const label = next.unit === all[at]?.unit ? text[next.kind] : text.unit(unitsText.value[next.unit].title);
-  return { url: next.url, label };
+export function findNextItem(item: CourseItem): CourseLink | null {
+  const all = [
+    ...unitNames.flatMap((unit) => [...listLessons(unit), ...listUnitReview(unit)]),
+    getComparison(),
+  ];
+  return all[all.findIndex((each) => each.item === item) + 1] ?? null;
 }
 
 /** Returns a lesson's bookmark if it is between the first and the last step. */

@@ -27,23 +27,30 @@ export const contentsText = defineText('contents', {
     completed === 0 ? formatCount(count, 'lesson') : `${completed} of ${count} completed`,
   completed: 'Completed',
   keyTerms: 'Key terms',
-  quiz: 'Quiz:',
-  quizTitle: 'Be the node',
+  summary: {
+    title: 'Summary',
+    summary: 'The rules, key figures and misconceptions, on one page to print.',
+    label: 'Read the summary',
+  },
+  lab: (title: string) => `Lab: ${title}`,
+  quiz: {
+    title: 'Quiz: Be the node',
+    summary: 'Decide how a node must respond to each message.',
+    label: 'Take the quiz',
+  },
+  comparison: {
+    title: 'The protocols compared',
+    summary: 'Paxos, Multi-Paxos, ZAB, Raft and PBFT: design, cost, and when to use which.',
+    label: 'Compare the protocols',
+  },
+  conclusion: 'Conclusion',
+  print: 'Print',
   next: {
     lesson: 'Next lesson',
-    quiz: 'Take the quiz',
+    lab: 'Start the lab',
     unit: (title: string) => `Next unit: ${title}`,
   },
-  labs: {
-    title: 'Group labs',
-    summary: 'Made for a table of three to six. Here you play every member yourself.',
-  },
   more: 'More',
-  playground: {
-    title: 'Playground',
-    summary: 'Run any protocol, inject faults, and go back in time to try something else.',
-  },
-  editorSummary: 'Programming assignments from Ping to Raft and PBFT, with tests that replay every failure.',
   offline: {
     title: 'Save offline copy',
     summary: 'The whole course in a single file that opens on any computer, without a network.',

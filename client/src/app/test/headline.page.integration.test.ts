@@ -50,6 +50,15 @@ test('follows a command from its first copy to its commit, and reports the resul
   await student.shows(/^Your “get .lunch” returned “tea”/, 10_000);
 });
 
+test('says when a slow network delays a command', async () => {
+  const { sim, student, pass } = await openPhones('raft', 1);
+  sim.network.latencyMs = () => 150;
+  await pass(10_000);
+  student.stores.commands.sendMessage('tea');
+  await student.shows(/“tea” is waiting for a slow network. Timeouts are now 6× as long/);
+  await student.shows(/“tea” is committed/, 3_000);
+});
+
 test('says why the command of an isolated follower waits, and does not call the leader stale', async () => {
   const { sim, quorate, phones, leader, student } = await openPhones('raft');
   await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));

@@ -64,11 +64,14 @@ function readLabels(stores: Stores): readonly string[] {
 }
 
 test.each([
-  ['raft', ['Append 1, tea', '1/3 copies', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
-  ['multi-paxos', ['Accept 1, tea', '1/3 accepted', 'Accepted 1, tea', 'holds the lease']],
-  ['zab', ['PROPOSAL 1, tea', '1/3 ACKs', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
-  ['pbft', ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '2/4 prepares', 'COMMIT 1, tea', '1/4 commits']],
-  ['paxos', ['Prepare 1', 'Promise 1', '1/3 promises', 'Accept 1, tea', 'Accepted 1, tea']],
+  ['raft', ['Append 1, tea', '1 copy, needs 3', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
+  ['multi-paxos', ['Accept 1, tea', '1 accepted, needs 3', 'Accepted 1, tea', 'holds the lease']],
+  ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
+  [
+    'pbft',
+    ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '2 prepares, needs 4', 'COMMIT 1, tea', '1 commit, needs 4'],
+  ],
+  ['paxos', ['Prepare 1', 'Promise 1', '1 promise, needs 3', 'Accept 1, tea', 'Accepted 1, tea']],
   ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],
   ['reliable', ['Broadcast, tea']],
   ['best-effort', ['Broadcast, tea']],
@@ -215,6 +218,6 @@ test('Paxos: the label of a proposer in phase 1 shows its value', async () => {
   await stage.sleep(500);
   expect(getPicture(stores).actors[0]).toMatchObject({
     role: { text: 'wants tea' },
-    status: { text: '1/3 promises' },
+    status: { text: '1 promise, needs 3' },
   });
 });

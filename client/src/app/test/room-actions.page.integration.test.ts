@@ -278,6 +278,10 @@ test('the host changes the protocol, and the nodes keep their places', async () 
   expect(hasSharedWork(stores)).toBe(false);
   stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound('there is work to lose', () => hasSharedWork(stores));
+  expect(hasSharedWork(createTabStores(connectionOf(stores))), 'before a page has read the traces').toBe(
+    true,
+  );
+
   for (const protocol of ['pbft', 'pbft', 'gossip', 'paxos']) {
     await press(stores, switchProtocol(protocol));
     expect(sim.tab(1).quorate.status()).toMatchObject({ protocol, voters, speed });

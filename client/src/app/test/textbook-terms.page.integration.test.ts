@@ -68,7 +68,7 @@ test('Raft with the lobby’s default options: the headline explains a partition
   await waitForHeadline(/“pizza” is committed/);
 });
 
-test('Raft: after agreement is violated, the UI neither mentions 3f + 1 nor tells the sender that its command is safe', async () => {
+test('Raft: after agreement is violated, the UI neither mentions 3f + 1 nor reports that the sender’s command is safe', async () => {
   const { app, leader, waitForHeadline, stores } = await start('raft', 3);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'equivocating'));
   await app.sim.waitFor(app.quorate.reveal(leader));
@@ -101,8 +101,8 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
 });
 
 test.each([
-  ['raft', /^2\/3 votes/],
-  ['paxos', /^2\/3 promises/],
+  ['raft', /^2 votes, needs 3/],
+  ['paxos', /^2 promises, needs 3/],
 ])('%s: a node in a minority of two counts its own reply', async (protocol, label) => {
   const { app, stores, others } = await start(protocol, 5);
   const minority = others.slice(0, 2);

@@ -15,7 +15,7 @@ import {
   isStudyGroup,
   requireRoom,
 } from '../../workbench/stores/room.js';
-import { confirmEnd, openLabs, toggleAllPaused, toggleCall } from './actions.js';
+import { chooseRound, confirmEnd, openLabs, openSeating, toggleAllPaused, toggleCall } from './actions.js';
 import { GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
 import { ActivityPanel } from './lobby/ActivityPanel.js';
@@ -58,12 +58,20 @@ export const groups: Feature = {
       return lab?.phase === 'result' && lab.run !== null && <PictureReporter key={lab.attemptId} />;
     },
     menuItems: ({ room }) =>
-      getCurrentGroup(room)?.own === true && (
+      getCurrentGroup(room)?.own === true ? (
         <>
           <ActionButton action={toggleCall} />
           <ActionButton action={confirmEnd} />
           {(isStudyGroup(room) || !canManageRoom(room)) && <ActionButton action={leaveRoom} />}
         </>
+      ) : (
+        canManageRoom(room) &&
+        getAssignment(room) !== null && (
+          <>
+            <ActionButton action={chooseRound} />
+            <ActionButton action={openSeating} />
+          </>
+        )
       ),
     dialog: ({ room }, { name }) => {
       const work = getRoomInfo(room)?.groupWork;

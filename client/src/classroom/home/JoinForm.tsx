@@ -1,5 +1,5 @@
 import type { RefObject } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useStores } from '../../workbench/stores/index.js';
@@ -21,7 +21,7 @@ export function JoinForm({ initialCode }: { readonly initialCode?: string }) {
   const [name, setName] = useState(loadParticipantName);
   const codeField = useRef<HTMLInputElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // A returning student has nothing to type, and a phone's keyboard would cover the buttons.
     if (name === '') nameField.current?.focus();
   }, []);

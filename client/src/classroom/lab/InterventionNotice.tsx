@@ -6,7 +6,7 @@ import { getCurrentGroup } from '../../workbench/stores/room.js';
 
 const shownMs = 8_000;
 
-/** Names whoever has just restarted, skipped or reopened a round for the whole group. */
+/** Names the member who has just restarted, skipped or reopened a round for the whole group. */
 export function InterventionNotice() {
   const { room, roster } = useStores();
   const latest = getCurrentGroup(room)?.lab?.intervention;

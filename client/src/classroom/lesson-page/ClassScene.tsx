@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
-import { experimentStep, type Scene } from '../../activities/lesson/lesson.js';
+import type { Scene } from '../../activities/lesson/lesson.js';
 import { getStepSource } from '../../activities/lesson/step-source.js';
 import { playerText } from '../../activities/lesson/text.js';
 import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot.js';
@@ -8,6 +8,7 @@ import { SceneView } from '../../activities/lesson/views/SceneView.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
 import { isNodeUp } from '../../api/availability.js';
 import { useStores } from '../../workbench/stores/index.js';
+import { createExperimentControls } from '../lesson/actions.js';
 import { type ClassLesson, getShownLesson, isReviewing } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import { SettingUp } from './SettingUp.js';
@@ -35,14 +36,14 @@ function StepScene({ lesson, scene, experiment, isLate }: StepProps) {
   const { entry, scenes, status, replayTo, poll } = getShownLesson(lesson);
   const isStalled = replayTo !== undefined || status === 'interrupted';
   const isRunning = status === 'running' && !isStalled;
-  const isPast = isReviewing(lesson) && scene.step !== experimentStep;
+  const isPast = isReviewing(lesson);
   const live = isStalled ? null : getStepSource(stores, entry.lesson, scene, isRunning);
 
   const history = useMemo(() => new Map<string, Snapshot>(), []);
   const recorded = history.get(scene.step);
   const kept = isPast && recorded?.key === live?.key ? recorded : undefined;
   const simulated = useSimulatedStep(entry, isPast && kept === undefined ? scenes : null);
-  const source = experiment?.source ?? (isPast ? simulated : live);
+  const source = isPast ? simulated : live;
   const snapshot = useSnapshot(kept ?? source);
   const isLive = snapshot?.stores === stores;
   const isCurrent = isLive && !isPast && !isRunning && snapshot.key === live?.key;
@@ -60,14 +61,20 @@ function StepScene({ lesson, scene, experiment, isLate }: StepProps) {
 
   const { headline, question } = useStepText(entry.lesson)(scene);
   const sentence = stores.navigation.isProjector && poll !== null ? question : headline;
-  const isSimulated = lesson.isSimulated === true || (snapshot !== null && !isLive);
+  const isSimulated = lesson.isSimulated === true || experiment !== null || (snapshot !== null && !isLive);
   return (
     <SceneView
       headline={isRunning ? (question ?? text.running) : sentence}
-      snapshot={snapshot}
+      figure={snapshot}
+      controls={stores.navigation.isProjector ? null : createExperimentControls(stores, lesson)}
       experiment={experiment}
-      note={isSimulated ? classroomText.value.simulated : isCatchingUp ? text.catchingUp : undefined}
-      isPast={kept !== undefined || isStalled}
+      note={
+        isSimulated
+          ? classroomText.value[experiment === null ? 'simulated' : 'simulatedTrial']
+          : isCatchingUp
+            ? text.catchingUp
+            : undefined
+      }
       isBusy={isCatchingUp || (isPast && (kept ?? simulated) === null)}
     />
   );

@@ -1,9 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import { experimentStep } from '../../activities/lesson/lesson.js';
 import { playerText } from '../../activities/lesson/text.js';
-import { ExperimentView } from '../../activities/lesson/views/ExperimentView.js';
-import { StepArea } from '../../activities/lesson/views/StepArea.js';
+import { ExperimentView, TrialList } from '../../activities/lesson/views/ExperimentView.js';
+import { LessonLayout } from '../../activities/lesson/views/LessonLayout.js';
 import {
   LessonHeading,
   StepBody,
@@ -45,7 +44,6 @@ import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult } from './LessonPoll.js';
 import { OwnNodeHint } from './OwnNodeHint.js';
 import { useClassExperiment } from './use-simulations.js';
-import '../../activities/lesson/views/lesson-page.css';
 import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
@@ -114,46 +112,43 @@ function TabLesson({ lesson }: Props) {
   const controls = createExperimentControls(stores, lesson);
   const getText = useStepText(entry.lesson);
   const isOutdated = isTextOutdated(lesson);
-  const text = scene && (isOutdated ? { body: describeTransition(lesson) } : getText(scene));
+  const text = scene && (isOutdated ? { body: classroomText.value.playingNext } : getText(scene));
   const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
   const isWatching = isLive && !isTeacher(room) && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
-    <main class="lesson">
-      <div class="panel lesson-text">
-        <LessonHeading entry={entry} step={scenes.length} groupName={groupName} />
-        <StepArea step={scenes.length + Number(isOutdated)}>
-          <LessonNotices lesson={lesson} />
-          <TaskPrompt lesson={lesson} />
-          {isTeacher(room) && <InviteBack lesson={lesson} />}
-          <LessonPollResult lesson={shown} />
-          {text !== undefined && <StepBody text={text} />}
-          {scene !== undefined && isReviewing(lesson) && (
-            <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
-          )}
-          <LessonPoll lesson={shown} />
+    <LessonLayout
+      step={scenes.length + Number(shown.status === 'running')}
+      heading={<LessonHeading entry={entry} step={scenes.length} groupName={groupName} />}
+      scene={<ClassScene lesson={lesson} experiment={experiment} />}
+      isPlaying={shown.status === 'running' || experiment?.isPlaying === true}
+      after={
+        <>
           {experiment !== null && controls === null && lesson.group === undefined && (
             <p class="muted">{classroomText.value.teacherChooses}</p>
           )}
-          {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
+          {experiment !== null && <TrialList {...{ experiment, controls }} />}
           {isWatching && <OwnNodeHint lesson={isOutdated ? { ...lesson, scene: undefined } : lesson} />}
           {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
-        </StepArea>
-        {(isTeacher(room) || lesson.group !== undefined) && (
-          <div class="lesson-buttons">
-            <LessonButtons lesson={lesson} isTrialPlaying={experiment?.isPlaying === true} />
-          </div>
-        )}
-      </div>
-      <ClassScene lesson={lesson} experiment={experiment} />
-    </main>
+        </>
+      }
+      buttons={
+        (isTeacher(room) || lesson.group !== undefined) && (
+          <LessonButtons lesson={lesson} isTrialPlaying={experiment?.isPlaying === true} />
+        )
+      }
+    >
+      <LessonNotices lesson={lesson} />
+      <TaskPrompt lesson={lesson} />
+      {isTeacher(room) && <InviteBack lesson={lesson} />}
+      <LessonPollResult lesson={shown} />
+      {text !== undefined && <StepBody text={text} />}
+      {scene !== undefined && isReviewing(lesson) && (
+        <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
+      )}
+      <LessonPoll lesson={shown} />
+      {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
+    </LessonLayout>
   );
-}
-
-/** Returns the text to show while the next step plays. */
-function describeTransition({ entry, scene }: ClassLesson): string {
-  const text = classroomText.value;
-  if (scene?.step !== experimentStep) return text.playingNext;
-  return entry.lesson.experiment.control === 'rule' ? text.afterRuleExperiment : text.afterExperiment;
 }
 
 /** The lesson in the projector view: one sentence, the figure, and a strip for the poll, a task or the experiment. */
@@ -169,7 +164,9 @@ function ProjectorLesson({ lesson }: Props) {
       <ClassScene lesson={lesson} experiment={experiment} />
       <div class="projected-strip">
         {showsExperiment ? (
-          <ExperimentView experiment={experiment} controls={null} />
+          <ExperimentView experiment={experiment} controls={null}>
+            <TrialList experiment={experiment} controls={null} />
+          </ExperimentView>
         ) : (
           <LessonPollResult lesson={shown} />
         )}
@@ -191,14 +188,14 @@ function ProjectorLesson({ lesson }: Props) {
   );
 }
 
-/** Cites the lesson's source, and links to the playground in the lesson's final state. */
+/** Cites the lesson's source, and links to its free play. */
 function ConclusionFooter({ lesson: { entry } }: Props) {
   return (
     <>
       <p class="muted">{entry.lesson.text.value.source}</p>
       {/* The link opens a new tab, so that this one stays in the room. */}
-      <a class="button" href={formatRoute('lessonRun', { lesson: entry.id })} target="_blank" rel="noopener">
-        {playerText.value.tryIt}
+      <a class="button" href={formatRoute('freePlay', { lesson: entry.id })} target="_blank" rel="noopener">
+        {playerText.value.freePlay}
       </a>
     </>
   );

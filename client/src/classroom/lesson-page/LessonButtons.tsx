@@ -54,7 +54,7 @@ export function LessonButtons({ lesson, isTrialPlaying }: Props) {
       <ActionButton action={createBackAction(lesson)} />
       {!isLed && isLastStep(getShownLesson(lesson)) && (
         <p class="lesson-finished" role="status">
-          {text.finished}
+          {lesson.view?.trial ? text.finished : text.tryExperiment}
         </p>
       )}
       <ActionButton action={planned ?? createPrimaryAction(stores, lesson)} />

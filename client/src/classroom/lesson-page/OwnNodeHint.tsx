@@ -1,4 +1,3 @@
-import { playerText } from '../../activities/lesson/text.js';
 import { useClusterMembers } from '../../workbench/members.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
@@ -21,7 +20,7 @@ export function OwnNodeHint({ lesson: { scene, isSimulated } }: { readonly lesso
   const describeWhatToWatch = (): string => {
     if (own !== undefined && mentioned.includes(own)) return text.watchOwnNode;
     const names = mentioned.slice(0, maxWatchedNodes).map(({ name }) => name);
-    return names.length === 0 ? playerText.value.inspect : text.watch(names);
+    return names.length === 0 ? '' : text.watch(names);
   };
   return (
     <p class="muted" aria-live="off">

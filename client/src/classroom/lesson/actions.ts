@@ -267,11 +267,8 @@ export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action
   const { lessons } = getCurriculum();
   const following = lessons[lessons.indexOf(lesson.entry) + 1];
   const action = following && createStartAction(following, () => playerText.value.nextLesson);
-  return { ...(action ?? chooseLesson), kind: () => 'main', disabledReason: getBusyReason };
-}
-
-function awaitsTrial({ scene, view }: ClassLesson): boolean {
-  return scene?.step === experimentStep && view?.trial === undefined;
+  const kind = lesson.view?.trial === undefined ? 'plain' : 'main';
+  return { ...(action ?? chooseLesson), kind: () => kind, disabledReason: getBusyReason };
 }
 
 function createNextAction(lesson: ClassLesson): Action {
@@ -289,7 +286,7 @@ function createNextAction(lesson: ClassLesson): Action {
         return playerText.value.tasks[task.action](formatNodeNames(stores, pending));
       return poll === null ? playerText.value.next : playerText.value.run;
     },
-    kind: () => (awaitsTrial(lesson) ? 'plain' : 'main'),
+    kind: () => 'main',
     shortcut: nextStepShortcut,
     isAvailable: (stores) => isTeaching(stores, lesson),
     disabledReason: (stores) => getBlockedReason(stores, lesson),
@@ -315,7 +312,7 @@ function createGroupNextAction(lesson: ClassLesson, group: GroupLessonProgress):
       : createNextAction(lesson).label(stores);
   return {
     ...createGroupStepAction(group, group.step + 1, label),
-    kind: () => (unanswered > 0 || awaitsTrial(lesson) ? 'plain' : 'main'),
+    kind: () => (unanswered > 0 ? 'plain' : 'main'),
     shortcut: nextStepShortcut,
     isAvailable: ({ room }) => getRoomInfo(room)?.canControl === true && !isLastStep(lesson),
     disabledReason: (stores) => {

@@ -73,7 +73,6 @@ export function getShownLesson(lesson: ClassLesson): ClassLesson {
 export function isTextOutdated(lesson: ClassLesson): boolean {
   const { entry, scene, scenes, status, replayTo } = lesson;
   if (scene === undefined || status === 'waiting' || getTargetStep(lesson) <= scenes.length) return false;
-  if (scene.step === experimentStep) return true;
   // The figure does not change during a replay, or on the way to the experiment.
   const isPlaying = status === 'running' && replayTo === undefined;
   const nextStep = Object.keys(entry.lesson.steps)[scenes.length];

@@ -86,7 +86,7 @@ describe('a lesson in a group', () => {
     expect(getShownLesson(group.lesson).poll).toMatchObject({ phase: 'open', answered: 3 });
   });
 
-  it('keeps a question’s text while the next step plays, but not the experiment’s', async () => {
+  it('keeps a question’s text while the next step plays, but not another step’s', async () => {
     const group = await startAndAnswer();
     const outdated: boolean[] = [];
     for (const played of [2, 3, 4]) {
@@ -94,7 +94,7 @@ describe('a lesson in a group', () => {
       await group.next();
       outdated.push(isTextOutdated(group.read(group.sim.tab(1), played)));
     }
-    expect(outdated).toEqual([false, false, true]);
+    expect(outdated).toEqual([false, true, false]);
     expect(isLastStep(group.lesson)).toBe(true);
   });
 

@@ -202,17 +202,26 @@ export class TeachingSession {
   /** Supervises the students' nodes, and ends the session if another tab replaces or leaves the lesson. */
   #watchRoom(): () => void {
     const { info, status } = this.#room;
-    return effect(() => {
-      void [info.value, status.value];
-      untracked(() => {
-        if (!this.#isPublisher) return this.end();
-        if (this.#runner.isFinished || this.#isSimulated) return;
-        this.#stage.supervise().catch((error: unknown) => {
-          if (!this.#hasEnded && !(error instanceof StageCancelledError))
-            console.warn('A reopened tab’s node could not be crashed again:', error);
-        });
+    const supervise = (): void => {
+      if (!this.#isPublisher) return this.end();
+      if (this.#runner.isFinished || this.#isSimulated) return;
+      this.#stage.supervise().catch((error: unknown) => {
+        if (!this.#hasEnded && !(error instanceof StageCancelledError))
+          console.warn('A reopened tab’s node could not be crashed again:', error);
       });
+    };
+    const stopEffect = effect(() => {
+      void [info.value, status.value];
+      untracked(supervise);
     });
+    // Only the trace shows a quick reload in a paused run, because the node returns in the same state.
+    const stopTracing = this.#cluster.onTrace((events) => {
+      if (events.some(({ type }) => type === 'started')) supervise();
+    });
+    return () => {
+      stopEffect();
+      stopTracing();
+    };
   }
 
   async #makeNextMove(): Promise<void> {

@@ -14,6 +14,7 @@ import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
+import { PausedByNotice } from '../../workbench/frame/PausedByNotice.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useConnection, useRoom, useStores } from '../../workbench/stores/index.js';
 import { getAssignment, getRoomInfo, getTabs, showsLessonOrLab } from '../../workbench/stores/room.js';
@@ -194,11 +195,10 @@ function ReopenedRoomPrompt() {
   );
 }
 
-/** How long the notice of a new run or a pause stays, in ms. */
+/** How long the notice of a new run stays, in ms. */
 const noticeMs = 8_000;
-const briefPauseMs = 500;
 
-/** Names whoever replaced the run that this tab was showing. */
+/** Names the member who replaced the run that this tab was showing. */
 function NewRunNotice() {
   const { cluster, room, roster, navigation, commands, viewStore } = useStores();
   const { run, protocol, group } = cluster.status.value;
@@ -226,32 +226,6 @@ function NewRunNotice() {
         <Sentence
           text={actionText.value.startedBy(markUpNodeName(roster.nameOf(by)), getProtocolName(protocol))}
         />
-      </p>
-    </Notice>
-  );
-}
-
-/** Names whoever else has just paused the run. */
-function PausedByNotice() {
-  const { cluster, room, roster, navigation } = useStores();
-  const by = getRoomInfo(room)?.pausedBy ?? null;
-  const isPaused = by !== null && cluster.status.value.paused;
-  // Firing a timer pauses the run for a moment.
-  const isDue = useSustainedCondition(isPaused, briefPauseMs);
-  const isOld = useSustainedCondition(isPaused, noticeMs);
-  if (
-    !isPaused ||
-    !isDue ||
-    isOld ||
-    by === roster.self?.id ||
-    navigation.isProjector ||
-    getAssignment(room)?.paused
-  )
-    return null;
-  return (
-    <Notice>
-      <p>
-        <Sentence text={actionText.value.pausedBy(markUpNodeName(roster.nameOf(by)))} />
       </p>
     </Notice>
   );

@@ -13,16 +13,17 @@ import './polls.css';
 
 /**
  * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
- * Response counts are hidden by default, because this screen may be projected.
+ * Response counts are hidden by default, because this screen may be projected. `listsChoices` keeps the choices in view.
  */
-export function PollControls(props: { readonly question: PollInfo }) {
-  const { question } = props;
+export function PollControls(props: { readonly question: PollInfo; readonly listsChoices?: boolean }) {
+  const { question, listsChoices = false } = props;
+  const showsResult = listsChoices && question.phase === 'revealed';
   const text = pollsText.value;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   return (
     <div class="buttons poll-controls">
-      {question.counts !== null && (
+      {question.counts !== null && !showsResult && (
         <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? text.hideAnswers : text.showAnswers}
         </Button>
@@ -33,7 +34,9 @@ export function PollControls(props: { readonly question: PollInfo }) {
       ) : (
         <WithdrawButton poll={question} kind="main" />
       )}
-      {isOpen && <Counts question={question} />}
+      {(isOpen || listsChoices) && (
+        <Counts question={isOpen || showsResult ? question : { ...question, counts: null }} />
+      )}
     </div>
   );
 }
@@ -80,12 +83,12 @@ function Counts({ question }: { readonly question: PollInfo }) {
     <ul class="counts">
       {choices.map(({ letter, text }, i) => (
         <li key={letter} class={question.correctChoice === i ? 'correct-choice' : ''}>
-          <strong>{letter}</strong>
+          <strong>{question.correctChoice === i ? '✓' : letter}</strong>
           <span>{text}</span>
           <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
           <span>
             {first !== null && `${first[i] ?? 0} → `}
-            <strong>{last[i] ?? 0}</strong>
+            <strong>{question.counts && (last[i] ?? 0)}</strong>
           </span>
         </li>
       ))}
@@ -108,7 +111,7 @@ export function PollBar() {
         {scenario !== '' && <p class="muted">{scenario}</p>}
         <p>{pollsText.value.answered(question.answered, question.participants)}</p>
       </div>
-      <PollControls question={question} />
+      <PollControls question={question} listsChoices />
     </section>
   );
 }

@@ -64,7 +64,7 @@ function OpenPoll({ question, texts }: Props) {
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
               <span>{choice}</span>
-              <span>{chosen === i ? (isPending ? '…' : '✓') : ''}</span>
+              <span>{chosen === i ? (isPending ? '…' : '●') : ''}</span>
             </button>
           </li>
         ))}

@@ -22,7 +22,7 @@ export const polls: typeof pollsText.value = {
   discardWarning: (owner) =>
     `학생들에게 결과가 공개되지 않습니다. 지금까지 받은 응답은 ${owner} 님의 브라우저에서만 저장할 수 있습니다.`,
   confirmDiscard: '모든 화면에서 폐기',
-  showAnswers: '응답 보기',
+  showAnswers: '나만 응답 보기',
   hideAnswers: '응답 숨기기',
   watchProjector: '프로젝터 화면을 보세요.',
   yourAnswer: (choice) => `내 답: ${choice}`,

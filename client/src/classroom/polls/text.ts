@@ -23,8 +23,8 @@ export const pollsText = defineText('polls', {
   discardWarning: (owner: string) =>
     `The class will not see the result. The answers so far can be saved only in ${owner}’s browser.`,
   confirmDiscard: 'Discard for everyone',
-  showAnswers: 'Show answers',
-  hideAnswers: 'Hide answers',
+  showAnswers: 'Show me the answers',
+  hideAnswers: 'Hide the answers',
   watchProjector: 'Watch the projector.',
   yourAnswer: (choice: string) => `Your answer: ${choice}`,
   notAnswered: 'You did not answer, but watch what happens.',

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { stubLocalStorage } from '../../../testing/local-storage.js';
 import { returnWithoutStorage, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from '../../room/index.js';
@@ -8,10 +9,7 @@ import { formatRecords } from './save-record.js';
 const storage = new Map<string, string>();
 beforeEach(() => {
   storage.clear();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => storage.get(key) ?? null,
-    setItem: (key: string, value: string) => storage.set(key, value),
-  });
+  stubLocalStorage(storage);
 });
 afterEach(() => {
   vi.unstubAllGlobals();

@@ -40,6 +40,8 @@ export function recordPollResult(
   const tallies = [{ group: null, first: first && [...first], last: [...last], isDoubtful: false }];
   updateRecord(roomCode, serial, ({ activities }) => {
     const activity = findOrAppend(activities, 'serial', { serial, title: lesson, seats: [], questions: [] });
-    activity.questions = [{ round: null, question, choices: [...choices], correctChoice, tallies, runs: [] }];
+    activity.questions = [
+      { round: null, question, choices: [...choices], correctChoice, tallies, mistakes: [], runs: [] },
+    ];
   });
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { stubLocalStorage } from '../../../testing/local-storage.js';
 
 vi.mock('../../ui/platform/save.js');
 
@@ -19,11 +20,7 @@ async function loadPage() {
 const { isRecordStored, formatRecords, recordPollResult } = await loadPage();
 
 beforeEach(() => {
-  const items = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string, value: string) => items.set(key, value),
-  });
+  stubLocalStorage();
 });
 afterEach(() => vi.unstubAllGlobals());
 

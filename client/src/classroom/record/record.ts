@@ -24,6 +24,15 @@ const RunSchema = v.object({
   isDoubtful: v.boolean(),
 });
 
+/** The number of a group's members who broke one rule of a round by hand. */
+const MistakeSchema = v.object({
+  group: v.number(),
+  index: v.number(),
+  rule: v.string(),
+  count: v.number(),
+  isDoubtful: v.boolean(),
+});
+
 const QuestionSchema = v.object({
   /** The lab's round or the lesson's step, from 1. Null for a poll. */
   round: v.nullable(v.number()),
@@ -31,6 +40,7 @@ const QuestionSchema = v.object({
   choices: v.array(v.string()),
   correctChoice: v.nullable(v.number()),
   tallies: v.array(TallySchema),
+  mistakes: v.optional(v.array(MistakeSchema), []),
   runs: v.array(RunSchema),
 });
 

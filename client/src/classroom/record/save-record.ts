@@ -14,7 +14,7 @@ const columns = [
 ];
 type Row = { readonly [Column in (typeof columns)[number]]?: string | number | boolean | null | undefined };
 
-/** Returns a row for each choice of each tally, for each run, and for each student whose participation was recorded. */
+/** Returns a row for each choice of each tally, each broken rule, each run and each student who took part. */
 export function listRows(roomCode: string | undefined): readonly Row[] {
   return listRecords(roomCode).flatMap((record) => {
     const results = record.activities.flatMap(({ title, questions }, i) =>
@@ -34,6 +34,7 @@ function listQuestionRows({
   choices,
   correctChoice,
   tallies,
+  mistakes,
   runs,
 }: RecordedQuestion): Row[] {
   const answerRows = tallies.flatMap(({ group, first, last, isDoubtful }) =>
@@ -58,7 +59,15 @@ function listQuestionRows({
     solved: outcome?.isSolved ?? false,
     doubtful: isDoubtful,
   }));
-  return [...answerRows, ...runRows].sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
+  const mistakeRows = mistakes.map(({ group, rule, count, isDoubtful }) => ({
+    type: 'mistake',
+    round,
+    group,
+    question: rule,
+    answers: count,
+    doubtful: isDoubtful,
+  }));
+  return [...answerRows, ...mistakeRows, ...runRows].sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
 
 function listStudentRows({ participation }: ClassRecord): Row[] {

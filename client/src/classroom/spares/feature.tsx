@@ -79,7 +79,7 @@ function MoveMenu({ spares }: { readonly spares: readonly Member[] }) {
 
 /** Time in which a run that nobody has used is replaced automatically. */
 const automaticStartMs = 3_000;
-/** Time to read the narration before a notice covers it. */
+/** Time to read the narration before a notice appears. */
 const noticeDelayMs = 3_000;
 
 function NewcomerNotice() {
@@ -95,14 +95,15 @@ function NewcomerNotice() {
   if (!isDue || protocol === null || hasReturned) return null;
   const text = sparesText.value;
   const names = newcomers.map(({ name }) => name).join(', ');
+  const isNewcomer = newcomers.some(({ self }) => self);
   return (
     <Notice key={names}>
-      <p>{text.newcomers(names)}</p>
+      <p>{isNewcomer ? text.ownArrival : text.newcomers(names)}</p>
       <ActionButton
         action={{
           ...switchProtocol(protocol),
           label: () => actionText.value.startOverWithEveryone,
-          kind: () => 'main',
+          kind: () => (isNewcomer ? 'plain' : 'main'),
         }}
       />
     </Notice>
@@ -146,21 +147,28 @@ function AbsentHolderNotice() {
   );
 }
 
-/** Suggests the next experiment to a lone visitor, between the first commit and their next action. */
+/** Leads a lone visitor from the first commit to a cluster of separate tabs, unless they do something else. */
 function CloseTabHint() {
   const stores = useStores();
-  const members = getClusterMembers(stores);
+  const others = getClusterMembers(stores).filter(({ isSelf }) => !isSelf);
   const { committed, uncommitted } = stores.viewStore.now.value.narration;
-  const isUntouched = members.every(
-    ({ isSelf, tab, look }) => look !== 'crashed' && (isSelf || (tab?.holder && !tab.hasOwnTab)),
-  );
-  const isApt = isUntouched && committed.size === 1 && uncommitted.size === 0;
+  const unmoved = others.filter(({ tab }) => !tab?.hasOwnTab);
+  // Moving restarts a node, which deposes a leader, so that comes last.
+  const spare = unmoved.find(({ look }) => look !== 'leader') ?? unmoved[0];
+  const isApt =
+    others.every(({ tab }) => tab?.holder) &&
+    getClusterMembers(stores).every(({ look }) => look !== 'crashed') &&
+    committed.size === 1 &&
+    uncommitted.size === 0;
+  return spare === undefined ? null : <MoveHint key={unmoved.length} spare={spare} isApt={isApt} />;
+}
+
+/** Suggests moving one spare, until `isApt` first ceases to hold. */
+function MoveHint({ spare, isApt }: { readonly spare: Member; readonly isApt: boolean }) {
   const isDue = useSustainedCondition(isApt, noticeDelayMs) && isApt;
   const state = useRef<'waiting' | 'shown' | 'over'>('waiting');
   if (state.current === (isDue ? 'waiting' : 'shown')) state.current = isDue ? 'shown' : 'over';
-  // Moving restarts a node, which would depose the leader.
-  const spare = members.find(({ isSelf, look }) => !isSelf && look !== 'leader');
-  if (state.current !== 'shown' || spare === undefined) return null;
+  if (state.current !== 'shown') return null;
   return (
     <Notice>
       <p>{sparesText.value.hint}</p>

@@ -7,10 +7,11 @@ export const sparesText = defineText('spares', {
   move: 'Move to a tab',
   moveNamed: (name: string) => `Move ${name} to a tab`,
   ownTab: (name: string) => `${name} has restarted in this tab, from its disk. Close the tab to crash it.`,
-  hint: 'Next, give a node its own tab, and close it.',
+  hint: 'Next, give each node its own tab. Then close the leader’s.',
   lost: (names: string, holder: string) => `${names} ran inside ${holder}’s tab, and went down with it.`,
   reopen: (holder: string) => `Reopen ${holder}’s tab`,
   startWithout: (holder: string) => `Start over without ${holder}`,
   unused: 'The cluster does not need this spare node now. You can close the tab.',
+  ownArrival: 'You joined during a run, so you can submit but not vote. A new run erases everyone’s logs.',
   newcomers: (names: string) => `${names} can submit, but can’t vote in this run. A new run erases the logs.`,
 });

@@ -57,7 +57,7 @@ export function createControl(simulation: Simulation): ClusterControl {
     restart: (node = simulation.self) => perform({ type: 'restart', node }),
     reveal: (node, run) => perform({ type: 'reveal', node }, run),
     clearFaults: (run) => perform({ type: 'clearFaults' }, run),
-    pause: (run, reason) => perform({ type: 'pause', reason }, run),
+    pause: (run) => perform({ type: 'pause' }, run),
     resume: (run) => perform({ type: 'resume' }, run),
     step: async (next, run) => {
       const step = validateStepInput(next);

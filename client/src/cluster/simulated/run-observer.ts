@@ -2,7 +2,6 @@ import { type Index, type NodeId, serverInstanceName } from '@quorate/shared/cor
 import { isPauseTriggerEvent } from '@quorate/shared/runtime';
 import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { pauseReasons } from '../../api/limits.js';
 import type {
   ActiveFault,
   ClusterStatus,
@@ -115,13 +114,13 @@ export class RunObserver {
   }
 
   #pauseStatus(): Pick<ClusterStatus, 'until' | 'stoppedAt'> {
-    const { isPaused, breakpoints, pauseReason } = this.#cluster;
+    const { isPaused, breakpoints } = this.#cluster;
     // Resuming removes the breakpoints that were hit.
     const milestone = breakpoints
       .filter(({ breakpoint, hitBy }) => breakpoint.action === 'pause' && (!isPaused || hitBy !== null))
       .map(({ breakpoint }) => breakpoint.on)
       .findLast(isPauseTriggerEvent)?.event;
     if (!isPaused) return { until: milestone ?? null, stoppedAt: null };
-    return { until: null, stoppedAt: pauseReasons.find((each) => each === pauseReason) ?? milestone ?? null };
+    return { until: null, stoppedAt: milestone ?? null };
   }
 }

@@ -85,8 +85,6 @@ test('runs until the next commit, and reports why it paused', async () => {
   void clientAt(0).submit(put);
   cluster.advanceUntil(() => cluster.status.value.paused);
   expect(cluster.status.value).toMatchObject({ until: null, stoppedAt: 'commit' });
-  await control.pause(undefined, 'commands');
-  expect(cluster.status.value.stoppedAt).toBe('commands');
 });
 
 test('continues after colluders violate agreement, and verifies the evidence against them', async () => {

@@ -118,6 +118,7 @@ function describeNode(run: TracedRun, id: NodeId, broadcast: TracedBroadcast, is
       isDelivered
         ? !isSuspicious && text.delivered
         : isOver && { text: text.missed, tone: isViolation ? 'fault' : 'plain', isBold: true },
+      isOver && isDelivered && run.protocol === 'best-effort' && text.noRelay,
     ],
   };
 }

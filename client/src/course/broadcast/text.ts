@@ -2,8 +2,10 @@ import { defineText } from '../../ui/text/language.js';
 
 export const broadcastFigureText = defineText('broadcastFigure', {
   sender: 'sender',
+  senderCrashed: 'sender crashed',
   delivered: 'delivered',
   missed: 'not delivered',
+  noRelay: 'does not relay',
   resent: 'sent again',
   relay: (value: string) => `relay ${value}`,
   duplicate: 'duplicate',

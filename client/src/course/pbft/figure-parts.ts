@@ -94,9 +94,19 @@ export function describePhases(run: TracedRun, sequence = 1, view = 0): readonly
     width: 80,
     arrows: listPhaseMessages(run, 'PrePrepare', sequence, view),
     badges: progress.map(({ at, text, tone }) => ({ at, text, tone, paint: 'outline' })),
-    badgeWidth: 42,
+    badgeWidth: 46,
   };
   return [prePrepare, describeVoting('Prepare', 'prepares'), describeVoting('Commit', 'commits')];
+}
+
+/** Explains the circles, and adds up one backup's votes, because two of them have no arrow in the prepare phase. */
+export function explainVotes(run: TracedRun, sequence: number, view = 0): string {
+  const text = pbftFigureText.value;
+  const backup = listProgress(run, sequence, view).findLast(
+    ({ at, prepares }) => at !== run.voters[view] && prepares >= 2,
+  );
+  const sum = backup === undefined ? '' : text.prepareSum(run.nameOf(backup.at), backup.prepares - 2);
+  return `${text.voteNote(byzantineQuorumSize(run.voters.length))}\n${sum}`;
 }
 
 /** Draws the three phases of sequence number 1, and how far each correct replica has got. */
@@ -115,8 +125,8 @@ export function drawContest(
   return [
     phases({
       actors: run.voters.map((id) => describeReplica(run, id, view)),
-      columns: [...columns, { title: text.result, width: 84, badges, badgeWidth: 78 }],
-      note: text.voteNote(byzantineQuorumSize(run.voters.length)),
+      columns: [...columns, { title: text.result, width: 84, badges, badgeWidth: 82 }],
+      note: explainVotes(run, 1, view),
     }),
   ];
 }

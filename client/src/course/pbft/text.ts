@@ -8,6 +8,8 @@ export const pbftFigureText = defineText('pbftFigure', {
   result: 'result',
   view: (view: number) => `view ${view}`,
   voteNote: (quorum: number) => `Circles: matching votes, own included. Quorum: ${quorum}.`,
+  prepareSum: (name: string, received: number) =>
+    `${name}’s ${received + 2} = pre-prepare + own prepare + ${received} received`,
   prepared: 'prepared',
   noQuorum: 'no quorum',
   executed: 'executed',

@@ -47,8 +47,9 @@ export function drawVotes(run: TracedRun, afterTerm: number): Panel {
     );
     const { length } = run.voters;
     const waitedMs = candidates.length > 1 ? findExpiredTimeoutMs(run, node, term) : undefined;
-    const cause = waitedMs === undefined ? text.votedForItself : text.waited(waitedMs);
-    return [{ text: cause }, voteCount(1 + granted.length, length, majority(length))];
+    const cause = waitedMs === undefined ? text.timedOut : text.waited(waitedMs);
+    const votes = voteCount(1 + granted.length, length, majority(length));
+    return [{ text: cause }, { ...votes, text: text.ownVote(granted.length) }];
   });
 }
 

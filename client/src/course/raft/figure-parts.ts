@@ -64,10 +64,18 @@ export function describeElection(
       return {
         ...response,
         tone: 'plain',
-        label: isGranted ? text.granted : text.refused,
+        label: isGranted ? text.granted : describeRefusal(run, response),
       };
     }),
   ];
+}
+
+/** Returns the label of a refused vote, with the reason that the voter's state in that term shows. */
+function describeRefusal(run: TracedRun, { from, epoch }: TracedMessage): string {
+  const text = raftFigureText.value;
+  const state = run.history(from).find((each) => each.epoch === epoch);
+  if (state === undefined) return text.refused;
+  return state.detail['votedFor'] ? text.alreadyVoted : text.logBehind;
 }
 
 /** Returns the latest AppendEntries with entries that a leader has sent to each running follower. */

@@ -43,7 +43,7 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   const { id, fate, tone = 'muted', during, isFaint = false } = arrow;
   const marker: Shape =
     during === undefined
-      ? { type: 'marker', key: id, from, to, tone }
+      ? { type: 'marker', key: id, sentMs: arrow.tracked?.sentMs, from, to, tone }
       : { type: 'moving', key: id, kind: 'message', from, to, tone, during, isFaint };
   if (isFaint && during !== undefined) return [marker];
   if (fate === 'lost') {
@@ -54,7 +54,7 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   if (fate === 'unsent')
     return [
       drawLine(from, to, 'dashed-line', 'muted'),
-      drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }),
+      drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }, 3),
     ];
   const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
   const solid = [drawLine(from, to, 'line', tone), drawPath(head, 'solid', tone)];

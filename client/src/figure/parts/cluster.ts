@@ -1,9 +1,9 @@
 import { redact } from '../../ui/redaction/redact.js';
-import type { Panel } from '../figure.js';
+import type { Panel, Places } from '../figure.js';
 import { type Box, clamp, estimateWidth, fitName, truncate } from '../shapes.js';
 import { figureText } from '../text.js';
 import { type Actor, minValueRadius } from './actor.js';
-import { type ClusterLayout, layOutCluster } from './cluster-layout.js';
+import { adoptPlaces, type ClusterLayout, layOutCluster } from './cluster-layout.js';
 import { type Detail, measureDetail } from './details.js';
 import { captionGap, type Network, network } from './network.js';
 
@@ -16,12 +16,16 @@ export type ClusterActor = Omit<Actor, 'details' | 'caption'> & {
 
 export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & {
   readonly actors: readonly ClusterActor[];
+  /** Replaces the automatic layout, if it includes every actor. */
+  readonly places?: Places | undefined;
 };
 
 /** Returns a `network` panel that places any number of nodes itself, and drops detail until they fit. */
-export function cluster({ actors, ...spec }: ClusterSpec): Panel {
+export function cluster({ actors, places: given, ...spec }: ClusterSpec): Panel {
+  const fixed = actors.flatMap(({ id }) => given?.get(id) ?? []);
   const draw = (box: Box) => {
-    const { places, lines, radius, clearance } = layOutCluster(actors.length, box);
+    const { places, lines, radius, clearance } =
+      given && fixed.length === actors.length ? adoptPlaces(fixed, box) : layOutCluster(actors.length, box);
     const placed = actors.flatMap((actor, i) => {
       const place = places[i];
       const others = actors.flatMap((other) => (other === actor ? [] : other.name));

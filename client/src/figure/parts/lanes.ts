@@ -46,7 +46,7 @@ export function drawMessage(arrow: Arrow, from: Point, to: Point, gap = 12): rea
   return [
     origin,
     drawLine(from, stepBack(gap + 6), 'dashed-line', tone),
-    fate === 'lost' ? drawCross({ x, y }, 4) : drawPath(`M${x - 2} ${y - 2}v5m4 0v-5`, 'thick', tone),
+    fate === 'lost' ? drawCross({ x, y }, 4) : drawPath(`M${x - 2} ${y - 2}v4m4 0v-4`, 'thick', tone),
   ];
 }
 

@@ -107,7 +107,7 @@ export function logs(spec: Logs): Panel {
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];
     };
-    const y = box.y + lineHeight / 2;
+    const y = box.y + lineHeight / 2 - 1.5;
     const committed = rows.flatMap(({ cells }) => cells).find(({ isCommitted }) => isCommitted);
     return [
       drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),

@@ -1,4 +1,4 @@
-import type { Panel } from '../figure.js';
+import type { Panel, Side } from '../figure.js';
 import {
   type Box,
   centreBox,
@@ -24,7 +24,7 @@ import { type Detail, drawDetail, measureDetail } from './details.js';
 import { drawLabels, type Route } from './label-placement.js';
 
 /** An actor's position as fractions of the panel, and the side of its caption (by default, below). */
-export type Place = Point & { readonly side?: 'above' | 'below' | 'left' | 'right' };
+export type Place = Point & { readonly side?: Side };
 
 export type Network = {
   readonly actors: readonly (Actor & Place)[];
@@ -78,7 +78,11 @@ export const captionGap = 6;
 
 /** Returns a panel of nodes and clients with labelled messages between them. */
 export function network(spec: Network): Panel {
-  return { minSize: spec.minSize ?? { width: 320, height: 224 }, draw: (box) => drawNetwork(spec, box) };
+  return {
+    places: new Map(spec.actors.map(({ id, x, y, side = 'below' }) => [id, { x, y, side }])),
+    minSize: spec.minSize ?? { width: 320, height: 224 },
+    draw: (box) => drawNetwork(spec, box),
+  };
 }
 
 function drawNetwork(spec: Network, box: Box): readonly Shape[] {

@@ -33,19 +33,20 @@ export type Phase = {
 export type Phases = {
   readonly actors: readonly Actor[];
   readonly columns: readonly Phase[];
-  /** A line under the diagram that explains the badges. */
+  /** Lines under the diagram that explain the badges, separated by `\n`. */
   readonly note?: string | undefined;
 };
 
 const captionWidth = 66;
 const headerHeight = 2 * lineHeight + 6;
-const noteHeight = lineHeight + 4;
 const laneHeights = { min: 20, max: 76 };
 const maxWidth = 760;
 
 /** Returns a sequence diagram in the PBFT paper's layout: a horizontal lane for each actor, and a column for each phase. */
 export function phases({ actors, columns, note }: Phases): Panel {
   const sumWidths = (count: number) => columns.slice(0, count).reduce((sum, { width }) => sum + width, 0);
+  const noteLines = note?.split('\n') ?? [];
+  const noteHeight = Math.max(1, noteLines.length) * lineHeight + 4;
   const margins = headerHeight + noteHeight;
   const draw = (bounds: Box): readonly Shape[] => {
     const laneHeight = Math.min(laneHeights.max, (bounds.height - margins) / actors.length);
@@ -68,15 +69,15 @@ export function phases({ actors, columns, note }: Phases): Panel {
           height: box.height - noteHeight,
         }),
       ),
-      ...(note === undefined
-        ? []
-        : [
-            drawText(
-              note,
-              { x: getCentre(box).x, y: box.y + box.height - lineHeight / 2 },
+      ...noteLines.flatMap((line, i) =>
+        line === ''
+          ? []
+          : drawText(
+              line,
+              { x: getCentre(box).x, y: box.y + box.height - (noteLines.length - i - 0.5) * lineHeight },
               { tone: 'muted' },
             ),
-          ]),
+      ),
     ];
   };
   return {

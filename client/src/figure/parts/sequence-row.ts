@@ -28,7 +28,7 @@ export type Label = {
 type Span = { readonly arrow: Arrow; readonly from: number; readonly to: number; readonly text: string };
 
 /** Vertical distance between two concurrent arrows that would otherwise overlap. */
-const stagger = 4;
+const stagger = 5.5;
 /** Distance from the middle of a row to its arrows on one side, and to their labels on the other. */
 const offset = 5.25;
 const labelGap = 5;

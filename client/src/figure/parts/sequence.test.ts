@@ -83,7 +83,7 @@ it('omits a band together with its rows, and says so', () => {
 
 it('distinguishes a lost message from one that was never sent without its label', () => {
   const draw = (fate: Arrow['fate']) => drawArrow(send('a', 'b', '', fate), { x: 0, y: 0 }, { x: 100, y: 0 });
-  const [atSender, onTheWay] = [9, 75].map((x) => drawCross({ x, y: 0 }));
+  const [atSender, onTheWay] = [drawCross({ x: 9, y: 0 }, 3), drawCross({ x: 75, y: 0 })];
   expect(draw('unsent')).toEqual([expect.anything(), atSender]);
   expect(draw('lost')).toEqual([expect.anything(), onTheWay]);
 });

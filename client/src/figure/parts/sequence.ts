@@ -36,6 +36,8 @@ export type Sequence = {
   readonly captionLines?: number;
   /** The width to reserve on the left for the labels of bands. */
   readonly gutterWidth?: number;
+  /** A bold line above the rows. It replaces the note about omitted rows. */
+  readonly title?: string | undefined;
 };
 
 const radius = 10;
@@ -55,7 +57,14 @@ export function markDepartures(arrows: readonly Pick<Arrow, 'id'>[]): Row {
 }
 
 /** Returns a sequence diagram: a vertical line for each actor, and the labelled messages in order. */
-export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth = 0 }: Sequence): Panel {
+export function sequence({
+  actors,
+  rows,
+  rowCount,
+  captionLines = 2,
+  gutterWidth = 0,
+  title,
+}: Sequence): Panel {
   const headerHeight = captionTop + captionLines * lineHeight;
   const draw = (bounds: Box): readonly Shape[] => {
     const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
@@ -65,7 +74,8 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
     const { stacked, departures, total } = stackRows(rows, lanes);
     const shown = stacked.filter(({ start, end }) => end > start && start >= total - capacity);
     const first = shown[0]?.start ?? total;
-    const top = headerHeight + (first > 0 ? lineHeight : 0);
+    const note = title ?? (first > 0 ? figureText.value.omitted : undefined);
+    const top = headerHeight + (note === undefined ? 0 : lineHeight + 2);
     const unit = Math.min(rowHeights.max, (box.height - top - overhang) / capacity);
     const getY = (position: number): number => box.y + top + (position - first) * unit;
     const getBox = ({ start, end }: Extent): Box => ({
@@ -88,7 +98,7 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
         ...(band.label === undefined ? [] : [drawText(band.label, at, { align: 'start', isBold: true })]),
       ];
     };
-    const notePlace = { x: getCentre(box).x, y: getY(first) - lineHeight / 2 + 1 };
+    const notePlace = { x: getCentre(box).x, y: getY(first) - lineHeight / 2 - 3 };
     const drawn = shown.map((row) => drawRow(row, lanes, getBox(row), findSentY));
     return [
       ...rows.flatMap((row) => ('rows' in row ? drawBand(row) : [])),
@@ -96,7 +106,9 @@ export function sequence({ actors, rows, rowCount, captionLines = 2, gutterWidth
         drawLifeline({ x, y: getY(first) + 2 }, { x, y: getY(first + capacity) }),
       ),
       ...drawHeader(actors, captionLines, lanes, bounds),
-      ...(first > 0 ? [drawText(figureText.value.omitted, notePlace, { tone: 'muted' })] : []),
+      ...(note === undefined
+        ? []
+        : [drawText(note, notePlace, title ? { isBold: true } : { tone: 'muted' })]),
       // A delayed message passes behind the labels of the rows that overtake it.
       ...drawn.flatMap(({ lines }) => lines),
       ...drawn.flatMap(({ labels }) => labels),

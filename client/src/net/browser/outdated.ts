@@ -5,7 +5,7 @@ const timeoutMs = 3_000;
  * remaining scripts. The promise resolves only if no reload is needed or the server does not respond.
  */
 export async function reloadIfOutdated(): Promise<void> {
-  const entry = document.querySelector('script[type="module"][src]')?.getAttribute('src');
+  const entry = document.querySelector('script[type="module"][src]:not([async])')?.getAttribute('src');
   if (entry == null) return;
   try {
     const response = await fetch(location.pathname, {

@@ -20,6 +20,7 @@ export function createWebRtcMeshWithRelayFallback(
   const paths = new MultipathMesh({
     ...shared,
     webrtc: hasWebRtc ? createMesh({ ...shared, signal: signaling.port(self) }) : null,
+    getServerRoundTripMs: () => signaling.roundTripMs,
     hasRelay: () => signaling.hasRelay,
   });
   // The relay code loads during WebRTC's head start.

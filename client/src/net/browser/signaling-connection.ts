@@ -4,6 +4,7 @@ import {
   type IceServer,
   type Member,
   type RefusedResponse,
+  signalingVersion,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
@@ -15,7 +16,8 @@ import {
   type SignalingErrorCode,
   toSignalingError,
 } from './signaling-error.js';
-import { createSocket, type SignalingSocket, waitForConnection } from './signaling-socket.js';
+import { type SignalingSocket, waitForConnection } from './signaling-socket.js';
+import { createSocket } from './socket-factory.js';
 
 /**
  * The state of the connection to the signaling server.
@@ -64,7 +66,7 @@ export class SignalingConnection {
 
   /** After a timeout, the socket keeps reconnecting only while `isNeeded` returns true. */
   constructor({ url, timeoutMs = 8000 }: SignalingOptions, isNeeded: () => boolean) {
-    this.#socket = createSocket(url);
+    this.#socket = createSocket(url, signalingVersion);
     this.#timeoutMs = timeoutMs;
     this.#isNeeded = isNeeded;
   }
@@ -81,10 +83,11 @@ export class SignalingConnection {
     return this.#closing.signal.aborted;
   }
 
-  /** Replaces the socket with an unconnected one that has no listeners. */
+  /** Replaces the socket with one that has no listeners. */
   replaceSocket(url: string): void {
     this.#socket.off().disconnect();
-    this.#socket = createSocket(url);
+    this.#socket = createSocket(url, signalingVersion);
+    if (this.#socket.connected) this.setState('online');
   }
 
   extendTimeouts(): void {
@@ -119,7 +122,8 @@ export class SignalingConnection {
     });
     this.#attempt = { socket, connected };
     this.setState('connecting');
-    socket.connect();
+    // A socket from `connectEarly` may be in the middle of its handshake.
+    if (!socket.active) socket.connect();
     return connected;
   }
 

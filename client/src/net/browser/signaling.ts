@@ -44,7 +44,8 @@ import {
   undeliveredSignalErrorCodes,
   validateRequest,
 } from './signaling-error.js';
-import { maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js';
+import type { SignalingSocket } from './signaling-socket.js';
+import { maxReconnectDelayMs } from './socket-factory.js';
 
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */
 export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipProof>;
@@ -67,9 +68,13 @@ export class SignalingClient {
   #membership: Credentials | undefined;
   /** The newest policy that the server is known to have. */
   #serverPolicy: RoomPolicy | undefined;
+  /** The room that `apply` has joined, until `join` supplies the verified credentials or the connection ends. */
+  #joinedOnApply: SignalingRoomInfo | undefined;
   #policyTimer: ReturnType<typeof setTimeout> | undefined;
   #lastProof: { readonly connection: string; readonly proof: MembershipProof } | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
+  /** How long the server took to acknowledge the latest signal. */
+  roundTripMs = 0;
   #isPaused = false;
   #iceServers: readonly IceServer[] = [];
   /** Whether the server offers a relay. Assumed to be true until the server says otherwise. */
@@ -167,9 +172,17 @@ export class SignalingClient {
   async apply(application: Omit<ApplyRequest, 'proof'>): Promise<Extract<ApplyResponse, { ok: true }>> {
     await this.#connection.connect();
     const request = { ...application, proof: await this.#prove() };
-    return this.#connection.request('ticket', ApplyResponseSchema, (socket) =>
+    const response = await this.#connection.request('ticket', ApplyResponseSchema, (socket) =>
       socket.emitWithAck('apply', request),
     );
+    if (response.ticket !== null && response.joined?.ok) {
+      this.#serverPolicy = response.policy;
+      this.#joinedOnApply = this.#onJoined(
+        { ticket: response.ticket, policy: response.policy },
+        response.joined,
+      );
+    }
+    return response;
   }
 
   /**
@@ -179,6 +192,9 @@ export class SignalingClient {
    * @throws SignalingError `unreachable`, `ticket-revoked`, `room-full`, `rate-limited`, ...
    */
   async join(membership: Credentials, keepsTrying = false): Promise<SignalingRoomInfo> {
+    const joined = this.#joinedOnApply;
+    this.#joinedOnApply = undefined;
+    if (joined) return this.#onJoined(membership, { ...joined, members: this.members });
     try {
       await this.#connection.connect();
       return this.#onJoined(membership, await this.#requestJoin(membership, await this.#prove()));
@@ -225,7 +241,9 @@ export class SignalingClient {
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = validateRequest('signal', SignalRequestSchema, { to, generation, data });
     if (!this.#connection.socket.connected) throw createServerUnreachableError();
+    const startMs = performance.now();
     await this.#connection.requestAck((socket) => socket.emitWithAck('signal', request));
+    this.roundTripMs = performance.now() - startMs;
   }
 
   /**
@@ -330,6 +348,7 @@ export class SignalingClient {
       else this.#connection.setState('online');
     });
     socket.on('disconnect', (_reason, details) => {
+      this.#joinedOnApply = undefined;
       this.#connection.setState('offline');
       if (isOversizedPacketDisconnect(details)) this.#connection.report(createPacketTooLargeError());
       // socket.io does not reconnect by itself after the server closes the connection.
@@ -360,6 +379,8 @@ export class SignalingClient {
       this.#iceServers = iceServers;
     });
     this.#connection.on('policy', RoomPolicySchema, (policy) => {
+      // Nothing may be subscribed yet. The server sends the policy again in response to a `join` request.
+      this.#joinedOnApply = undefined;
       this.#serverPolicy = policy;
       this.#policyListeners.emit(policy);
       this.presentPolicy();

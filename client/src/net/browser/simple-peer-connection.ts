@@ -8,12 +8,15 @@ import type {
 } from '../mesh/connection.js';
 import { type CertificateFingerprints, parseFingerprint } from '../mesh/fingerprint.js';
 import { type ConnectionSignal, parseConnectionSignal } from '../signaling/signals.js';
+import { BACKUP_CHANNEL_OFFSET } from '../types.js';
+import { openBackupConnection } from './backup-connection.js';
 
 /**
  * The fixed ids with which both peers create the two pre-negotiated data channels. They are high to avoid
  * simple-peer's own channel, which the browser numbers from 0.
  */
 const CHANNEL_IDS: Readonly<Record<ChannelName, number>> = { main: 63, bulk: 64 };
+const BACKUP_SIGNALING_ID = 62;
 
 type LowWater = Parameters<ConnectionFactory>[0]['lowWaterBytes'];
 
@@ -43,7 +46,9 @@ class SimplePeerConnection implements Connection {
   readonly #channels: Readonly<Record<ChannelName, RTCDataChannel | null>>;
   readonly #events: ConnectionEvents;
   readonly #lowWaterBytes: LowWater;
-  #connected = false;
+  readonly #connectAgain: (events: ConnectionEvents) => SimplePeerConnection;
+  #backup: SimplePeerConnection | undefined;
+
   #ready = false;
   #hasRemoteDescription = false;
   /** Whether the connection has ended. Once it has, `onEnd` is the only event that may still be emitted. */
@@ -58,6 +63,7 @@ class SimplePeerConnection implements Connection {
   ) {
     this.#events = events;
     this.#lowWaterBytes = lowWaterBytes;
+    this.#connectAgain = (others) => new SimplePeerConnection(initiator, lowWaterBytes, config, others);
     this.#peer = new SimplePeer({ initiator, objectMode: true, config });
     this.#listen();
     this.#channels = { main: this.#open('main'), bulk: this.#open('bulk') };
@@ -112,10 +118,16 @@ class SimplePeerConnection implements Connection {
   }
 
   openChannel(id: number): RTCDataChannel | null {
+    const connection = this.#peer._pc;
+    if (this.#ended || !connection) return null;
     try {
-      return this.#ended
-        ? null
-        : (this.#peer._pc?.createDataChannel('node', { negotiated: true, id }) ?? null);
+      if (id < BACKUP_CHANNEL_OFFSET)
+        return connection.createDataChannel('node', { negotiated: true, ordered: false, id });
+      this.#backup ??= openBackupConnection(
+        connection.createDataChannel('signaling', { negotiated: true, id: BACKUP_SIGNALING_ID }),
+        this.#connectAgain,
+      );
+      return this.#backup.openChannel(id - BACKUP_CHANNEL_OFFSET);
     } catch (error) {
       console.warn('mesh: the browser failed to create a data channel', error);
       return null;
@@ -126,6 +138,7 @@ class SimplePeerConnection implements Connection {
     this.#ended = true;
     this.#destroyed = true;
     this.#peer.destroy();
+    this.#backup?.destroy();
   }
 
   #listen(): void {
@@ -133,10 +146,8 @@ class SimplePeerConnection implements Connection {
       const signal = parseConnectionSignal(data);
       if (!this.#ended && signal !== null) this.#events.onSignal(signal);
     });
-    this.#peer.on('connect', () => {
-      this.#connected = true;
-      this.#checkReady();
-    });
+    this.#peer.on('connect', () => this.#checkReady());
+
     // Only versions from before December 2026 use simple-peer's own channel, and unread data would accumulate
     // there.
     this.#peer.on('data', () => this.#end({ by: 'failure', problem: 'other-version' }));
@@ -168,9 +179,12 @@ class SimplePeerConnection implements Connection {
     return channel;
   }
 
+  /** Does not wait for simple-peer's `connect` event, which takes another round trip. */
   #checkReady(): void {
     const isOpen = Object.values(this.#channels).every((channel) => channel?.readyState === 'open');
-    if (this.#ended || this.#ready || !this.#connected || !isOpen) return;
+    // On a busy page, the channels can open before it sees the descriptions, whose fingerprints the handshake signs.
+    const isDescribed = this.#peer._pc?.currentLocalDescription && this.#peer._pc.currentRemoteDescription;
+    if (this.#ended || this.#ready || !isOpen || !isDescribed) return;
     this.#ready = true;
     this.#events.onReady();
   }
@@ -179,6 +193,7 @@ class SimplePeerConnection implements Connection {
     if (this.#ended) return;
     this.#ended = true;
     this.#peer.destroy();
+    this.#backup?.destroy();
     // Defer the event, because the caller may still be inside the factory call.
     queueMicrotask(() => {
       if (!this.#destroyed) this.#events.onEnd(end);

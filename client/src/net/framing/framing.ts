@@ -60,8 +60,13 @@ export class MessageWriter {
    * Appends as much of the frame as fits, starting at `offset`, and returns the offset of the first unwritten
    * byte. The frame is complete when that equals its length. Returns `null` if nothing fits.
    */
-  put(lane: WirePriorityClass, frame: Uint8Array, offset: number): number | null {
-    const capacity = MAX_MESSAGE_BYTES - this.#length - SEGMENT_HEAD_BYTES;
+  put(
+    lane: WirePriorityClass,
+    frame: Uint8Array,
+    offset: number,
+    maxBytes = MAX_MESSAGE_BYTES,
+  ): number | null {
+    const capacity = maxBytes - this.#length - SEGMENT_HEAD_BYTES;
     const left = frame.length - offset;
     const first = offset === 0;
     const whole = first && left <= capacity;

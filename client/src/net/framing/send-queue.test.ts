@@ -32,6 +32,13 @@ describe('SendQueue', () => {
     expect(queue.isEmpty).toBe(true);
   });
 
+  it('splits a frame into messages of a given size', () => {
+    const queue = queueOf();
+    queue.push('protocol', new Uint8Array(5_000));
+    expect(queue.next(4_096)).toHaveLength(4_096);
+    expect(queue.isEmpty).toBe(false);
+  });
+
   it('sends a `control` frame ahead of the rest of a partly sent, lower-priority `protocol` frame', () => {
     const queue = queueOf();
     const reader = new FrameReader('main');

@@ -55,11 +55,11 @@ class LaneQueue {
    * Writes queued frames into the outgoing message. Returns true if all of them fitted, or false if the
    * message is full.
    */
-  fill(writer: MessageWriter): boolean {
+  fill(writer: MessageWriter, maxBytes?: number): boolean {
     for (;;) {
       const frame = this.#frames[this.#head];
       if (frame === undefined) return true;
-      const offset = writer.put(this.lane, frame, this.#offset);
+      const offset = writer.put(this.lane, frame, this.#offset, maxBytes);
       if (offset === null) return false;
       this.bytes -= offset - this.#offset;
       this.#offset = offset;
@@ -109,9 +109,9 @@ export class SendQueue {
   /**
    * Returns the next message, or `null` if the queue is empty. The message must be sent before the next call.
    */
-  next(): Uint8Array<ArrayBuffer> | null {
+  next(maxBytes?: number): Uint8Array<ArrayBuffer> | null {
     for (const lane of this.#lanes) {
-      if (!lane.fill(this.#writer)) break;
+      if (!lane.fill(this.#writer, maxBytes)) break;
     }
     return this.#writer.isEmpty ? null : this.#writer.takeMessage();
   }

@@ -17,6 +17,8 @@ import type { PeerConnectorDependencies } from './peer-context.js';
  */
 const HIGH_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 256 * 1024, bulk: 1 };
 export const LOW_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 128 * 1024, bulk: 0 };
+/** SCTP does not interleave messages, so on a slow link a full-sized `bulk` message blocks `main` for seconds. */
+const SLOW_BULK_MESSAGE_BYTES = 4 * 1024;
 
 type FrameSenderDependencies = Pick<PeerConnectorDependencies, 'scheduler' | 'writer'>;
 
@@ -25,6 +27,7 @@ type FrameSenderDependencies = Pick<PeerConnectorDependencies, 'scheduler' | 'wr
  * event loop turn are sent together. Nothing is written while `canSend` returns false.
  */
 export class FrameSender {
+  isLinkSlow = false;
   readonly #connection: Connection;
   readonly #context: FrameSenderDependencies;
   readonly #canSend: () => boolean;
@@ -81,7 +84,9 @@ export class FrameSender {
 
   #fill(channel: ChannelName): void {
     while (this.#connection.bufferedBytes(channel) < HIGH_WATER_BYTES[channel]) {
-      const message = this.#queues[channel].next();
+      const message = this.#queues[channel].next(
+        this.isLinkSlow && channel === 'bulk' ? SLOW_BULK_MESSAGE_BYTES : MAX_MESSAGE_BYTES,
+      );
       if (message === null) return;
       this.#connection.send(channel, message);
     }

@@ -7,7 +7,7 @@ import { authFailureReasons, linkDownReasons } from '../types.js';
  * The version of the link protocol, which covers the connection management messages and the data signed in
  * the handshake.
  */
-export const LINK_PROTOCOL_VERSION = 6;
+export const LINK_PROTOCOL_VERSION = 7;
 
 /**
  * Maximum size of the data that a tab signs in the handshake. Two 26-character ids, a room code and six
@@ -47,7 +47,7 @@ const schema = v.variant('type', [
   /** Informs the receiver that its proof was rejected and the link is closing. */
   v.object({ type: v.literal('proofRejected'), problem: v.picklist(authFailureReasons) }),
   /**
-   * Tells the receiver that it has been authenticated and may start sending data. `wanted` is true if the
+   * Notifies the receiver that it has been authenticated and may start sending data. `wanted` is true if the
    * sender itself needs this link to stay open.
    */
   v.object({ type: v.literal('hello'), wanted: v.boolean() }),

@@ -15,6 +15,7 @@ import type {
   PacketTamperingKind,
   SendOutcome,
 } from '../types.js';
+import { SLOW_ROUND_TRIP_MS } from '../types.js';
 import type { Connection, ConnectionEndReason } from './connection.js';
 import { FrameSender, LOW_WATER_BYTES } from './frame-sender.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
@@ -101,6 +102,8 @@ export class Link {
       sendPing: (token) => this.#queueLinkMessage({ type: 'ping', token }),
       checkTurn: (done) => this.#connection.usesTurn(done),
       onChange: () => {
+        const isWebRtc = this.#connection.openChannel !== undefined;
+        this.#sender.isLinkSlow = isWebRtc && (this.roundTripMs ?? 0) > SLOW_ROUND_TRIP_MS;
         if (this.isUp) events.onChange();
       },
     });
@@ -161,14 +164,14 @@ export class Link {
     return this.isUp ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
-  /** Tells the peer whether this tab still needs the link. A link that neither side needs is closed. */
+  /** Reports to the peer whether this tab still needs the link. A link that neither side needs is closed. */
   sendWanted(wanted: boolean): void {
     // Before authentication, the upcoming `hello` carries this flag instead.
     if (this.#handshake.isProven) this.#queueLinkMessage({ type: 'wanted', wanted });
   }
 
   /**
-   * Tells the peer that it violated the protocol. Used for violations found outside this link, such as in a
+   * Notifies the peer that it violated the protocol. Used for violations found outside this link, such as in a
    * signaling message.
    */
   reportViolation(code: LinkViolationCode): void {

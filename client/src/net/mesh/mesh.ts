@@ -75,7 +75,7 @@ export type MeshOptions = MeshDependencies & {
 };
 
 /**
- * Creates the mesh, which manages this tab's links to other tabs. When the page is closed, it tells peers
+ * Creates the mesh, which manages this tab's links to other tabs. When the page is closed, it notifies peers
  * that this tab has crashed. If the page returns from the back/forward cache, it reconnects.
  */
 export function createMesh(options: MeshOptions): SingleTransportMesh {

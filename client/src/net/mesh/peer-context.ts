@@ -25,7 +25,7 @@ export type PeerConnectorDependencies = {
   /** A random id for this page load, which lets peers recognise messages from before a reload. */
   readonly session: string;
   /**
-   * Returns false after this tab has told its peers that it is leaving or closing. Link requests are then
+   * Returns false after this tab has notified its peers that it is leaving or closing. Link requests are then
    * recorded but not acted on.
    */
   readonly isAwake: () => boolean;

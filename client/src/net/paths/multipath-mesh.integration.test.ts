@@ -47,6 +47,20 @@ describe('choosing between WebRTC and the server relay', () => {
     expect([a.stateOf('b'), a.stateOf('c')]).toEqual(['direct', 'relayed']);
   });
 
+  it.each([100, 5_000])(
+    'opens the relay later if the round trip to the server takes %d ms',
+    (roundTripMs) => {
+      const { clock, network, packets, open } = createMultipathHarness();
+      const [a] = [open('a', { roundTripMs }), open('b')];
+      network.stuck = true;
+      a.mesh.want('b', 'test');
+      clock.advance(1_400);
+      expect(packets.sent).toEqual([]);
+      clock.advance(1_000);
+      expect(a.stateOf('b')).toBe('relayed');
+    },
+  );
+
   it('does not link when WebRTC fails and the server has no relay', () => {
     const { clock, network, packets, open } = createMultipathHarness();
     network.stuck = true;

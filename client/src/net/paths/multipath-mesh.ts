@@ -23,6 +23,8 @@ const WEBRTC_HEAD_START_MS = 400;
  * connection then usually means that the device is busy, and opening the relay would add to its load.
  */
 const EXTENDED_HEAD_START_MS = 2_000;
+/** WebRTC needs about ten round trips. Opening the relay sooner only delays it, because key agreement is expensive. */
+const HEAD_START_ROUND_TRIPS = 15;
 /**
  * How long the relay connection stays open after WebRTC starts working. By then the peer has switched to
  * WebRTC too.
@@ -38,6 +40,7 @@ export type MultipathMeshOptions = {
   readonly webrtc: SingleTransportMesh | null;
   /** Returns whether the server offers a relay. */
   readonly hasRelay: () => boolean;
+  readonly getServerRoundTripMs?: () => number;
   readonly scheduler: Scheduler;
   readonly identity: Pick<MeshIdentityProvider, 'randomBytes'>;
 };
@@ -213,12 +216,25 @@ export class MultipathMesh implements Mesh {
     const isNeeded = isOwned && hasRelay() && !this.#webrtcWorks(id);
     const isUrgent = !isOwned || (isNeeded && (webrtc === null || link.isUp));
     if (isNeeded === peer.wantsRelay || isUrgent) this.#wantRelay(id, peer, isNeeded);
+    else if (isNeeded) peer.cancelRelayTimer ??= this.#awaitHeadStart(id, peer, 0);
     else
-      peer.cancelRelayTimer ??= scheduler.after(
-        isNeeded ? this.#headStartMs() : UNUSED_RELAY_CLOSE_DELAY_MS,
-        () => this.#wantRelay(id, peer, isNeeded),
+      peer.cancelRelayTimer ??= scheduler.after(UNUSED_RELAY_CLOSE_DELAY_MS, () =>
+        this.#wantRelay(id, peer, false),
       );
     if (!isOwned && link.isIdle) this.#peers.delete(id);
+  }
+
+  /** Opens the relay after WebRTC's head start, which this attempt's own signals may show to be too short. */
+  #awaitHeadStart(id: string, peer: Peer, waitedMs: number, untilMs = this.#headStartMs()): () => void {
+    const { scheduler, getServerRoundTripMs } = this.#options;
+    return scheduler.after(untilMs - waitedMs, () => {
+      const neededMs = Math.min(
+        HEAD_START_ROUND_TRIPS * (getServerRoundTripMs?.() ?? 0),
+        EXTENDED_HEAD_START_MS,
+      );
+      if (neededMs <= untilMs) this.#wantRelay(id, peer, true);
+      else peer.cancelRelayTimer = this.#awaitHeadStart(id, peer, untilMs, neededMs);
+    });
   }
 
   #headStartMs(): number {

@@ -5,7 +5,7 @@ import type { MeshSignalingMessage } from './signals.js';
 const MAX_EARLY_CANDIDATES = 32;
 const MAX_RETIRED_SESSIONS = 8;
 /**
- * Upper bound on the delay of a signaling message. It is used to tell a closed page's delayed messages from
+ * Upper bound on the delay of a signaling message. It distinguishes a closed page's delayed messages from
  * those of a page that is still open.
  */
 const MAX_SIGNAL_DELAY_MS = 10_000;

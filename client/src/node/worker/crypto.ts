@@ -19,7 +19,7 @@ import {
 import * as v from 'valibot';
 import type { StoredKeys } from '../keys/index.js';
 import type { NodeAdmission } from './messages.js';
-import type { NodeWorkerEnvironment } from './ports.js';
+import type { WorkerPorts } from './ports.js';
 
 const keyOffset = 64;
 const ticketOffset = keyOffset + 32;
@@ -36,11 +36,11 @@ export class NodeCrypto implements Crypto {
   /** The page sets this before the node joins a run. */
   admission: NodeAdmission | null = null;
   readonly #keys: StoredKeys;
-  readonly #ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>;
+  readonly #ports: Pick<WorkerPorts, 'clock' | 'signatures'>;
   /** The encoded ticket that was last verified for each client. */
   readonly #tickets = new Map<NodeId, Uint8Array>();
 
-  constructor(keys: StoredKeys, ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>) {
+  constructor(keys: StoredKeys, ports: Pick<WorkerPorts, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
   }

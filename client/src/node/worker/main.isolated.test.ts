@@ -2,7 +2,7 @@ import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import './main.js';
 import type { ProgramFiles } from './messages.js';
-import type { NodeWorkerEnvironment } from './ports.js';
+import type { NodeWorkerEnvironment } from './node-worker.js';
 
 const fakes = vi.hoisted(() => ({
   environments: new Set<NodeWorkerEnvironment>(),

@@ -10,12 +10,13 @@ import {
   realTimeTraceOptions,
 } from '@quorate/shared/runtime';
 import { WireError } from '@quorate/shared/wire';
-import { NodeCrypto } from './crypto.js';
+import type { NodeCrypto } from './crypto.js';
 import { EarlyFrames } from './early-frames.js';
 import { EndedRuns } from './ended-runs.js';
 import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
-import type { NodeWorkerEnvironment, ProtocolRegistry } from './ports.js';
-import { TraceReporter } from './trace-reporter.js';
+import type { WorkerPorts } from './ports.js';
+import type { TimeoutTuner } from './timeout-tuner.js';
+import type { TraceReporter } from './trace-reporter.js';
 import { WorkerChannels } from './worker-channels.js';
 import { WorkerNetwork } from './worker-network.js';
 
@@ -25,9 +26,17 @@ import { WorkerNetwork } from './worker-network.js';
  */
 const requestsPerMessage = 128;
 
+/** The lazily loaded module with the code that a run needs: the runtime and the protocols. */
+type ProtocolRegistry = typeof import('./registry.js');
+
+export type NodeWorkerEnvironment = WorkerPorts & {
+  /** Loads the runtime and the protocols, and calls `done` asynchronously. */
+  readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
+};
+
 type Open = Extract<ToWorkerMessage, { type: 'open' }>;
 type Frame = Extract<ToWorkerMessage, { type: 'frame' }>;
-type LinkChange = Extract<ToWorkerMessage, { type: 'peer' | 'channel' | 'linkFailed' }>;
+type LinkChange = Extract<ToWorkerMessage, { type: 'peer' | 'channel' | 'backup' | 'linkFailed' }>;
 /** Commands from the page, which are processed in order once the runtime exists. */
 type PageCommand = Exclude<ToWorkerMessage, Open | Frame | LinkChange>;
 
@@ -39,6 +48,7 @@ type NodeState = {
   readonly ended: EndedRuns;
   readonly crypto: NodeCrypto;
   readonly trace: TraceReporter;
+  readonly tuner: TimeoutTuner;
 };
 
 /** Runs one node's runtime inside a Web Worker and executes the commands that its page sends. */
@@ -66,8 +76,11 @@ export class NodeWorker {
     this.#channels = new WorkerChannels({
       soon: (run) => ports.clock.soon(run),
       schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
+      shouldRepeat: (to) => this.#node?.tuner.shouldRepeat(to) === true,
+      requestBackup: (peer) => ports.post({ type: 'wantBackup', peer }),
       sendViaPage: (to, frame) => this.#network.sendViaPage(to, frame, 'protocol'),
       onFrame: (from, frame) => {
+        if (this.#node?.tuner.receive(from, frame)) return;
         if (!this.#earlyFrames.hold(from, frame)) this.#node?.runtime.receive(from, frame);
       },
       onViolation: (from, { message }) =>
@@ -80,7 +93,12 @@ export class NodeWorker {
   receive(message: ToWorkerMessage): void {
     if (message.type === 'open') this.#open(message);
     else if (message.type === 'frame') this.#receiveFrame(message);
-    else if (message.type === 'peer' || message.type === 'channel' || message.type === 'linkFailed')
+    else if (
+      message.type === 'peer' ||
+      message.type === 'channel' ||
+      message.type === 'backup' ||
+      message.type === 'linkFailed'
+    )
       this.#changeLink(message);
     else this.#handle(message);
   }
@@ -117,6 +135,8 @@ export class NodeWorker {
       case 'channel':
         if (change.channel === null) return this.#channels.drop(peer);
         return this.#channels.attachChannel(peer, change.channel);
+      case 'backup':
+        return this.#channels.attachBackup(peer, change.channel);
       case 'linkFailed':
         return this.#network.linkFailed(peer);
     }
@@ -154,8 +174,8 @@ export class NodeWorker {
 
   #createRuntime(message: Open, loaded: Pick<NodeState, 'registry' | 'disk' | 'ended'>): void {
     const { registry, disk } = loaded;
-    const crypto = new NodeCrypto(message.keys, this.#ports);
-    const trace = new TraceReporter({
+    const crypto = new registry.NodeCrypto(message.keys, this.#ports);
+    const trace = new registry.TraceReporter({
       ...this.#ports,
       incarnation: message.incarnation,
       configureTrace: (everyMs, limits) => this.#node?.runtime.configureTrace(everyMs, limits),
@@ -167,7 +187,20 @@ export class NodeWorker {
     });
     const runtime = new registry.Runtime(this.#runtimeOptions(message, disk, crypto, trace));
     for (const peer of this.#network.peers) runtime.peerUp(peer);
-    this.#node = { ...loaded, runtime, crypto, trace };
+    const tuner = new registry.TimeoutTuner({
+      isLossy: (peer) => this.#channels.isLossy(peer),
+
+      self: message.self,
+      clock: this.#ports.clock,
+      network: this.#network,
+      getRun: () => runtime.run(this.#newestRun ?? ''),
+      getServers: () => {
+        const { servers = [], retired = [] } = this.#membership?.membership ?? {};
+        return servers.filter((server) => !retired.includes(server));
+      },
+      getSpeed: () => (runtime.paused ? 0 : runtime.speed),
+    });
+    this.#node = { ...loaded, runtime, crypto, trace, tuner };
     this.#drainQueue();
   }
 
@@ -258,6 +291,7 @@ export class NodeWorker {
         new Error(`unknown protocol ${protocol}: this tab is older than the host's, so reload it`),
       );
     begin(found);
+    node.tuner.start();
   }
 
   #execute(message: PageCommand): void {
@@ -277,6 +311,8 @@ export class NodeWorker {
         this.#byzantineSpecs.delete(message.run);
         ended.add(message.run);
         return this.#deleteRunData(message.run, this.#node);
+      case 'roundTrip':
+        return this.#node.tuner.seed(message.peer, message.ms);
       case 'extend':
         return runtime.extendRun(message.run, message.instances);
       case 'faults':

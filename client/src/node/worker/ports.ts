@@ -12,9 +12,6 @@ export type WorkerClock = Clock & {
   soon(run: () => void): void;
 };
 
-/** The lazily loaded module with the code that a run needs: the runtime and the protocols. */
-export type ProtocolRegistry = typeof import('./registry.js');
-
 /** Asynchronous signing and signature verification. */
 export type AsyncSignatureScheme = {
   sign(keys: StoredKeys, bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
@@ -30,13 +27,11 @@ export type AsyncSignatureScheme = {
  * The platform services that a `NodeWorker` depends on, such as messaging, disk and clock. If an operation
  * fails, it calls the worker's `fail` method instead of its callback.
  */
-export type NodeWorkerEnvironment = {
+export type WorkerPorts = {
   /** Posts a message to the page. */
   readonly post: (message: FromWorkerMessage) => void;
   /** Opens or creates the node's disk and calls `done` asynchronously. */
   readonly openDisk: (node: NodeId, options: OpenDiskOptions, done: (opened: OpenedDisk) => void) => void;
-  /** Loads the runtime and the protocols, and calls `done` asynchronously. */
-  readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
   /** Loads the protocol that runs a user's program, and calls `done` asynchronously. */
   readonly loadProgram: (options: CustomOptions, done: (protocol: AnyProtocol) => void) => void;
   readonly clock: WorkerClock;

@@ -5,3 +5,6 @@
 
 export { findProtocol } from '@quorate/shared/registry';
 export { Runtime } from '@quorate/shared/runtime';
+export { NodeCrypto } from './crypto.js';
+export { TimeoutTuner } from './timeout-tuner.js';
+export { TraceReporter } from './trace-reporter.js';

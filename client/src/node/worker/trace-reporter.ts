@@ -7,7 +7,7 @@ import {
 } from '@quorate/shared/core';
 import { type Runtime, realTimeTraceOptions } from '@quorate/shared/runtime';
 import { maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
-import type { NodeWorkerEnvironment } from './ports.js';
+import type { WorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
 /** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
@@ -44,10 +44,7 @@ const busyTraceLimits = { ...realTimeTraceOptions.traceLimits, eventsPerSecond: 
 
 type State = Extract<TraceEvent, { readonly type: 'state' }>;
 
-export type TraceReporterDependencies = Pick<
-  NodeWorkerEnvironment,
-  'post' | 'clock' | 'wallMs' | 'encodeEvents'
-> & {
+export type TraceReporterDependencies = Pick<WorkerPorts, 'post' | 'clock' | 'wallMs' | 'encodeEvents'> & {
   readonly incarnation: number;
   readonly configureTrace: Runtime['configureTrace'];
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
@@ -205,9 +202,16 @@ export class TraceReporter {
  * Returns the fields whose change triggers a new summary. Counters are excluded, because heartbeats change
  * them constantly.
  */
-function significantFields({ run, observation, applied, decided, tally }: State): readonly unknown[] {
+function significantFields({
+  run,
+  observation,
+  applied,
+  decided,
+  tally,
+  timeoutScale,
+}: State): readonly unknown[] {
   const { role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
   const fields = [role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
-  return [run, applied, decided, tally, hasPendingRequest(observation), ...fields];
+  return [run, applied, decided, tally, timeoutScale, hasPendingRequest(observation), ...fields];
 }

@@ -1,4 +1,4 @@
-import { serverInstanceName } from '@quorate/shared/core';
+import { type RunId, serverInstanceName } from '@quorate/shared/core';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 
 /**
@@ -12,6 +12,8 @@ export type TraceChunk = {
   readonly number: number;
   /** When the chunk was written, in ms since the Unix epoch on this machine's clock. */
   readonly wallMs: number;
+  /** The run that this incarnation began most recently, if any. */
+  readonly run?: RunId | undefined;
   readonly essential: Uint8Array;
   readonly detail: Uint8Array | null;
 };
@@ -21,6 +23,8 @@ export class TraceWriter {
   readonly #incarnation: number;
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
+  #run: RunId | undefined;
+
   /**
    * The index of the newest log entry whose text was written to the trace, or 0 once that entry is known to
    * be committed.
@@ -39,6 +43,7 @@ export class TraceWriter {
     const essential: TraceEvent[] = [];
     const detail: TraceEvent[] = [];
     for (const event of events) {
+      if (event.run !== '' && (event.count === 1 || event.type === 'started')) this.#run = event.run;
       const reasons = [isEssential(event), this.#isCommandEvent(event), this.#isFirstStateInRole(event)];
       (reasons.includes(true) ? essential : detail).push(event);
     }
@@ -46,6 +51,8 @@ export class TraceWriter {
       incarnation: this.#incarnation,
       number: this.#number,
       wallMs,
+      run: this.#run,
+
       essential: this.#encode(essential),
       detail: this.#encode(detail),
     };

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { createChannelPair } from '../../../testing/node/virtual-channel.js';
 import { WorkerChannels } from './worker-channels.js';
@@ -7,14 +7,17 @@ import { WorkerChannels } from './worker-channels.js';
  * Creates two tabs' worker channels, a factory for unopened data channels, and a log of what each side
  * receives.
  */
-function pair() {
+function pair(shouldRepeat = false) {
   const clock = new VirtualClock();
   const received: string[] = [];
+  const requestBackup = vi.fn();
   const pages = { delayMs: 1, isFull: false };
   const worker = (name: string): WorkerChannels =>
     new WorkerChannels({
       soon: (run) => clock.soon(run),
       schedule: (afterMs, run) => clock.after(afterMs, run),
+      requestBackup,
+      shouldRepeat: () => shouldRepeat,
       sendViaPage: (to, frame) => {
         if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveViaPage(name, frame));
       },
@@ -23,7 +26,7 @@ function pair() {
     });
   const [a, b] = [worker('a'), worker('b')];
   const connect = () => createChannelPair(clock);
-  return { clock, received, pages, a, b, connect };
+  return { clock, received, pages, a, b, connect, requestBackup };
 }
 
 test('two workers use a data channel once both have attached their end, whichever attaches first', () => {
@@ -193,4 +196,49 @@ test('reports invalid data once, and discards the messages that were held back b
   a.send('b', new Uint8Array(3));
   clock.advance(200);
   expect(received).toEqual([expect.stringMatching(/^b reported .* by a$/)]);
+});
+
+/** Sends one frame of each size, and returns the messages that they became instead of delivering them. */
+function intercept({ clock, a, atA }: ReturnType<typeof linked>, sizes: readonly number[]): Uint8Array[] {
+  const messages: Uint8Array[] = [];
+  const send = vi.spyOn(atA, 'send').mockImplementation((message) => void messages.push(message));
+  for (const size of sizes) {
+    a.send('b', new Uint8Array(size));
+    clock.run();
+  }
+  send.mockRestore();
+  return messages;
+}
+
+test('sends small messages twice on a slow network, and delivers each once and in order', () => {
+  const made = linked(pair(true));
+  const messages = intercept(made, [3, 4, 5_000]);
+  expect(messages).toHaveLength(5);
+  for (const arriving of [messages.slice(1).reverse(), messages]) {
+    for (const message of arriving) made.atA.send(message);
+    made.clock.advance(10);
+    expect(made.received).toEqual([3, 4, 5_000].map((size) => `b received ${size} from a`));
+  }
+});
+
+test('requests a backup once, and delivers through it while the channel is stalled', () => {
+  const made = linked(pair(true));
+  for (const message of intercept(made, Array(40).fill(3))) made.atA.send(message);
+  expect(made.requestBackup.mock.calls).toEqual([['b']]);
+  const backup = made.connect();
+  made.a.attachBackup('b', backup[0]);
+  made.b.attachBackup('a', backup[1]);
+  for (const end of backup) end.open();
+  expect(intercept(made, [7])).toHaveLength(1);
+  made.clock.advance(10);
+  expect(made.received.slice(40)).toEqual(['b received 7 from a']);
+  made.a.drop('b');
+  expect(backup[0].readyState).not.toBe('open');
+});
+
+test('falls back to the page if too many messages overtake a missing one', () => {
+  const made = linked();
+  for (const message of intercept(made, Array(1_026).fill(3)).slice(1)) made.atA.send(message);
+  made.clock.advance(10);
+  expect([made.received, made.a.send('b', new Uint8Array(3))]).toEqual([[], null]);
 });

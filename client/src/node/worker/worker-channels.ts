@@ -5,6 +5,7 @@ import {
   type PeerProtocolViolation,
   SendQueue,
 } from '../../net/framing/index.js';
+import { MessageSequencer } from './message-sequencer.js';
 
 /**
  * No more messages are passed to a channel while it has this many bytes buffered, so that urgent frames do
@@ -29,6 +30,10 @@ const maxHeldMessages = 64;
  * channel, in ms. The announcement can be lost if a send queue is full.
  */
 const markerRetryMs = 500;
+/** Maximum size of a message that is sent twice. Larger ones indicate load, which copies would add to. */
+const maxRepeatedBytes = 4_000;
+/** Number of copies after which a worker requests backups. A brief need is not worth a second connection. */
+const copiesBeforeBackup = 32;
 
 /** The part of `RTCDataChannel` that the worker uses. */
 export type DataChannelLike = Pick<EventTarget, 'addEventListener'> & {
@@ -44,6 +49,9 @@ export type WorkerChannelsDependencies = {
   /** Runs a callback at the end of the current event loop turn. */
   readonly soon: (run: () => void) => void;
   readonly schedule: (afterMs: number, run: () => void) => void;
+  /** Returns whether to send the next small message twice, so that losing a packet does not delay it. */
+  readonly shouldRepeat: (to: NodeId) => boolean;
+  readonly requestBackup: (peer: NodeId) => void;
   readonly sendViaPage: (to: NodeId, frame: Uint8Array) => void;
   readonly onFrame: (from: NodeId, frame: Uint8Array) => void;
   readonly onViolation: (from: NodeId, violation: PeerProtocolViolation) => void;
@@ -52,14 +60,19 @@ export type WorkerChannelsDependencies = {
 /** A data channel to another node's worker, with its queue of outgoing frames. */
 class WorkerChannel {
   readonly port: DataChannelLike;
+  /** A channel on a second connection, which carries only copies. */
+  backup: DataChannelLike | undefined;
+  hasRequestedBackup = false;
   readonly #queue: SendQueue;
   readonly #soon: WorkerChannelsDependencies['soon'];
+  readonly #onSent: (message: Uint8Array<ArrayBuffer>) => void;
   #isFlushScheduled = false;
   /**
    * True once the peer's `hello` message has arrived. Anything sent before the peer opens its end of the
    * channel would be lost.
    */
   isPeerReady = false;
+  readonly sequencer = new MessageSequencer();
   readonly reader = new FrameReader('main');
   /**
    * Messages held back until the frames that the peer sent earlier through its page have arrived. Null after
@@ -67,9 +80,15 @@ class WorkerChannel {
    */
   held: unknown[] | null = [];
 
-  constructor(port: DataChannelLike, writer: MessageWriter, soon: WorkerChannelsDependencies['soon']) {
+  constructor(
+    port: DataChannelLike,
+    writer: MessageWriter,
+    soon: WorkerChannelsDependencies['soon'],
+    onSent: (message: Uint8Array<ArrayBuffer>) => void,
+  ) {
     this.port = port;
     this.#soon = soon;
+    this.#onSent = onSent;
     this.#queue = new SendQueue('main', writer);
   }
 
@@ -97,7 +116,9 @@ class WorkerChannel {
     while (this.isOpen && this.port.bufferedAmount < highWaterBytes) {
       const message = this.#queue.next();
       if (message === null) return;
-      this.port.send(message);
+      const numbered = this.sequencer.wrap(message);
+      this.port.send(numbered);
+      this.#onSent(numbered);
     }
   }
 }
@@ -110,6 +131,7 @@ export class WorkerChannels {
   readonly #context: WorkerChannelsDependencies;
   readonly #channels = new Map<NodeId, WorkerChannel>();
   readonly #writer = new MessageWriter();
+  #copies = 0;
 
   constructor(context: WorkerChannelsDependencies) {
     this.#context = context;
@@ -118,23 +140,52 @@ export class WorkerChannels {
   /** Starts using a channel to this peer, replacing any previous one. */
   attachChannel(peer: NodeId, port: DataChannelLike): void {
     this.drop(peer);
-    const channel = new WorkerChannel(port, this.#writer, this.#context.soon);
+    const channel: WorkerChannel = new WorkerChannel(port, this.#writer, this.#context.soon, (message) =>
+      this.#repeat(peer, channel, message),
+    );
     this.#channels.set(peer, channel);
-    port.binaryType = 'arraybuffer';
     port.bufferedAmountLowThreshold = lowWaterBytes;
     port.addEventListener('open', () => channel.sendHello());
     port.addEventListener('bufferedamountlow', () => channel.flush());
     port.addEventListener('close', () => {
-      if (this.#channels.get(peer) === channel) this.#channels.delete(peer);
+      if (this.#channels.get(peer) === channel) this.drop(peer);
     });
-    port.addEventListener('message', (event) => {
-      if (this.#channels.get(peer) === channel) this.#receive(peer, channel, event);
-    });
+    this.#listen(peer, channel, port);
     // The channel may have opened while it was being transferred to the worker.
     channel.sendHello();
   }
 
+  /** Adds a backup to the current channel. The channel stays reliable by itself, so the backup may lose anything. */
+  attachBackup(peer: NodeId, port: DataChannelLike): void {
+    const channel = this.#channels.get(peer);
+    if (channel === undefined) return port.close();
+    channel.backup = port;
+    this.#listen(peer, channel, port);
+  }
+
+  #repeat(peer: NodeId, channel: WorkerChannel, message: Uint8Array<ArrayBuffer>): void {
+    const { shouldRepeat, requestBackup } = this.#context;
+    if (message.length > maxRepeatedBytes || !shouldRepeat(peer)) return;
+    const port = channel.backup?.readyState === 'open' ? channel.backup : channel.port;
+    if (port.bufferedAmount < maxRepeatedBytes) port.send(message);
+    if (++this.#copies < copiesBeforeBackup || channel.hasRequestedBackup) return;
+    channel.hasRequestedBackup = true;
+    requestBackup(peer);
+  }
+
+  #listen(peer: NodeId, channel: WorkerChannel, port: DataChannelLike): void {
+    port.binaryType = 'arraybuffer';
+    port.addEventListener('message', (event) => {
+      if (this.#channels.get(peer) === channel) this.#receive(peer, channel, event);
+    });
+  }
+
+  isLossy(peer: NodeId): boolean {
+    return this.#channels.get(peer)?.sequencer.isLossy === true;
+  }
+
   drop(peer: NodeId): void {
+    this.#channels.get(peer)?.backup?.close();
     this.#channels.get(peer)?.port.close();
     this.#channels.delete(peer);
   }
@@ -169,6 +220,12 @@ export class WorkerChannels {
       channel.isPeerReady = true;
       return this.#context.sendViaPage(peer, handoverMarker);
     }
+    const ready = channel.sequencer.unwrap(message);
+    if (ready === null) return this.drop(peer);
+    for (const each of ready) if (this.#channels.get(peer) === channel) this.#readOrHold(peer, channel, each);
+  }
+
+  #readOrHold(peer: NodeId, channel: WorkerChannel, message: unknown): void {
     if (channel.held === null) return this.#read(peer, channel, message);
     const count = channel.held.push(message);
     if (count === 1) this.#retryMarker(peer, channel);

@@ -15,6 +15,8 @@ function pageNetwork() {
   const channels = new WorkerChannels({
     soon: (run) => clock.soon(run),
     schedule: () => undefined,
+    requestBackup: () => undefined,
+    shouldRepeat: () => false,
     sendViaPage: () => undefined,
     onFrame: () => undefined,
     onViolation: () => undefined,

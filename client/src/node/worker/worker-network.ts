@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { LinkRequests, type Network } from '@quorate/shared/runtime';
 import { EarlyFrames } from './early-frames.js';
 import type { OutgoingFrame } from './messages.js';
-import type { NodeWorkerEnvironment } from './ports.js';
+import type { WorkerPorts } from './ports.js';
 import type { WorkerChannels } from './worker-channels.js';
 
 /** Maximum number of outgoing frames that the worker queues for its page in one event loop turn. */
@@ -15,14 +15,14 @@ const linkWaitMs = 10_000;
  * possible, and otherwise posts them to the page in one batch per event loop turn.
  */
 export class WorkerNetwork implements Network {
-  readonly #ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>;
+  readonly #ports: Pick<WorkerPorts, 'post' | 'clock'>;
   readonly #channels: WorkerChannels;
   readonly #peers = new Set<NodeId>();
   readonly #requests = new LinkRequests();
   #early = new EarlyFrames();
   #outbox: OutgoingFrame[] = [];
 
-  constructor(ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>, channels: WorkerChannels) {
+  constructor(ports: Pick<WorkerPorts, 'post' | 'clock'>, channels: WorkerChannels) {
     this.#ports = ports;
     this.#channels = channels;
   }

@@ -1,4 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
+import { pluralize } from '../../ui/text/sentence.js';
 
 /** The labels in the protocols' figures. Names of messages that come from a paper are not translated. */
 export const labelsText = defineText('figureLabels', {
@@ -15,16 +16,17 @@ export const labelsText = defineText('figureLabels', {
   chosen: (slot: number) => `heartbeat, ${slot} chosen`,
   duplicate: 'duplicate',
   bogus: 'fake request',
-  /** The counts towards a quorum. `tally` is a fraction such as 2/3. */
+  /** The counts towards a quorum. */
   counts: {
-    votes: (tally: string) => `${tally} votes`,
-    copies: (tally: string) => `${tally} copies`,
-    promises: (tally: string) => `${tally} promises`,
-    accepts: (tally: string) => `${tally} accepted`,
-    acks: (tally: string) => `${tally} ACKs`,
-    prepares: (tally: string) => `${tally} prepares`,
-    commits: (tally: string) => `${tally} commits`,
+    votes: (count: number) => `${count} ${pluralize(count, 'vote', 'votes')}`,
+    copies: (count: number) => `${count} ${pluralize(count, 'copy', 'copies')}`,
+    promises: (count: number) => `${count} ${pluralize(count, 'promise', 'promises')}`,
+    accepts: (count: number) => `${count} accepted`,
+    acks: (count: number) => `${count} ${pluralize(count, 'ACK', 'ACKs')}`,
+    prepares: (count: number) => `${count} ${pluralize(count, 'prepare', 'prepares')}`,
+    commits: (count: number) => `${count} ${pluralize(count, 'commit', 'commits')}`,
   },
+  needs: (tally: string, quorum: number) => `${tally}, needs ${quorum}`,
   headings: {
     index: 'index',
     slot: 'slot',

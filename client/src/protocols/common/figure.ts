@@ -17,14 +17,16 @@ export function describeRole({ observation }: ReportedNode, { text }: DrawnRun):
   return { role: getOwn(text.roles, role) ?? role, epoch: text.wording.epochLabel(epoch) };
 }
 
-/** Returns a count such as "2/3 votes", with a dot for each member of the quorum. */
+/** Returns a count such as "2 votes, needs 3", with a dot for each member of the quorum. */
 export function countTowardsQuorum(
   what: keyof typeof labelsText.value.counts,
   count: number,
   needed: number,
 ): Detail {
   const shown = Math.min(count, needed);
-  return voteCount(shown, needed, needed, labelsText.value.counts[what](`${shown}/${needed}`));
+  const { counts, needs } = labelsText.value;
+  const tally = counts[what](shown);
+  return voteCount(shown, needed, needed, shown < needed ? needs(tally, needed) : tally);
 }
 
 /** Returns the number of positive responses that a node has collected, or undefined if it collects none. */

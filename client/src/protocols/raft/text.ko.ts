@@ -57,6 +57,8 @@ export const raft: typeof raftText.value = {
   },
   electedWhy: (node, epoch, votes, of) =>
     `${2 * votes > of ? `${of}표 중 ${votes}표로 ` : ''}임기(term) ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 하트비트를 보냅니다.`,
+  noOpWhy: (node, epoch) =>
+    `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 앞선 엔트리를 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
   noLeaderWhy: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
   leaderChanges: {
     'pre-vote': {

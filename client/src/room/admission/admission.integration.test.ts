@@ -124,7 +124,7 @@ describe('a hoarded ticket', () => {
     sim.advanceUntil(() => !ada.room.admission.isRevoked(ticket));
   });
 
-  test('expires for good when a teacher who has not seen it locks the room', async () => {
+  test('expires permanently when a teacher who has not seen it locks the room', async () => {
     const { sim, kim, ada } = openClass();
     await sim.waitFor(kim.quorate.members.appoint(ada.id));
     const ticket = hoard(sim, 'ghost');

@@ -58,5 +58,5 @@ test('only its author can read a prediction, and only a teacher the tally', asyn
   for (const api of [watcher, teacher, eve]) expect(api.room().group?.answers).toEqual([]);
   expect(createConsoleApi(ada.quorate).room().group?.answers).toMatchObject([{ choice: 'itself' }]);
   expect(watcher.groups.list()[0]?.report?.answers).toEqual([]);
-  expect(teacher.groups.list()[0]?.report?.answers).toMatchObject([{ choices: ['itself'] }]);
+  expect(teacher.groups.list()[0]?.report?.answers).toMatchObject([{ choices: ['itself'], respondents: [] }]);
 });

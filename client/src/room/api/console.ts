@@ -29,17 +29,21 @@ export function createConsoleApi(api: Quorate): QuorateApi {
   };
   const exposed = expose(api, '') as QuorateApi;
   const room: QuorateApi['room'] = () => {
-    const { group, ...info } = exposed.room();
+    const { group, poll, ...info } = exposed.room();
     const answers = group?.answers.filter(({ node }) => node === api.nodeId()) ?? [];
-    return { ...info, group: group && { ...group, answers } };
+    return { ...info, poll: poll && { ...poll, respondents: [] }, group: group && { ...group, answers } };
   };
-  // Consecutive tallies disclose who chose what, and anyone can open a page that watches.
+  // With their respondents, consecutive tallies would disclose who chose what.
   const list: QuorateApi['groups']['list'] = () => {
     const groups = exposed.groups.list();
     if (groups.length === 0) return groups;
     const { host, coHost, group } = api.room();
-    if ((host || coHost) && !group?.own) return groups;
-    return groups.map(({ report, ...rest }) => ({ ...rest, report: report && { ...report, answers: [] } }));
+    const isSupervising = (host || coHost) && !group?.own;
+    return groups.map(({ report, ...rest }) => {
+      const tallies = isSupervising ? (report?.answers ?? []) : [];
+      const answers = tallies.map((tally) => ({ ...tally, respondents: [] }));
+      return { ...rest, report: report && { ...report, answers } };
+    });
   };
   return { ...exposed, room, groups: { ...exposed.groups, list } };
 }

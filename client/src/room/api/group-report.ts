@@ -3,7 +3,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
-import { tallyAnswers } from '../document/group-work.js';
+import { tallyAnswers } from '../document/groups/group-work.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';

@@ -1,9 +1,9 @@
 import { QuorateError } from '../../api/error.js';
 import type { MemberInfo, MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
+import { findSpare, listSpares } from '../document/groups/spares.js';
 import { checkDocumentChangePermission, createPermissionDeniedError } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
-import { findSpare, listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
 import { assertNameIsFree, checkDisplayName } from './checks.js';

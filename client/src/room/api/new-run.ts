@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
-import { filledClusterSize, listSpares } from '../document/spares.js';
+import { filledClusterSize, listSpares } from '../document/groups/spares.js';
 import type { Room } from '../room.js';
 import { isResponding, listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';

@@ -111,23 +111,6 @@ test('a run that was already paused stays paused after a poll', async () => {
   expect(quorate.status().paused).toBe(true);
 });
 
-test('every tab shows the reason for a pause until the run resumes', async () => {
-  const sim = createSimulatedRoom(4, 6);
-  const { tabs, host } = sim;
-  const projector = sim.openWatcher();
-  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
-  const read = (stoppedAt: string | null): void =>
-    sim.advanceUntil(() =>
-      [...tabs, projector].every(({ quorate }) => quorate.status().stoppedAt === stoppedAt),
-    );
-  await sim.waitFor(host.quorate.pause(undefined, 'commands'));
-  read('commands');
-  const bad = 'lunch' as 'commands';
-  expect(await sim.waitFor(errorCodeOf(host.quorate.pause(undefined, bad)))).toBe('bad-options');
-  await sim.waitFor(host.quorate.resume());
-  read(null);
-});
-
 test('poll answers survive a reload of both the host and the student', async () => {
   const sim = createSimulatedRoom(3, 5);
   const { tabs, host } = sim;
@@ -255,7 +238,7 @@ test('publishes the replies to the choices with the result, and rejects one that
   const sim = createSimulatedRoom(2, 3);
   const { polls } = sim.host.quorate;
   await sim.waitFor(polls.open(lunch));
-  expect(await sim.waitFor(errorCodeOf(polls.reveal(0, ['a'.repeat(301)])))).toBe('bad-options');
+  expect(await sim.waitFor(errorCodeOf(polls.reveal(0, ['a'.repeat(1_501)])))).toBe('bad-options');
   await sim.waitFor(polls.reveal(0, ['Yes.', '']));
   sim.advanceUntil(() => sim.tab(1).quorate.room().poll?.phase === 'revealed');
   expect(sim.tab(1).quorate.room().poll?.replies).toEqual(['Yes.', '']);

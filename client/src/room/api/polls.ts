@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { maxReplyLength } from '../../api/limits.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
 import { checkChoice, type Poll, PollContentSchema, RepliesSchema } from '../document/poll.js';
 import type { Room } from '../room.js';
@@ -67,7 +68,7 @@ export class RoomPollsApi implements PollsApi {
     if (!v.is(RepliesSchema, replies))
       throw new QuorateError(
         'bad-options',
-        'Pass the replies as a list of at most 10 strings of up to 300 characters.',
+        `Pass the replies as a list of at most 10 strings of up to ${maxReplyLength} characters.`,
       );
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last, ...(replies.length > 0 && { replies }) };

@@ -3,7 +3,6 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
 import type { LessonView } from '../../api/lessons.js';
-import { pauseReasons } from '../../api/limits.js';
 import { encodeBroadcast, encodeProposal, encodeSubmission } from '../../api/node-client.js';
 import { toResultBytesOrError } from '../../api/request-errors.js';
 import type {
@@ -17,7 +16,6 @@ import type {
   LessonProgress,
   ManualStepRequest,
   MembersApi,
-  PauseReason,
   QuorateApi,
   RoomInfo,
   SafetyReport,
@@ -37,10 +35,10 @@ import {
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
+import { findSpare, spareNames } from '../document/groups/spares.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import { listDistrusted } from '../document/replaced-keys.js';
-import { findSpare, spareNames } from '../document/spares.js';
 import { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
@@ -317,13 +315,9 @@ export class Quorate implements QuorateApi {
     await restartCrashedNodes(room, () => true);
   }
 
-  async pause(runId?: string, reason?: PauseReason): Promise<void> {
+  async pause(runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
-    // Scripts can pass a value of any type.
-    if (reason !== undefined && !pauseReasons.includes(reason))
-      throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
-    const extra = reason === undefined ? {} : { reason };
-    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: true, until: null, ...extra });
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: true, until: null });
   }
 
   async resume(runId?: string): Promise<void> {

@@ -2,7 +2,7 @@ import { hasPendingRequest, Throttle } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/cluster.js';
 import { QuorateError } from '../../api/error.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
-import { findSpare } from '../document/spares.js';
+import { findSpare } from '../document/groups/spares.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import type { Room } from '../room.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';

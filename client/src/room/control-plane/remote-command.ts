@@ -6,10 +6,10 @@ import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { DocumentChangeSchema } from '../document/changes.js';
 import { ServerIdListSchema } from '../document/document.js';
+import { SpareSlotSchema } from '../document/groups/spares.js';
 import { PollAnswerSchema } from '../document/poll.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
-import { SpareSlotSchema } from '../document/spares.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
@@ -53,7 +53,7 @@ const ByzantineCommandSchema = v.variant('kind', [
   v.object({ kind: v.literal('role'), run: RunIdSchema, slot: contestedSlotSchema, players: members }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
   /**
-   * Tells the host that a Byzantine server wants to collude with the servers that have the same `plan`
+   * Notifies the host that a Byzantine server wants to collude with the servers that have the same `plan`
    * number. A null `plan` ends its collusion. `members` lists the colluders that the sender already knows.
    */
   v.object({ kind: v.literal('collude'), run: RunIdSchema, plan: v.nullable(plan), members }),

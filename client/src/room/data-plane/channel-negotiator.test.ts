@@ -116,3 +116,16 @@ test('a restarted node requests a new data channel even if its peer is the one t
   carry();
   expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
 });
+
+test('both pages open one backup per channel, and ignore a request for the backup of a replaced channel', () => {
+  const { a, b, ends, carry } = connectedPages();
+  a.openBackup('b');
+  carry();
+  b.openBackup('a');
+  a.restarted('b');
+  a.receive('b', 265);
+  carry();
+  expect(ends).toEqual({ a: [65, 265, 66], b: [65, 265, 66] });
+  a.receive('b', 266);
+  expect(ends.a.at(-1)).toBe(266);
+});

@@ -1,5 +1,5 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
-import type { Mesh } from '../../net/index.js';
+import { BACKUP_CHANNEL_OFFSET, type Mesh } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 
 /**
@@ -33,6 +33,8 @@ export class DataChannelNegotiator {
    * peer. The peer may still consider that channel open.
    */
   readonly #abandonedIds = new Map<NodeId, number>();
+  /** The peers whose current channel has a backup. */
+  readonly #backedUp = new Set<NodeId>();
 
   constructor(context: ChannelNegotiatorDependencies) {
     this.#context = context;
@@ -65,7 +67,17 @@ export class DataChannelNegotiator {
     else if (id !== undefined) this.#context.sendChannelId(peer, id);
   }
 
+  /** Opens a backup of the current channel on a second connection, and asks the peer to open its end. */
+  openBackup(peer: NodeId): void {
+    const { isUp, sendChannelId } = this.#context;
+    const id = this.#channelIds.get(peer);
+    if (id === undefined || !isUp(peer) || this.#backedUp.has(peer)) return;
+    this.#backedUp.add(peer);
+    if (this.#open(peer, id + BACKUP_CHANNEL_OFFSET)) sendChannelId(peer, id + BACKUP_CHANNEL_OFFSET);
+  }
+
   peerDown(peer: NodeId): void {
+    this.#backedUp.delete(peer);
     // The initiator remembers its last id, because the next one must be different.
     if (!this.#isInitiator(peer)) this.#channelIds.delete(peer);
     this.#abandonedIds.delete(peer);
@@ -91,9 +103,11 @@ export class DataChannelNegotiator {
 
   /**
    * Handles a data channel id sent by a peer. From the peer that chooses ids (the one with the smaller node
-   * id), it means "open this channel". From the other peer, it means "replace this channel".
+   * id), it means "open this channel". From the other peer, it means "replace this channel". Either may send
+   * the id of the current channel's backup.
    */
   receive(from: NodeId, id: number): void {
+    if (id - BACKUP_CHANNEL_OFFSET === this.#channelIds.get(from)) return this.openBackup(from);
     const isUp = this.#context.isUp(from);
     if (this.#isInitiator(from)) {
       if (isUp && id === this.#channelIds.get(from)) this.peerUp(from);
@@ -110,7 +124,9 @@ export class DataChannelNegotiator {
 
   #open(peer: NodeId, id: number): boolean {
     const { mesh, nodeHandle } = this.#context;
+    const isBackup = id >= BACKUP_CHANNEL_OFFSET;
+    if (!isBackup) this.#backedUp.delete(peer);
     const channel = mesh.openChannel(peer, id);
-    return channel !== null && nodeHandle()?.attachChannel(peer, channel) === true;
+    return channel !== null && nodeHandle()?.attachChannel(peer, channel, isBackup) === true;
   }
 }

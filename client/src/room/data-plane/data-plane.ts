@@ -153,6 +153,8 @@ export class DataPlane {
     const { document, presence } = this.#context;
     this.nodeHandle.restart();
     this.peers.restarted();
+    for (const [peer, { roundTripMs }] of this.#context.mesh.links())
+      if (roundTripMs !== null) this.nodeHandle.reportRoundTrip(peer, roundTripMs);
     presence.own.write({ nodeState: document.ownRun === null ? 'idle' : 'running' });
     // Broadcast now, or a run that starts next would show this node as crashed.
     presence.own.publish();
@@ -248,6 +250,7 @@ export class DataPlane {
           else tunnels.sendFrame(to, priority, frame);
       },
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
+      onWantBackup: (peer) => this.peers.channels.openBackup(peer),
       onBreakpointHit: (_run, hit) => this.#onOwnBreakpointHit(hit),
       onTrace: (chunk) => trace.addOwnChunk(chunk),
       onSummary: (summary) => trace.publishSummary(summary),

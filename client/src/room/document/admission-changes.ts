@@ -3,11 +3,11 @@ import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/s
 import { QuorateError } from '../../api/error.js';
 import type { DocumentChange } from './changes.js';
 import { listActiveRuns, type RoomDocument, setSpeed } from './document.js';
-import { seat } from './group-changes.js';
-import { startGenerations } from './group-generation.js';
+import { seat } from './groups/group-changes.js';
+import { startGenerations } from './groups/group-generation.js';
+import { findSpare, listSpares, type Spare } from './groups/spares.js';
 import { createPermissionDeniedError } from './permissions.js';
 import type { RoomDocumentVersion } from './signed.js';
-import { findSpare, listSpares, type Spare } from './spares.js';
 
 const { maxMembers, maxFormerCoHosts } = signalingLimits;
 

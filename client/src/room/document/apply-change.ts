@@ -22,12 +22,12 @@ import {
   updateRun,
   upsertRun,
 } from './document.js';
-import { applyGroupChange } from './group-changes.js';
+import { applyGroupChange } from './groups/group-changes.js';
+import { answerClaim, claimSeat, pruneSeats } from './groups/seat-changes.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
 import { getCurrentKey } from './replaced-keys.js';
-import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
 import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -143,6 +143,7 @@ function computeChangedFields(
     case 'pauseGroups':
     case 'moveGroups':
     case 'setLab':
+    case 'mergeLab':
     case 'setGroupLesson':
     case 'callTeacher':
     case 'answer':
@@ -279,14 +280,14 @@ function changeSpeed(
 
 function pauseOrResume(
   document: RoomDocument,
-  { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
+  { run: id, paused, until, committed = 0 }: ChangeOf<'pause'>,
   pausedBy: NodeId,
 ): Runs {
   const { poll } = document;
   if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
   const run = requireRun(document, id);
-  if (paused) return updateRun(document.runs, id, { paused, pausedBy, stoppedAt: reason ?? null });
+  if (paused) return updateRun(document.runs, id, { paused, pausedBy, stoppedAt: null });
   if (until === null) return upsertRun(document.runs, resumeRun(run));
   const breakpoint = {
     action: 'pause',

@@ -3,7 +3,6 @@ import { byzantineSpecSchema, maxFaults } from '@quorate/shared/faults';
 import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { pauseReasons } from '../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import {
   BreakpointEntrySchema,
@@ -23,13 +22,13 @@ import {
   RoundSchema,
   SeatClaimSchema,
   SeatingSchema,
-} from './group-work.js';
-import { LabProgressSchema } from './lab.js';
+} from './groups/group-work.js';
+import { LabProgressSchema } from './groups/lab.js';
+import { SpareSchema } from './groups/spares.js';
 import { GroupLessonSchema, LessonProgressSchema, LessonViewSchema } from './lesson.js';
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
 import { HiddenWordSchema, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
-import { SpareSchema } from './spares.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
 const byzantineFields = {
@@ -64,8 +63,6 @@ export const DocumentChangeSchema = v.variant('kind', [
     until: v.nullable(v.picklist(pauseTriggers)),
     /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
-    /** Why the run is being paused. */
-    reason: v.optional(v.picklist(pauseReasons)),
   }),
   v.object({
     kind: v.literal('breakpoints'),
@@ -148,6 +145,8 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
   v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
   v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
+  /** Adds the solved rounds of a progress that a concurrent version has replaced. */
+  v.object({ kind: v.literal('mergeLab'), lab: v.pick(LabProgressSchema, ['verdicts', 'solved']) }),
   v.object({ kind: v.literal('callTeacher'), isCalling: v.boolean() }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),

@@ -155,6 +155,9 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     done: (version: Version | null) => void,
   ): void;
 
+  /** Returns a change that restores what must survive of a replaced version, regardless of its signer. */
+  protected findMerge?(replaced: Version, version: Version): DocumentChange | null;
+
   get version(): Version | null {
     return this.#version;
   }
@@ -347,7 +350,10 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
     this.#adopted.emit(version, mustBroadcast);
-    if (!isOwn) this.#reapplyLostChanges(before, version);
+    if (isOwn) return;
+    this.#reapplyLostChanges(before, version);
+    const merge = before && this.#options.signer && this.findMerge?.(before, version);
+    if (merge) this.#reapply(merge, this.#options.self, version);
   }
 
   /** Reapplies this tab's changes that are missing from a version signed by another tab. */
@@ -363,17 +369,17 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       const what = forgotten === 1 ? 'a change' : `${forgotten} changes`;
       this.#note('lost', version.signer, `${what} made here before this page was opened`);
     }
-    for (const { change, by } of lost) {
-      if (!this.#reapplications.tryConsume(version.signer, this.#options.dateMs())) {
-        this.#note('conflict', version.signer, `${change.kind}: It was overwritten too often.`);
-        continue;
-      }
-      // The effect of these changes depends on who has requested them.
-      const requester = ['assign', 'answerClaim'].includes(change.kind) ? by : self;
-      this.change(change, requester, (error) => {
-        if (error !== null) this.#note('conflict', version.signer, `${change.kind}: ${error.message}`);
-      });
-    }
+    // The effect of these changes depends on who has requested them.
+    for (const { change, by } of lost)
+      this.#reapply(change, ['assign', 'answerClaim'].includes(change.kind) ? by : self, version);
+  }
+
+  #reapply(change: DocumentChange, by: NodeId, { signer }: Version): void {
+    if (!this.#reapplications.tryConsume(signer, this.#options.dateMs()))
+      return this.#note('conflict', signer, `${change.kind}: It was overwritten too often.`);
+    this.change(change, by, (error) => {
+      if (error !== null) this.#note('conflict', signer, `${change.kind}: ${error.message}`);
+    });
   }
 
   protected refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {

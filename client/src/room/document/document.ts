@@ -12,15 +12,15 @@ import {
   signalingLimits,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { maxVoters, pauseReasons } from '../../api/limits.js';
+import { maxVoters } from '../../api/limits.js';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';
-import { GroupWorkSchema } from './group-work.js';
+import { GroupWorkSchema } from './groups/group-work.js';
+import { findSpare, listGroupNodes, SpareSchema } from './groups/spares.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { ReplacedKeysSchema } from './replaced-keys.js';
 import { RunIdSchema } from './run-id.js';
-import { findSpare, listGroupNodes, SpareSchema } from './spares.js';
 
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
@@ -85,12 +85,9 @@ export const RunEntrySchema = v.object({
   speed: RunSpeedSchema,
   paused: v.boolean(),
   breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
-  /**
-   * Why the run is paused: the protocol event that it reached, or the reason given by a scenario.
-   * Null if it is running or was paused manually.
-   */
-  // A room stored by 1.0 may have a reason that no longer exists.
-  stoppedAt: v.fallback(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),
+  /** The chosen event at which the run has paused. Null if it is running or was paused manually. */
+  // A room stored by version 1 may have a reason that no longer exists.
+  stoppedAt: v.fallback(v.nullable(v.picklist(pauseTriggers)), null),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.

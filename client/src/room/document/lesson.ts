@@ -4,7 +4,7 @@ import { computeEncodedLength, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
 
-export const maxScenes = 7;
+export const maxScenes = 10;
 /**
  * Maximum JSON length of the values (`facts`) that a lesson step displays. A list of all nodes in a full room
  * fits.

@@ -38,6 +38,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'pauseGroups',
   'moveGroups',
   'setLab',
+  'mergeLab',
   'callTeacher',
   'answer',
   'setVerdict',

@@ -6,9 +6,9 @@ import type { SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';
 import type { QuorateErrorCode, StudentTask } from '../../api/types.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
+import { findSpare, listGroupNodes } from './groups/spares.js';
 import { isPollAcceptingAnswers } from './poll.js';
 import type { RoomDocumentVersion } from './signed.js';
-import { findSpare, listGroupNodes } from './spares.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
 export type RoomRole = 'host' | 'co-host' | 'student';
@@ -39,6 +39,7 @@ const activityRoles = {
   withdraw: 'co-host',
   setGroupLesson: 'co-host',
   setLab: 'co-host',
+  mergeLab: 'co-host',
   callTeacher: 'co-host',
   answer: 'co-host',
 } as const;

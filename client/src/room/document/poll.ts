@@ -2,6 +2,7 @@ import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { maxChoiceLength, maxReplyLength } from '../../api/limits.js';
 import type { PollInfo } from '../../api/polls.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { RunIdSchema } from './run-id.js';
@@ -25,13 +26,13 @@ const pollContent = {
   topic: text(32),
   /** The teacher's question and its scenario, the warm-up poll's word, or the name of a lesson's step. */
   about: v.pipe(v.array(text(400)), v.maxLength(4)),
-  choices: v.pipe(v.array(text(120)), v.minLength(2), v.maxLength(maxChoices)),
+  choices: v.pipe(v.array(text(maxChoiceLength)), v.minLength(2), v.maxLength(maxChoices)),
 };
 export const PollContentSchema = v.object(pollContent);
 export type PollContent = v.InferOutput<typeof PollContentSchema>;
 
 /** The feedback on each choice. It is empty for a choice that has none. */
-export const RepliesSchema = v.pipe(v.array(text(300)), v.maxLength(maxChoices));
+export const RepliesSchema = v.pipe(v.array(text(maxReplyLength)), v.maxLength(maxChoices));
 
 export const PollOutcomeSchema = v.object({
   /** The index of the correct choice, or null if there is none. */

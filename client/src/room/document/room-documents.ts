@@ -4,14 +4,14 @@ import { Listeners } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { DocumentChange } from './changes.js';
 import { findActiveRunForNode, type RunEntry } from './document.js';
-import { isSameGroup } from './group-document.js';
-import { getGeneration } from './group-generation.js';
-import { GroupDocumentReplica } from './group-replica.js';
-import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
+import { isSameGroup } from './groups/group-document.js';
+import { getGeneration } from './groups/group-generation.js';
+import { GroupDocumentReplica } from './groups/group-replica.js';
+import { emptyStoredGroups, type StoredGroupDocument } from './groups/group-report.js';
+import { listSpares } from './groups/spares.js';
 import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 import type { RoomDocumentVersion } from './signed.js';
-import { listSpares } from './spares.js';
 
 /** Time that gossip needs to span the room again after group work, in real ms. */
 const reunionMs = 15_000;
@@ -60,7 +60,7 @@ export class RoomDocuments {
     return findActiveRunForNode(this.version?.document ?? null, this.#options.self);
   }
 
-  /** The runs that have ended for good, although `version` may not list them. */
+  /** The runs that have ended permanently, although `version` may not list them. */
   get replacedRuns(): readonly RunId[] {
     const ofRoom = this.group?.room.document.runs ?? [];
     const inherited = this.group?.version?.document.runs.at(-1)?.id;

@@ -5,11 +5,11 @@ import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
-import { isSameGroup } from '../document/group-document.js';
-import type { GroupDocumentReplica } from '../document/group-replica.js';
+import { isSameGroup } from '../document/groups/group-document.js';
+import type { GroupDocumentReplica } from '../document/groups/group-replica.js';
+import { findSpare, listGroupNodes } from '../document/groups/spares.js';
 import { getRoomRole, isController, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { findSpare, listGroupNodes } from '../document/spares.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { createFailureLogger } from '../tools/done.js';
@@ -89,19 +89,21 @@ export class GroupSync {
    * then, because its versions could later replace the progress that the other members have made.
    */
   get isCutOff(): boolean {
-    const { self, mesh, document, reachability } = this.#context;
+    const { self, mesh, document, roster, reachability } = this.#context;
     if (this.#replica === null || this.#isSoleSigner) return false;
     // A link within this browser says nothing about the network.
     const links = [...mesh.links()].filter(
       ([node]) => findSpare(document.version?.document, node)?.holder !== self,
     );
     if (links.some(([, { state }]) => isWorkingLinkState(state))) return false;
-    // The silence of a tab that has also left the server says nothing about this tab's network either.
+    // The silence of a tab that is hidden, or has left the server, says nothing about this tab's network either.
     const isListed = (node: NodeId): boolean => reachability.members.some(({ nodeId }) => nodeId === node);
     return (
       reachability.server !== 'online' ||
       links.some(
-        ([node, { state }]) => (state === 'silent' && isListed(node)) || reachability.hasFailedLink(node),
+        ([node, { state }]) =>
+          !roster.get(node)?.hidden &&
+          ((state === 'silent' && isListed(node)) || reachability.hasFailedLink(node)),
       )
     );
   }

@@ -13,8 +13,8 @@ import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
 import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument } from '../document/document.js';
-import { signGroupDocument } from '../document/group-document.js';
-import { LabProgressSchema } from '../document/lab.js';
+import { signGroupDocument } from '../document/groups/group-document.js';
+import { LabProgressSchema } from '../document/groups/lab.js';
 
 const lesson = { kind: 'lesson', id: 'leader-election' } as const;
 const firstStep = { revision: 1, move: 0, step: 1, furthestStep: 1, view: null };

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
+import { listGroupNodes } from '../document/groups/spares.js';
 import { listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { listGroupNodes } from '../document/spares.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';

@@ -82,8 +82,14 @@ export class ObservedRun {
 
   addEvent(event: TraceEvent): void {
     if (event.run !== this.#run || event.instance !== serverInstanceName || event.type !== 'state') return;
-    const { node, observation, applied = null, decided = [], tally = [] } = event;
-    const reported = { observation, applied, decided, tally };
+    const { node, observation, applied = null, decided = [], tally = [], timeoutScale } = event;
+    const reported = {
+      observation,
+      applied,
+      decided,
+      tally,
+      ...(timeoutScale !== undefined && { timeoutScale }),
+    };
     if (node === this.#self && event.incarnation >= this.#incarnation) {
       this.#incarnation = event.incarnation;
       this.#ownStatus = reported;

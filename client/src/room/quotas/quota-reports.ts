@@ -1,9 +1,9 @@
 import type { NodeId, QuotaOverrun } from '@quorate/shared/core';
 import type { QuotaReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
+import { findSpare } from '../document/groups/spares.js';
 import { listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { findSpare } from '../document/spares.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import type { Reachability } from '../tabs/reachability.js';
 

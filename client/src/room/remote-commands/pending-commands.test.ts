@@ -36,6 +36,14 @@ describe('PendingCommands', () => {
     expect(answers).toEqual(['done']);
   });
 
+  test('waits longer for a reply on a slow link, up to a limit', () => {
+    commands.send('n1', crash, (error) => answers.push(`${error?.code}`), 9_000);
+    clock.advance(11_000);
+    expect(answers).toEqual([]);
+    clock.advance(1_000);
+    expect(answers).toEqual(['unreachable']);
+  });
+
   test('fails a command on an error reply, a lost link or a timeout', () => {
     commands.onReply('n1', send('n1', { type: 'node', action: 'restart' }), {
       code: 'watching',

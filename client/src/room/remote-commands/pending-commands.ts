@@ -5,8 +5,10 @@ import type { Scheduler, SendOutcome } from '../../net/index.js';
 import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
 import type { DoneCallback } from '../tools/done.js';
 
-/** How long to wait for the reply to a remote command, in real ms. */
-const replyTimeoutMs = 5_000;
+/** How long to wait for the reply to a remote command, in real ms. On a slow link, it may wait behind traces. */
+function computeReplyTimeoutMs(roundTripMs: number): number {
+  return Math.min(Math.max(5_000, 40 * roundTripMs), 12_000);
+}
 /**
  * Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block
  * commands to others.
@@ -35,7 +37,7 @@ export class PendingCommands {
   }
 
   /** Sends a command to a linked tab. Calls `done` with its reply, or with `unreachable` if none arrives. */
-  send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
+  send(to: NodeId, command: RemoteCommand, done: DoneCallback, roundTripMs = 0): void {
     if ([...this.#waiting.values()].filter((command) => command.to === to).length >= maxPendingPerPeer)
       return done(
         new QuorateError('busy', 'Too many commands are waiting for a reply. Try again in a moment.'),
@@ -55,7 +57,9 @@ export class PendingCommands {
     // A group may reply slowly at low speed, so such commands rely on the receiving node's own timeout.
     const cancel = runsInClusterTime(command)
       ? null
-      : this.#scheduler.after(replyTimeoutMs, () => settle(unreachable('the tab did not reply')));
+      : this.#scheduler.after(computeReplyTimeoutMs(roundTripMs), () =>
+          settle(unreachable('the tab did not reply')),
+        );
     if (this.#send(to, id, command) === 'overflow')
       settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
   }

@@ -3,6 +3,7 @@ import { QuorateError, type QuorateErrorCode } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
 import type { Listeners } from '../../net/index.js';
 import type { GroupState } from '../document/document.js';
+import { findSpare } from '../document/groups/spares.js';
 import {
   checkChoice,
   getPollQuestion,
@@ -12,7 +13,6 @@ import {
   type PollAnswer,
 } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { findSpare } from '../document/spares.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { OwnRecord } from '../tabs/own-record.js';
 import type { Reachability } from '../tabs/reachability.js';

@@ -80,6 +80,7 @@ function openTab(
   });
   const roster = new Roster([host, ada, eve, mia].map(({ node }) => createTabRecord(node)));
   const commands = new RemoteCommands({
+    mesh: { links: () => new Map() },
     self,
     scheduler: new VirtualClock(),
     quotas: new RoomQuotas(new VirtualClock()),

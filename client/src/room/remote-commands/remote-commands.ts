@@ -3,7 +3,7 @@ import type { Submission } from '@quorate/shared/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
 import type { CodeOffer } from '../../api/types.js';
-import type { Scheduler, SendOutcome } from '../../net/index.js';
+import type { Mesh, Scheduler, SendOutcome } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
@@ -19,6 +19,7 @@ import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
+import { findSpare } from '../document/groups/spares.js';
 import {
   checkByzantinePermission,
   checkControlPermission,
@@ -32,7 +33,6 @@ import {
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { findSpare } from '../document/spares.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -53,6 +53,7 @@ const replyRetryMs = 250;
 const taskCommands = { closeTab: 'crash', reopenTab: 'restart', becomeByzantine: null } as const;
 
 export type RemoteCommandsDependencies = {
+  readonly mesh: Pick<Mesh, 'links'>;
   readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
@@ -241,7 +242,8 @@ export class RemoteCommands {
   #send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
     this.#context.links.withLink(
       to,
-      (answered) => this.#pending.send(to, command, answered),
+      (answered) =>
+        this.#pending.send(to, command, answered, this.#context.mesh.links().get(to)?.roundTripMs ?? 0),
       done,
       canUseTunnel(command),
     );

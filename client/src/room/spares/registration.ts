@@ -4,9 +4,9 @@ import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';
 import type { SpareCommand } from '../control-plane/remote-command.js';
+import { filledClusterSize, findSpare, spareNames } from '../document/groups/spares.js';
 import { createPermissionDeniedError, maxRemovedForTablemates } from '../document/permissions.js';
 import type { Signer } from '../document/signed.js';
-import { filledClusterSize, findSpare, spareNames } from '../document/spares.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 

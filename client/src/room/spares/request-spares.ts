@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { listSpares } from '../document/spares.js';
+import { listSpares } from '../document/groups/spares.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 

@@ -1,8 +1,8 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import { isHostOrCoHost } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
+import { listGroupNodes, listSpares, spareNames } from '../document/groups/spares.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
-import { listGroupNodes, listSpares, spareNames } from '../document/spares.js';
 import type { Room } from '../room.js';
 import { countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
 import { isResponding } from './request-spares.js';

@@ -7,8 +7,8 @@ import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-r
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { maxGroupMembers } from '../../api/seating.js';
 import { promisify } from '../api/async-commands.js';
+import { listSpares } from '../document/groups/spares.js';
 import type { Signer } from '../document/signed.js';
-import { listSpares } from '../document/spares.js';
 import { registerSpare } from './registration.js';
 
 const listVoters = (tab: VirtualTab) => tab.room.run?.voters ?? [];
@@ -90,7 +90,7 @@ describe('a cluster without a teacher', () => {
     expect(listOpenSpares(jun)).toHaveLength(1);
     await joinLate(sim, fifth);
     await sim.waitFor(fifth.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
-    expect(jun.quorate.room().groupWork?.assignment?.activity.kind).toBe('lab');
+    sim.advanceUntil(() => jun.quorate.room().groupWork?.assignment?.activity.kind === 'lab', 500);
   });
 
   it('continues after everyone who has met its founder has left', async () => {

@@ -103,7 +103,7 @@ export class Reachability {
   update(): void {
     this.reachable = this.#reachableFrom(this.peers);
     const known = [...this.peers, ...this.#members.map(({ nodeId }) => nodeId)];
-    this.present = this.#reachableFrom(known, !this.#isFullMesh());
+    this.present = this.#reachableFrom(known, !this.#trustsMemberList());
   }
 
   /** Returns true if the id belongs to a connected or listed tab. */
@@ -211,20 +211,17 @@ export class Reachability {
   }
 
   /**
-   * Returns true if this tab is connected to every tab that the signaling server lists. Outside a group, returns
-   * false if that list is less than half as long as this tab's list of connections, because the list is then
-   * too incomplete to trust.
+   * Returns true if presence needs no reports from other tabs. Outside a group, this tab must be connected to every
+   * tab that the signaling server lists, and the list must cover at least half of its connections.
    */
-  #isFullMesh(): boolean {
+  #trustsMemberList(): boolean {
+    // Most of a group may close at once, and a locked phone still reports its links to them.
+    if (this.#context.document.group !== null) return this.hasMemberList;
     const listed = this.#members.filter(
       ({ nodeId }) => nodeId !== this.#context.self && this.#isTracked(nodeId),
     );
     const linked = [...this.peers].filter((peer) => this.isInScope(peer));
-    // Most of a group may close at once, and a member that has yet to time out still reports links to the others.
-    const isTrusted =
-      this.#context.document.group === null
-        ? listed.length * 2 >= Math.max(1, linked.length)
-        : this.hasMemberList;
+    const isTrusted = listed.length * 2 >= Math.max(1, linked.length);
     return isTrusted && listed.every(({ nodeId }) => this.peers.has(nodeId));
   }
 

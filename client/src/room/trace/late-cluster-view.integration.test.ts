@@ -44,6 +44,32 @@ test('a cluster view that was opened late and hidden for a while matches one tha
     expect(toComparableViewState(other())).toEqual(toComparableViewState(view()));
 });
 
+test('a reopened tab fetches all of the current run, and none of the earlier runs’ commands', async () => {
+  const sim = createSimulatedRoom(3, 3, { isFast: true });
+  const { quorate, room } = sim.host;
+  room.trace.setScope('run');
+
+  for (const value of ['pizza', 'tea']) {
+    if (quorate.status().run !== null) await sim.waitFor(quorate.stop());
+    await sim.waitFor(quorate.start({ protocol: 'raft', voters: sim.tabs.map(({ id }) => id) }));
+    await sim.waitFor(quorate.submit({ op: 'put', path: '/a', value }));
+    sim.advance(3_000);
+  }
+  const expected = quorate
+    .trace()
+    .filter(({ type, run }) => type === 'applied' && run === quorate.status().run);
+  expect(new Set(expected.map(({ node }) => node)).size).toBe(3);
+  for (const tab of [sim.tab(1), sim.tab(2)]) {
+    tab.close();
+    tab.open();
+    tab.room.trace.setScope('run');
+    sim.advance(5_000);
+    const applied = tab.quorate.trace().filter(({ type }) => type === 'applied');
+    expect(new Set(applied.map(({ run }) => run))).toEqual(new Set([quorate.status().run]));
+    expect(applied).toEqual(expect.arrayContaining(expected));
+  }
+});
+
 test.each(['open', 'closed'])(
   'a late cluster view dates a crash correctly if the node’s tab is %s',
   async (state) => {

@@ -2,17 +2,17 @@ import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import type { TraceScope } from '../../api/types.js';
-import type { Scheduler } from '../../net/index.js';
+import { type Mesh, type Scheduler, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
+import { findSpare } from '../document/groups/spares.js';
 import { getRoomRole, listSigners } from '../document/permissions.js';
 import { listDistrusted } from '../document/replaced-keys.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import { findSpare } from '../document/spares.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -58,6 +58,8 @@ const pollDelayMsPerTab = 8;
  * detailed events are soon dropped, so a late reader needs a recent starting point.
  */
 const keyframeEveryBytes = 16 * 1024;
+/** On a slow link, a backlog has just enough detail to include a keyframe. */
+const slowLinkDetailBytes = 1.25 * keyframeEveryBytes;
 /** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
 const scriptInterestMs = 60_000;
 
@@ -68,6 +70,7 @@ type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
 
 export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
+  readonly mesh: Pick<Mesh, 'links'>;
   readonly quotas: RoomQuotas;
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
@@ -120,6 +123,7 @@ export class TraceExchange {
       scheduler,
       isKnown: (node) =>
         reachability.isKnown(node) && reachability.isInAudience(node) && !document.isRemoved(node),
+      getDetailLimit: (peer) => (this.#isLinkSlow(peer) ? slowLinkDetailBytes : Number.POSITIVE_INFINITY),
       isSecret: () => this.#isSecret,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
@@ -196,6 +200,15 @@ export class TraceExchange {
   /** Blames a node for an error in its trace, unless a forwarder may have caused it. The events count as missing. */
   #refuseTrace(node: NodeId, error: string | null): void {
     if (error !== null && !this.#fetcher.forwarded.has(node)) this.#refuse(node, error);
+  }
+
+  /** A first request arrives before its link has been measured, so that link is judged by the median of the others. */
+  #isLinkSlow(peer: NodeId): boolean {
+    const links = this.#context.mesh.links();
+    const measured = [...links.values()]
+      .flatMap(({ roundTripMs }) => roundTripMs ?? [])
+      .sort((a, b) => a - b);
+    return (links.get(peer)?.roundTripMs ?? measured[measured.length >> 1] ?? 0) > SLOW_ROUND_TRIP_MS;
   }
 
   get #isSecret(): boolean {
@@ -323,7 +336,7 @@ export class TraceExchange {
   /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
     const { quotas } = this.#context;
-    if (!quotas.admit('traceFrames', from, 0)) return;
+    if (!quotas.admit('traceFrames', from, 0)) return this.#fetcher.noteDiscardedFrame(from);
     quotas.admit(
       'traceFrames',
       from,

@@ -13,12 +13,17 @@ const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
  * Creates tabs with the given links and a latency of 1 ms. The first tab serves the traces of tabs that have
  * gone.
  */
-function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
+function room(
+  links: readonly (readonly [number, number])[],
+  pollDelayMs = 0,
+  bytesPerMs = Number.POSITIVE_INFINITY,
+) {
   const clock = new VirtualClock();
   const frames: string[] = [];
   const bad: string[] = [];
   let isFull = false;
   let opened = 0;
+  const busyUntilMs = new Map<string, number>();
   const linksOf = (id: string): readonly string[] =>
     links.flatMap(([a, b]) => (idOf(a) === id ? [idOf(b)] : idOf(b) === id ? [idOf(a)] : []));
   const tabs = new Map<string, ReturnType<typeof open>>();
@@ -32,7 +37,9 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
       scheduler: clock,
       send: (to, frame) => {
         frames.push(`${id} ${to}`);
-        if (!isFull) clock.after(1, () => tabs.get(to)?.fetcher.receive(id, frame));
+        const sentAtMs = Math.max(clock.now(), busyUntilMs.get(id) ?? 0) + frame.length / bytesPerMs;
+        busyUntilMs.set(id, sentAtMs);
+        if (!isFull) clock.after(sentAtMs - clock.now() + 1, () => tabs.get(to)?.fetcher.receive(id, frame));
         return !isFull;
       },
       followed: () => followed,
@@ -40,6 +47,7 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
         const source = node === id ? idOf(1) : node;
         return source === id ? null : (findRoute(source, new Set(linksOf(id)), linksOf)?.[0] ?? null);
       },
+      getDetailLimit: () => 2_000,
       isSecret: () => false,
       isKnown: (node) => node.length === 26,
       pollDelayMs: () => pollDelayMs,
@@ -50,9 +58,9 @@ function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
     let number = 0;
     opened += 1;
     const incarnation = opened;
-    const emitChunk = (bytes = 1): void => {
+    const emitChunk = (bytes = 1, detail: Uint8Array | null = null): void => {
       number += 1;
-      traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail: null });
+      traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail });
       fetcher.notifyOwnChunk();
     };
     return { traces, followed, fetcher, emitChunk };
@@ -104,6 +112,38 @@ test("a node's past and future trace chunks are sent only to the tabs that subsc
   follow(2, 1);
   clock.advance(20);
   expect(has(2, 1)).toBe(46);
+});
+
+test('a backlog crosses a slow link only once, although the request is renewed meanwhile', () => {
+  const { clock, tab, follow, has } = room([[1, 2]], 0, 8);
+  for (let i = 0; i < 200; i += 1) tab(1).emitChunk(1_000);
+  for (let second = 0; second < 40; second += 1) {
+    follow(2, 1);
+    tab(1).emitChunk(1_000);
+    clock.advance(1_000);
+  }
+  expect(has(2, 1)).toBe(240);
+});
+
+test('a backlog keeps all essential events, but only the newest details', () => {
+  const { clock, tab, follow } = room([[1, 2]]);
+  for (const bytes of [100, 1, 100, 1, 1]) tab(1).emitChunk(bytes, new Uint8Array(1_000));
+  follow(2, 1);
+  clock.advance(20);
+  const chunks = tab(2).traces.after(idOf(1), initialTraceCursor);
+  expect(chunks.map(({ number, detail }) => `${number}${detail ? '+' : ''}`)).toEqual(['1', '3', '4+', '5+']);
+});
+
+test('a reloaded tab does not send its history back to a tab that has it', () => {
+  const { clock, tab, follow, reload, has, frames } = room([[1, 2]]);
+  for (let i = 0; i < 10; i += 1) tab(2).emitChunk(50_000);
+  follow(1, 2);
+  clock.advance(200);
+  frames.length = 0;
+  reload(2);
+  clock.advance(200);
+  expect(has(2, 2)).toBe(10);
+  expect(frames.filter((frame) => frame.startsWith(idOf(2))).length).toBeLessThan(5);
 });
 
 test('a trace is forwarded over several hops and crosses each link only once', () => {

@@ -19,6 +19,8 @@ import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } 
  */
 const requestRetryMs = 5_000;
 const subscriptionTtlMs = 15_000;
+/** How long a response may take on a congested link before it is requested again. */
+const responseTimeoutMs = 15_000;
 /**
  * The maximum delay of a page's first trace request, in real ms. It is short so that a reloaded page recovers
  * its own trace before other tabs ask for it.
@@ -40,6 +42,8 @@ export type TraceFetcherDependencies = {
   readonly nextHopTo: (node: NodeId) => NodeId | null;
   /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
+  /** Returns how many bytes of each node's newest detail events a neighbour gets when it is behind. */
+  readonly getDetailLimit: (peer: NodeId) => number;
   /** Returns true while this tab must not serve any trace. */
   readonly isSecret: () => boolean;
   /** Returns how long this page waits after a response before its next request, in real ms. */
@@ -54,6 +58,9 @@ export type TraceFetcherDependencies = {
 /** A neighbour's request for traces, with the number of responses that it may still receive. */
 type Subscription = {
   after: TraceCursors;
+  /** How much of this node's trace the neighbour had when it first asked for it. */
+  readonly ownTraceFrom: TraceCursor | undefined;
+  readonly detailLimit: number;
   readonly pollDelayMs: number;
   readonly requestedAtMs: number;
   credit: number;
@@ -74,6 +81,8 @@ type OutgoingRequest = {
 export class TraceFetcher {
   readonly #context: TraceFetcherDependencies;
   readonly #requests = new Map<NodeId, OutgoingRequest>();
+  /** When each neighbour last responded or was asked to start over. Absent after a response was discarded. */
+  readonly #inSyncAtMs = new Map<NodeId, number>();
   readonly #subscriptions = new Map<NodeId, Subscription>();
   readonly #budget = new KeyedTokenBuckets(responseLimits);
   readonly #quota = new TraceQuota();
@@ -160,6 +169,7 @@ export class TraceFetcher {
     for (const node of this.forwarded) if (node !== self) discard(node);
     this.forwarded.clear();
     this.#requests.clear();
+    this.#inSyncAtMs.clear();
     // A subscriber that learned of the removal first has ignored what this tab has forwarded since.
     for (const subscription of this.#subscriptions.values())
       subscription.after = new Map(
@@ -168,28 +178,43 @@ export class TraceFetcher {
     this.#requestAll();
   }
 
+  /** Makes the next request to a peer ask again for the chunks that it has already sent. */
+  noteDiscardedFrame(peer: NodeId): void {
+    this.#inSyncAtMs.delete(peer);
+  }
+
   repeatRequest(peer: NodeId): void {
+    this.#inSyncAtMs.delete(peer);
     this.#requests.delete(peer);
     this.#requestAll();
   }
 
   linkLost(peer: NodeId): void {
+    this.#inSyncAtMs.delete(peer);
     this.#requests.delete(peer);
     this.#subscriptions.delete(peer);
   }
 
   /** Handles a request or a response, and returns the chunks in it. */
   receive(from: NodeId, frame: Uint8Array): readonly NodeTraceChunk[] {
-    const { isKnown, onInvalid } = this.#context;
-    if (!isKnown(from)) return [];
+    const { self, isKnown, onInvalid } = this.#context;
+    if (!isKnown(from)) {
+      this.#inSyncAtMs.delete(from);
+      return [];
+    }
     const message = readTraceMessage(frame);
     if (message instanceof Error) onInvalid(from, message.message);
-    else if (message.type === 'chunks')
+    else if (message.type === 'chunks') {
+      const isRequested = message.chunks.every(
+        ({ node }) => this.#requests.get(from)?.nodes.has(node) || (node === self && this.#hasOwnHistory),
+      );
+      if (this.#inSyncAtMs.delete(from) && isRequested && message.removals === this.#removals)
+        this.#inSyncAtMs.set(from, this.#context.scheduler.now());
       this.#onChunks(
         from,
         message.chunks.filter(({ node }) => node === from || message.removals === this.#removals),
       );
-    else this.#subscribe(from, message);
+    } else this.#subscribe(from, message);
     return 'chunks' in message ? message.chunks : [];
   }
 
@@ -199,11 +224,16 @@ export class TraceFetcher {
     const after = new Map(
       [...message.after]
         .filter(([node]) => isKnown(node))
-        .map(([node, cursor]) => [node, earlier(cursor, sent?.get(node) ?? cursor)]),
+        .map(([node, cursor]) => {
+          const next = sent?.get(node) ?? cursor;
+          return [node, message.isRenewal ? next : earlier(cursor, next)];
+        }),
     );
     const { pollDelayMs } = message;
     this.#subscriptions.set(from, {
       after,
+      detailLimit: this.#context.getDetailLimit(from),
+      ownTraceFrom: this.#subscriptions.get(from)?.ownTraceFrom ?? after.get(this.#context.self),
       pollDelayMs,
       requestedAtMs: scheduler.now(),
       credit: creditFor(pollDelayMs),
@@ -223,7 +253,7 @@ export class TraceFetcher {
       subscription.credit > 0 &&
       this.#budget.available(peer, scheduler.now()) >= 1
     ) {
-      const update = encodeChunksAfter(traces, subscription.after, this.#removals);
+      const update = encodeChunksAfter(traces, subscription.after, this.#removals, subscription.detailLimit);
       // Chunks that cannot be sent now go out with the next response.
       if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
         return;
@@ -275,7 +305,13 @@ export class TraceFetcher {
     const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
     for (const subscription of this.#subscriptions.values()) {
       const sent = subscription.after.get(node);
-      if (sent !== undefined)
+      const [incarnation, number] = subscription.ownTraceFrom ?? initialTraceCursor;
+      // A neighbour that followed this node's previous page already has the history that this page is fetching.
+      const isKnown =
+        node === this.#context.self &&
+        incarnation < this.#context.incarnation() &&
+        !isAfterCursor(chunk, { incarnation, number });
+      if (sent !== undefined && !isKnown)
         subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
     }
   }
@@ -323,7 +359,9 @@ export class TraceFetcher {
     const after = new Map(
       [...nodes].map((node) => [node, node === self ? this.#historyCursor : traces.newest(node)]),
     );
-    const isSent = send(peer, encodeTraceRequest(after, pollDelayMs));
+    const isRenewal = now - (this.#inSyncAtMs.get(peer) ?? Number.NEGATIVE_INFINITY) < responseTimeoutMs;
+    const isSent = send(peer, encodeTraceRequest(after, pollDelayMs, isRenewal));
+    if (isSent && !isRenewal) this.#inSyncAtMs.set(peer, now);
     this.#hasAsked ||= isSent;
   }
 }

@@ -3,7 +3,15 @@ import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shar
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
-import { getChunkBytes, type TraceCursor, type TraceStore } from './trace-store.js';
+import { RunIdSchema } from '../document/run-id.js';
+import {
+  getChunkBytes,
+  initialTraceCursor,
+  limitDetail,
+  skipEarlierRuns,
+  type TraceCursor,
+  type TraceStore,
+} from './trace-store.js';
 
 const maxNodes = 512;
 /**
@@ -30,6 +38,7 @@ const ChunkSchema = v.tuple([
   v.nullable(v.instance(Uint8Array)),
   /** The chunk's age in ms. */
   v.optional(CounterSchema, 0),
+  v.nullish(RunIdSchema),
 ]);
 
 const TraceMessageSchema = v.variant('type', [
@@ -41,6 +50,8 @@ const TraceMessageSchema = v.variant('type', [
     type: v.literal('follow'),
     pollDelayMs: v.pipe(CounterSchema, v.maxValue(maxPollDelayMs)),
     after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
+    /** True if the sender has discarded no response, so that those still in transit need not be repeated. */
+    isRenewal: v.optional(v.boolean(), false),
   }),
   /** The response to a trace request (`follow`), sent as soon as there are new chunks of trace events. */
   v.object({
@@ -55,14 +66,19 @@ const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]
 export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
 export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk; readonly ageMs?: number };
 export type TraceMessage =
-  | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
+  | {
+      readonly type: 'follow';
+      readonly pollDelayMs: number;
+      readonly after: TraceCursors;
+      readonly isRenewal: boolean;
+    }
   | { readonly type: 'chunks'; readonly removals: number; readonly chunks: readonly NodeTraceChunk[] };
 
-export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number): Uint8Array {
+export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number, isRenewal = false): Uint8Array {
   const places = [...after]
     .slice(0, maxNodes)
     .map(([node, [incarnation, number]]) => [node, incarnation, number]);
-  return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places }]);
+  return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places, isRenewal }]);
 }
 
 export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
@@ -75,16 +91,26 @@ export function encodeChunksAfter(
   traces: TraceStore,
   after: TraceCursors,
   removals = 0,
+  detailLimit = Number.POSITIVE_INFINITY,
 ): TraceChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
-  for (const { node, chunk } of interleaveChunks(traces, after)) {
+  for (const { node, chunk } of interleaveChunks(traces, after, detailLimit)) {
     if (bytes > responseBytes || chunks.length >= maxChunks) break;
     bytes += getChunkBytes(chunk);
-    const ageMs = traces.getAgeMs(node, chunk);
-    chunks.push([node, chunk.incarnation, chunk.number, chunk.wallMs, chunk.essential, chunk.detail, ageMs]);
-    upTo.set(node, [chunk.incarnation, chunk.number]);
+    const { incarnation, number, essential, detail, run = null } = chunk;
+    chunks.push([
+      node,
+      incarnation,
+      number,
+      chunk.wallMs,
+      essential,
+      detail,
+      traces.getAgeMs(node, chunk),
+      run,
+    ]);
+    upTo.set(node, [incarnation, number]);
   }
   if (chunks.length === 0) return null;
   return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', removals, chunks }]), upTo };
@@ -94,11 +120,17 @@ export function encodeChunksAfter(
  * Returns the chunks after the given cursors. They are interleaved by fair queuing, so that one node's trace
  * cannot fill every response.
  */
-function interleaveChunks(traces: TraceStore, after: TraceCursors): readonly NodeTraceChunk[] {
+function interleaveChunks(
+  traces: TraceStore,
+  after: TraceCursors,
+  detailLimit: number,
+): readonly NodeTraceChunk[] {
   const queue: (NodeTraceChunk & { readonly endBytes: number })[] = [];
   for (const [node, cursor] of after) {
     let endBytes = 0;
-    for (const chunk of traces.after(node, cursor)) {
+    const unread = traces.after(node, cursor);
+    const isNewReader = cursor.every((part, i) => part === initialTraceCursor[i]);
+    for (const chunk of limitDetail(isNewReader ? skipEarlierRuns(unread) : unread, detailLimit)) {
       if (endBytes > responseBytes) break;
       // A tiny chunk still takes one of a response's places.
       endBytes += Math.max(getChunkBytes(chunk), responseBytes / maxChunks);
@@ -114,22 +146,25 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
     const [, message] = v.parse(FrameSchema, decodeValue(frame), { abortEarly: true });
     if (message.type === 'follow')
       return {
-        type: 'follow',
-        pollDelayMs: message.pollDelayMs,
+        ...message,
         after: new Map(message.after.map(([node, incarnation, number]) => [node, [incarnation, number]])),
       };
-    const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail, ageMs]) => ({
-      node,
-      ageMs,
-      // A view would keep the whole frame in memory.
-      chunk: {
-        incarnation,
-        number,
-        wallMs: writtenMs,
-        essential: essential.slice(),
-        detail: detail?.slice() ?? null,
-      },
-    }));
+    const chunks = message.chunks.map(
+      ([node, incarnation, number, writtenMs, essential, detail, ageMs, run]) => ({
+        node,
+        ageMs,
+        // A view would keep the whole frame in memory.
+        chunk: {
+          incarnation,
+          number,
+          wallMs: writtenMs,
+          run: run ?? undefined,
+
+          essential: essential.slice(),
+          detail: detail?.slice() ?? null,
+        },
+      }),
+    );
     const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + getChunkBytes(chunk), 0);
     if (bytesBeforeLast > responseBytes) return new WireError('oversized', 'the trace response is too large');
     return { ...message, chunks };

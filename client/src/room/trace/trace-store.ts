@@ -127,6 +127,19 @@ function withoutDetail(chunk: TraceChunk): TraceChunk {
   return { ...chunk, detail: null };
 }
 
+/** Removes the detail events of all chunks that are followed by at least `bytes` of them. */
+export function limitDetail(chunks: readonly TraceChunk[], bytes: number): readonly TraceChunk[] {
+  let first = chunks.length;
+  for (let kept = 0; first > 0 && kept < bytes; ) kept += chunks[--first]?.detail?.length ?? 0;
+  return chunks.slice(0, first).filter(hasEssentialEvents).map(withoutDetail).concat(chunks.slice(first));
+}
+
+/** Removes the chunks from before the node's latest run. */
+export function skipEarlierRuns(chunks: readonly TraceChunk[]): readonly TraceChunk[] {
+  const latest = chunks.findLast(({ run }) => run !== undefined)?.run;
+  return chunks.slice(chunks.findIndex(({ run }) => run === latest));
+}
+
 /** Stores encoded trace chunks for this tab's node and for the nodes that it follows. */
 export class TraceStore {
   readonly #traces = new Map<NodeId, NodeTrace>();

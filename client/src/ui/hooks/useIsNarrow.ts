@@ -13,7 +13,8 @@ export function useIsLarge(): boolean {
   return useMediaQuery('(min-width: 1001px) and (min-height: 501px)');
 }
 
-function useMediaQuery(media: string): boolean {
+/** Returns whether a media query matches, and re-renders the component when that changes. */
+export function useMediaQuery(media: string): boolean {
   const [matches, setMatches] = useState(() => matchMedia(media).matches);
   useEffect(() => {
     const query = matchMedia(media);

@@ -88,8 +88,8 @@ const routes = {
     lang: optionalText,
   }),
   lab: define('playground/', { lab: text, round: optionalCount }),
-  /** The playground in a lesson's final state. */
-  lessonRun: define('playground/', { lesson: text }, 'open=playground'),
+  /** The free play that follows a lesson. */
+  freePlay: define('playground/', { lesson: text, plan: optionalCount }, 'open=playground'),
   /** `plan` is the number of the class plan's item whose wording applies. */
   lesson: define('playground/', { lesson: text, step: ordinal, choices, plan: optionalCount }),
   /** `v` is the version of Quorate that made the link, because another version may replay it differently. */
@@ -102,6 +102,8 @@ const routes = {
     answers,
     v: optionalText,
   }),
+  /** `summary` is a unit's name, or `comparison`. */
+  summary: define('playground/', { summary: text }),
   /** A link from before version 1.0. */
   unsupported: define('playground/', {}, 'exercise', 'free', 'node', 'recorded', 'answers'),
   /** The simulator prints links with `seed`, and defines their other parameters in `parseSeedQuery`. */

@@ -4,11 +4,6 @@
  */
 const findElement = () => document.getElementById('solutions');
 
-/** Returns whether this copy of Quorate offers the reference solutions. */
-export function hasSolutions(): boolean {
-  return findElement() !== null;
-}
-
 /** Returns an assignment's reference solution, or null if it has none here. It works only on the editor's page. */
 export function readSolution(assignment: string): string | null {
   return new Map<string, string>(JSON.parse(findElement()?.textContent ?? '[]')).get(assignment) ?? null;

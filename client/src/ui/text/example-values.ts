@@ -29,6 +29,16 @@ export const exampleLanguage = computed(() => lessonLanguage.value ?? language.v
 /** The commands and messages that lessons and labs submit. */
 export const exampleValues = computed(() => valuesByLanguage[exampleLanguage.value]);
 
+/** Returns the words on the room's Submit buttons. */
+export const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
+
+/** The commands that a lab submits for a whole group, in the language of its Submit buttons. */
+export const sharedValues = computed(
+  () =>
+    Object.values(valuesByLanguage).find(({ pizza }) => presetSource.value()?.includes(pizza)) ??
+    exampleValues.value,
+);
+
 const namesByValue = new Map(
   Object.values(valuesByLanguage).flatMap((values) =>
     Object.entries(values).map(([name, value]) => [value, name] as const),

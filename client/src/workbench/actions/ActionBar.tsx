@@ -57,7 +57,8 @@ export function ActionBar({ lastButton }: Props) {
   );
 }
 
-function SubmitButtons() {
+/** The buttons that submit a value through the user's own node. */
+export function SubmitButtons() {
   const { cluster, room, commands } = useStores();
   const text = actionText.value;
   const kind = getProtocolKind(cluster);

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, isActionAvailable } from '../actions/action.js';
@@ -22,7 +22,8 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
   const sent =
     canManageRoom(room) && !navigation.isProjector && (own === 'code' || own === 'evidence') ? own : null;
   useEffect(() => room?.setProjectorOverlay(sent), [room, sent]);
-  useEffect(() => {
+  // Until the dialog has the focus, what the user types would trigger shortcuts.
+  useLayoutEffect(() => {
     const dialog = ref.current;
     if (dialog === null) return;
     if (which === null) dialog.close();

@@ -12,6 +12,8 @@ import { ownCommandText } from './text.js';
 
 type Sent = SentCommand | SentMessage;
 
+const noticeableTimeoutScale = 2;
+
 /** Reports what only this tab knows about its latest command: that it waits, has failed or has a result. */
 export function reportOwnCommand(stores: Stores, run: NarratedRun): Report | null {
   const { commands, viewStore } = stores;
@@ -25,6 +27,11 @@ export function reportOwnCommand(stores: Stores, run: NarratedRun): Report | nul
 
 function describeObstacle({ cluster, roster }: Stores, run: NarratedRun, sent: Sent): string | null {
   const reason = getCommandWaitReason(cluster.status.value, roster.tabs, cluster.faults.value);
+  const { nodes, leader } = cluster.status.value;
+  // A node without a server has no summary.
+  const scale = (nodes[run.self ?? ''] ?? nodes[leader ?? ''])?.timeoutScale ?? 1;
+  if (reason === 'on-its-way' && scale >= noticeableTimeoutScale)
+    return ownCommandText.value.slowNetwork(quoteUserText(sent.text), Math.round(scale));
   if (reason === 'on-its-way' || reason === 'paused') return null;
   return ownCommandText.value.waiting[reason](quoteUserText(sent.text), run.text.wording.leader);
 }

@@ -62,6 +62,8 @@ export const ownCommand: typeof ownCommandText.value = {
   submitted: (command) => `${appendKoreanParticle(`“${command}”`, '을/를')} 보냈습니다.`,
   paused: (command) =>
     `클러스터가 일시정지되어 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`,
+  slowNetwork: (command, times) =>
+    `네트워크가 느려 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다. 타임아웃을 ${times}배로 늘렸습니다.`,
   waiting: {
     'no-majority': (command) =>
       `동작 중인 노드가 정족수에 못 미쳐 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`,

@@ -57,7 +57,7 @@ export const narrationText = defineText('narration', {
   },
   noQuorum: (needed: number) => `No quorum: no side of the partition has ${needed} running nodes.`,
   violatedAfter: (cause: string) => `Safety violated. ${cause}`,
-  silentWhy: 'The other nodes cannot tell a crashed node from a slow one.',
+  silentWhy: 'The other nodes cannot distinguish a crashed node from a slow one.',
   leaderInMinorityWhy: (needed: number, of: number) =>
     `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
   connecting: { text: 'Connecting to the other nodes…', why: '' },
@@ -70,6 +70,8 @@ export const narrationText = defineText('narration', {
 export const ownCommandText = defineText('ownCommand', {
   submitted: (command: string) => `You submitted “${command}”.`,
   paused: (command: string) => `Your “${command}” is waiting, because the cluster is paused.`,
+  slowNetwork: (command: string, times: number) =>
+    `Your “${command}” is waiting for a slow network. Timeouts are now ${times}× as long.`,
   waiting: {
     'no-majority': (command: string) =>
       `Your “${command}” is waiting, because too few nodes are up for a quorum.`,

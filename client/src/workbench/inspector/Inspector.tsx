@@ -6,13 +6,8 @@ import { NodeInspector } from './NodeInspector.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 
-type Props = {
-  /** Fills the grid area in `--inspector-area`, even on a phone. */
-  readonly isDocked?: boolean;
-};
-
 /** Shows the state and the actions of what the user has clicked. Renders nothing while it is closed. */
-export function Inspector({ isDocked }: Props) {
+export function Inspector() {
   const selection = useSelection();
   const subject = selection.inspected.value;
   const ref = useRef<HTMLElement>(null);
@@ -36,12 +31,7 @@ export function Inspector({ isDocked }: Props) {
   }, []);
   if (subject === null) return null;
   return (
-    <aside
-      class={`inspector ${isDocked ? 'docked' : ''}`}
-      aria-label={inspectorText.value.title}
-      tabIndex={-1}
-      ref={ref}
-    >
+    <aside class="inspector" aria-label={inspectorText.value.title} tabIndex={-1} ref={ref}>
       <button
         type="button"
         class="inspector-close"

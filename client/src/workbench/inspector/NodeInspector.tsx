@@ -53,6 +53,7 @@ function NodeHead(props: { readonly member: Member }) {
   // Only the tabs of a room have real links.
   const link = room === null || member.tab === undefined ? '' : linkText.value[member.tab.link];
   const roundTrip = member.tab?.roundTripMs ?? null;
+  const scale = useStores().cluster.status.value.nodes[member.id]?.timeoutScale ?? 1;
   const about = [
     redact(actor?.role?.text ?? ''),
     ...(member.byzantineStrategies ?? []).map(nameOf),
@@ -60,6 +61,7 @@ function NodeHead(props: { readonly member: Member }) {
     member.tab === undefined ? '' : formatBrowserName(member.tab),
     member.isSelf ? '' : link,
     roundTrip === null ? '' : `${Math.ceil(roundTrip)} ms`,
+    scale < 1.1 ? '' : inspectorText.value.slowNetwork(scale.toFixed(1)),
   ]
     .filter((part) => part !== '')
     .join(' · ');

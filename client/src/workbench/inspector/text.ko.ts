@@ -6,6 +6,7 @@ export const inspector: typeof inspectorText.value = {
   digest: '저장소 다이제스트',
   waiting: (name) => `${name}의 대기 항목`,
   nothingPending: '대기 중인 메시지나 타이머가 없습니다.',
+  slowNetwork: (times) => `네트워크가 느려 타임아웃 ${times}배`,
   details: '전체 상태',
   count: (n) => `메시지 ${formatNumber(n)}개`,
   more: (n) => `외 ${formatNumber(n)}개`,

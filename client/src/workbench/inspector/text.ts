@@ -6,6 +6,7 @@ export const inspectorText = defineText('inspector', {
   digest: 'store digest',
   waiting: (name: string) => `Pending at ${name}`,
   nothingPending: 'No pending messages or timers.',
+  slowNetwork: (times: string) => `slow network: timeouts ${times}× as long`,
   details: 'Full state',
   count: (n: number) => formatCount(n, 'message'),
   more: (n: number) => `and ${formatNumber(n)} more`,

@@ -1,5 +1,7 @@
-import { useLayoutEffect, useReducer } from 'preact/hooks';
+import { createContext } from 'preact';
+import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
+import type { Places } from '../../figure/figure.js';
 import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
 import { fontSize } from '../../figure/shapes.js';
@@ -14,10 +16,13 @@ const preferredSizes = { nodes: { width: 400, height: 350 }, logs: { width: 430,
 /** Number of each log's newest entries that a screen reader gets. */
 const maxSpokenEntries = 12;
 
+/** Where the nodes are drawn, if they should stay where a lesson drew them. */
+export const NodePlaces = createContext<Places | undefined>(undefined);
+
 /** Draws the nodes and the messages between them. */
 export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler | undefined }) {
   const picture = usePicture();
-  const { panel, validForMs } = picture.drawNodes();
+  const { panel, validForMs } = picture.drawNodes(useContext(NodePlaces));
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useLayoutEffect(() => {
     if (!Number.isFinite(validForMs)) return undefined;

@@ -1,7 +1,7 @@
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import type { Panel } from '../../figure/figure.js';
+import type { Panel, Places } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource } from '../../figure/parts/cluster-logs.js';
 import { getClusterMembers } from '../members.js';
@@ -42,7 +42,7 @@ export function getPicture(stores: Stores) {
     rows,
     toArrow: (message: TrackedMessage) => toArrow(message, { ...source, findPendingValue: () => undefined }),
     /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
-    drawNodes() {
+    drawNodes(places?: Places) {
       const ids = actors.map(({ id }) => id);
       const { arrows, untilMs } = listArrows(
         source,
@@ -54,6 +54,7 @@ export function getPicture(stores: Stores) {
         arrows,
         panel: clusterPanel({
           actors,
+          places,
           arrows: [...oneWay, ...arrows],
           cuts,
           links: listOverlayLinks(source),

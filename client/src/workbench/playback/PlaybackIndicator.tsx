@@ -1,11 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import type { ClusterStatus } from '../../api/types.js';
 import { getRunId, isRunActive } from '../../cluster/cluster.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { runControlsText } from '../controls.text.js';
 import { formatSpeed } from '../frame/SpeedSlider.js';
 import { narrationText } from '../headline/text.js';
-import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
 import { describePauseCondition } from './PauseConditionMenu.js';
@@ -17,8 +15,7 @@ import './playback.css';
  * simulation speed.
  */
 export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
-  const stores = useStores();
-  const { cluster, room, viewStore, navigation } = stores;
+  const { cluster, room, viewStore, navigation } = useStores();
   const { paused, speed, stoppedAt } = cluster.status.value;
   if (!isRunActive(cluster)) return null;
   if (viewStore.past.shown.value !== null)
@@ -38,22 +35,12 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
   if (paused)
     return (
       <p class="playback-indicator paused" role="status">
-        <PauseIcon /> {describePauseReason(stores, stoppedAt)}
+        <PauseIcon />{' '}
+        {stoppedAt === null
+          ? runControlsText.value.paused
+          : stepText.value.stopped(describePauseCondition(cluster, stoppedAt))}
         {hint}
       </p>
     );
   return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(speed)}</p> : null;
-}
-
-/** Describes why the run is paused, if a reason was given. */
-function describePauseReason({ cluster }: Stores<'cluster'>, stoppedAt: ClusterStatus['stoppedAt']): string {
-  const text = stepText.value;
-  switch (stoppedAt) {
-    case null:
-      return runControlsText.value.paused;
-    case 'commands':
-      return text.pausedForCommands;
-    default:
-      return text.stopped(describePauseCondition(cluster, stoppedAt));
-  }
 }

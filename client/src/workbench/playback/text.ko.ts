@@ -4,7 +4,6 @@ export const step: typeof stepText.value = {
   pauseWhen: '자동 정지 조건…',
   invariantViolated: '불변식이 위반될 때',
   stopped: (what) => `일시정지: ${what}`,
-  pausedForCommands: '일시정지: 양쪽 파티션에서 명령을 보내세요',
   deliver: '지금 전달',
   duplicate: '두 번 전달',
   delay: (by) => `${by} 지연`,

@@ -5,7 +5,6 @@ export const stepText = defineText('step', {
   pauseWhen: 'Pause when…',
   invariantViolated: 'an invariant is violated',
   stopped: (what: string) => `Paused: ${what}`,
-  pausedForCommands: 'Paused: submit a command on each side',
   deliver: 'Deliver now',
   duplicate: 'Deliver twice',
   delay: (by: string) => `Delay by ${by}`,

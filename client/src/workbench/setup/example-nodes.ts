@@ -4,10 +4,7 @@ import { listExampleNames } from '../../cluster/state/membership/example-names.j
 /** With this seed the first leader is not the user's own node, which therefore survives the leader's crash. */
 const seed = 11;
 
-/**
- * Returns the playground's node names and seed. Lessons use the same ones, so that a lesson's run can be
- * continued in the playground.
- */
+/** Returns the node names and the seed of the playground and the lessons. */
 export function createExampleNodes(count: number): Required<Pick<SimulatedNodes, 'names' | 'seed'>> {
   return { names: listExampleNames(count), seed };
 }

@@ -12,7 +12,6 @@ import {
 } from '../../cluster/simulated/saved-run.js';
 import type { RunSetup } from '../../cluster/simulated/simulated-run.js';
 import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
-import { offlineText } from '../text.js';
 
 /** The character that separates the screen name from the encoded run in the URL fragment. */
 const runSeparator = '~';
@@ -106,22 +105,4 @@ function formatPastPosition(past: number | null): string {
 /** Returns the fragment that shows a run, optionally at a past position of its timeline. */
 export function formatPlaygroundHash(run: SavedRun, past: number | null = null): string {
   return `#cluster${runSeparator}${formatPastPosition(past)}${encodeSavedRun(run)}`;
-}
-
-/** Returns a link that opens a run in the playground. */
-export function formatPlaygroundLink(tabs: number, run: SavedRun): string {
-  return formatRoute('playground', { tabs, v: quorateVersion }) + formatPlaygroundHash(run);
-}
-
-/**
- * Navigates to the same page with a new query string. If the server is no longer reachable, it throws and
- * leaves the current page open.
- */
-export async function navigateTo(search: string): Promise<void> {
-  // In a sandboxed frame the page's origin is opaque, so a CORS request for its own URL would fail.
-  if (/^https?:$/.test(window.location.protocol))
-    await fetch(window.location.pathname, { method: 'HEAD', mode: 'no-cors' }).catch(() => {
-      throw new Error(offlineText.peek().pageGone);
-    });
-  window.location.assign(search);
 }

@@ -46,6 +46,8 @@ const maxSentCommands = 5;
 
 /** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
 export class CommandStore {
+  /** The path to which a lab's round directs every submitted value, if any. */
+  writePath: string | undefined;
   readonly sent: Signal<readonly SentCommand[]> = signal([]);
   /** The error from the last user action. The next action clears it. */
   readonly actionError: Signal<string | null> = signal(null);
@@ -145,8 +147,9 @@ export class CommandStore {
     );
   }
 
-  /** Under ZAB, a node submits a value by writing it to a znode of its own. Returns null for any other protocol. */
-  toZnodeWrite(node: string, value: string): Command | null {
+  /** Returns the write that submits a value, or null if the value is broadcast. Under ZAB, each node has its own znode. */
+  toWrite(node: string, value: string): Command | null {
+    if (this.writePath !== undefined) return { op: 'put', path: this.writePath, value };
     if (this.#cluster.status.value.protocol !== 'zab') return null;
     const name = this.#roster.nameOf(node).replace(/[^\p{L}\p{N}]/gu, '') || node;
     return { op: 'put', path: `/menu/${name}`, value };
@@ -184,7 +187,7 @@ export class CommandStore {
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
     const kind = getProtocolKind(this.#cluster);
     if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
-    const write = this.toZnodeWrite(this.#roster.self?.id ?? '', text);
+    const write = this.toWrite(this.#roster.self?.id ?? '', text);
     await (write === null ? this.client().broadcast(text) : this.client().submit(write));
     return { type: 'sent' };
   }

@@ -1,4 +1,4 @@
-import type { PaxosFacts } from '../../../src/course/multi-paxos/agree-with-paxos/text.js';
+import type { PaxosFacts } from '../../../src/course/multi-paxos/agree-with-paxos/facts.js';
 import { getPaxosNodeState } from '../../../src/protocols/paxos/ballots.js';
 import type { Oracle } from '../oracle.js';
 import {
@@ -124,7 +124,12 @@ export const agreeWithPaxos = defineModels<PaxosFacts>({
     goals: {
       slow: { plan: () => [heal, { press: 'slow' }] },
       isolate: { plan: ({ leader }) => [{ cut: [leader], slowed: leader }] },
-      write: { plan: ({ leader }) => [{ cut: [leader], slowed: leader }, { press: 'write' }] },
+      write: {
+        plan: ({ leader }, oracle) => [
+          { cut: [leader], slowed: leader },
+          { submit: 'rice', at: pickOther(oracle, leader) },
+        ],
+      },
       read: {
         claims: (facts, oracle) => ({ 'the write is chosen': findWrite(facts, oracle) !== undefined }),
         plan: ({ leader }) => [{ cut: [leader], slowed: leader }, { press: 'read' }],
@@ -132,8 +137,10 @@ export const agreeWithPaxos = defineModels<PaxosFacts>({
     },
     remarks: {
       cutEarly: nodeIsCutOff,
-      otherCommand: (_, oracle) => ({
-        'another command was chosen': oracle.listCommitted().some(({ text }) => !text.includes('/lunch')),
+      unchanged: (_, oracle) => ({
+        'a value was written twice': oracle
+          .listCommitted()
+          .some((a, _, all) => all.some((b) => a.text === b.text && a.index < b.index)),
       }),
     },
     verdicts: {

@@ -1,6 +1,6 @@
 import { without } from '../../../src/activities/stage/nodes.js';
+import type { ViewChangeFacts } from '../../../src/course/pbft/break-pbft/facts.js';
 import { decodeHistory, type SecretFacts } from '../../../src/course/pbft/break-pbft/facts.js';
-import type { ViewChangeFacts } from '../../../src/course/pbft/break-pbft/text.js';
 import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, pickOther, type RoundModel } from '../round-model.js';
 
@@ -56,12 +56,13 @@ const secretRound: RoundModel<SecretFacts> = {
     }),
     silent: (facts, oracle) => ({
       ...picture(facts, oracle),
-      'no vote of theirs arrived': !oracle
+      'none of their votes for sequence number 1 arrived': !oracle
         .list('delivered')
         .some(
           ({ node, from, info }) =>
             facts.byzantine.includes(from) &&
             !facts.byzantine.includes(node) &&
+            info.summary['sequence'] === 1 &&
             /^(Pre|Commit)/.test(info.kind),
         ),
     }),

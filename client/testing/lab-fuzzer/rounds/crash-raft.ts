@@ -1,6 +1,6 @@
 import { getEpochAtIndex } from '@quorate/shared/core';
 import { without } from '../../../src/activities/stage/nodes.js';
-import type { RaftFacts } from '../../../src/course/raft/crash-raft/text.js';
+import type { RaftFacts } from '../../../src/course/raft/crash-raft/facts.js';
 import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown, pickOther } from '../round-model.js';
 

@@ -1,4 +1,4 @@
-import type { Figure8Facts } from '../../../src/course/raft/crash-raft/figure-8.text.js';
+import type { Figure8Facts } from '../../../src/course/raft/crash-raft/facts.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown } from '../round-model.js';
 
 const replicated: Claims<Figure8Facts> = ({ voter, oldTerm }, oracle) => ({

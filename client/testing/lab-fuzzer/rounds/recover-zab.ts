@@ -1,4 +1,4 @@
-import type { ZabFacts } from '../../../src/course/zab/recover-zab/text.js';
+import type { ZabFacts } from '../../../src/course/zab/recover-zab/facts.js';
 import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown, pickOther } from '../round-model.js';
 
@@ -50,13 +50,13 @@ export const recoverZab = defineModels<ZabFacts>({
   'Write to the tree': {
     goals: {
       write: { plan: (_, oracle) => [heal, { submit: 'pizza', at: pickOther(oracle) }] },
-      overwrite: { plan: () => [heal, { press: 'overwrite' }] },
+      overwrite: { plan: ({ first }, oracle) => [heal, { submit: 'soup', at: pickOther(oracle, first) }] },
     },
     remarks: {
-      otherZnode: ({ path }, oracle) => ({
-        'another znode was written': oracle
+      sameNode: ({ first, index }, oracle) => ({
+        'the node wrote again': oracle
           .listCommitted()
-          .some(({ text }) => !text.startsWith(`put ${path} `)),
+          .some((entry) => entry.author === first && entry.index > index),
       }),
     },
     verdicts: {

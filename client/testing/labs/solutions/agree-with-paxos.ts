@@ -22,10 +22,10 @@ export const agreeWithPaxos: readonly RoundScript[] = [
   async (group) => {
     await group.untilGoal('slow');
     await group.press(null, 'slow');
-    const [leader] = await findRoles(group, 'isolate', 'leader');
+    const [leader, other] = await findRoles(group, 'isolate', 'leader');
     await group.cut(leader);
     await group.untilGoal('write');
-    await group.press(null, 'write');
+    await group.submit(other, 'tea');
     await group.untilGoal('read');
     await group.press(leader, 'read');
   },

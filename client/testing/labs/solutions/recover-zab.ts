@@ -2,10 +2,10 @@ import { findRoles, type RoundScript } from '../players.js';
 
 export const recoverZab: readonly RoundScript[] = [
   async (group) => {
-    const { players } = await group.untilGoal('write');
+    const { players, spares } = await group.untilGoal('write');
     await group.submit(String(players[0]), 'pizza');
     await group.untilGoal('overwrite');
-    await group.press(null, 'overwrite');
+    await group.submit(String(players[1] ?? spares[0]), 'tea');
   },
   async (group) => {
     const [leader, follower] = await findRoles(group, 'copy', 'oldLeader');

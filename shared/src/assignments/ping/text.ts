@@ -1,6 +1,6 @@
 export const ping = {
   title: 'Ping',
-  summary: 'Send a message to another node, and tell the client when it has answered.',
+  summary: 'Send a message to another node, and notify the client when it has answered.',
   statement: [
     'Every node runs its own copy of your code. When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`, which may be the node itself.',
     "A node that receives a `Ping` sends a `Pong` with the same `id` back. When the `Pong` arrives, answer the client with `node.reply(id, 'pong')`.",

@@ -141,7 +141,7 @@ export const raft = {
   }),
   earlyReply: (node: string, id: string) => ({
     title: 'Uncommitted write acknowledged',
-    explanation: `${node} told the client that the \`put\` ${id} had succeeded, but has not output it as \`committed\`. Reply when you apply the entry with that \`id\`. A new leader may put another entry at its index.`,
+    explanation: `${node} replied to the client that the \`put\` ${id} had succeeded, but has not output it as \`committed\`. Reply when you apply the entry with that \`id\`. A new leader may put another entry at its index.`,
   }),
   wrongReply: (node: string, result: string) => ({
     title: 'Wrong format',

@@ -22,6 +22,7 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
     if (message.type === 'repair') return message.messages.at(-1)?.message.payload;
     return message.type === 'gossip' ? message.message.payload : undefined;
   },
+  criticalTimeoutMs: ({ ihaveTimeoutMs }) => ihaveTimeoutMs,
   faultModel: {
     ...gossipManifest.faultModel,
     sampleOptions,

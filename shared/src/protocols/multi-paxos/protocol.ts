@@ -51,6 +51,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
     return { index, epoch, command: command ?? 'no-op' };
   },
   valueIn: (message) => (message.type === 'accept' ? (message.values.at(-1) ?? 'no-op') : undefined),
+  criticalTimeoutMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs,
   faultModel: {
     clocks: getLeaseClockAssumptions,
     links: ({ electionTimeoutMinMs, heartbeatMs }) => ({

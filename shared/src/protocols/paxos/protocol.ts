@@ -28,6 +28,7 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   mutator: { ...manifest.mutator, ...paxosByzantineMutator },
   describe: describePaxosMessage,
   valueIn: (message) => ('value' in message ? message.value.payload : undefined),
+  criticalTimeoutMs: ({ retryMs }) => retryMs,
   faultModel: {
     ...manifest.faultModel,
     sampleOptions: samplePaxosOptions,

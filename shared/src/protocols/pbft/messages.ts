@@ -100,7 +100,7 @@ export type CommitReportMessage = {
 };
 /**
  * A REPLY with results for some of a request's operations. Each result is identified by the operation's
- * zero-based position in the request. An empty reply tells the client that a key it watches has changed.
+ * zero-based position in the request. An empty reply notifies the client that a key it watches has changed.
  */
 export type ReplyMessage = {
   readonly type: 'reply';
@@ -154,7 +154,7 @@ export type StatusMessage = {
   readonly open: SequenceNumber;
   /**
    * The phase of each sequence number from `open` onwards: 0 unknown, 1 pre-prepared, 2 prepared, 3
-   * committed.
+   * committed or in need of no more votes.
    */
   readonly phases: readonly number[];
   /** The digests of batches that the sender needs but does not have. */

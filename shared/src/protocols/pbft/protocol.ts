@@ -49,6 +49,8 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   },
   describe: describePbftMessage,
   proposalsIn: extractProposalsFromDiskWrites,
+  // The view timeout must cover three phases.
+  criticalTimeoutMs: ({ viewTimeoutMs }) => viewTimeoutMs / 3,
   faultModel: {
     ...manifest.faultModel,
     // A request needs three round trips, which must fit within the view timeout (section 4.4).

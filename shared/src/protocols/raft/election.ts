@@ -117,6 +117,8 @@ export function onRequestPreVote(step: RaftStepContext, from: NodeId, message: R
   noteVote(step, 'pre-vote', from, message.term + 1, refusal);
   const { currentTerm: term } = state;
   const voteGranted = refusal === null;
+  // Two concurrent pre-candidates would both succeed and then split the vote, so the one with the higher id withdraws.
+  if (voteGranted && state.role.name === 'pre-candidate' && from < state.self) becomeFollower(step, null);
   sendWhenDurable(step, from, {
     type: 'requestPreVoteResponse',
     term,

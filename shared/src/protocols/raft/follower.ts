@@ -114,7 +114,7 @@ type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
 
 /**
  * Performs the AppendEntries consistency check (section 5.3). Returns null if the entry at `prevLogIndex` has
- * the term `prevLogTerm`. Otherwise it returns a hint that tells the leader where to retry.
+ * the term `prevLogTerm`. Otherwise it returns a hint about where the leader should retry.
  */
 function findConflict(step: RaftStepContext, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;

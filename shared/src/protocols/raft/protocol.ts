@@ -58,6 +58,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     const last = message.type === 'appendEntries' ? message.entries.at(-1) : undefined;
     return last && getContent(last);
   },
+  criticalTimeoutMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs,
   faultModel: {
     clocks: getLeaseClockAssumptions,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a

@@ -52,6 +52,7 @@ export const reliableBroadcastProtocol: Protocol<
   describe: (message) =>
     isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
   valueIn: (message) => ('messages' in message ? message.messages.at(-1)?.payload : undefined),
+  criticalTimeoutMs: ({ retransmitMs, detector }) => Math.min(retransmitMs, detector.indirectTimeoutMs),
   faultModel: {
     ...reliableBroadcastManifest.faultModel,
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest

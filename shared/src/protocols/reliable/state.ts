@@ -59,7 +59,7 @@ export type PeerState = {
    */
   hasSkipped: boolean;
   /**
-   * The log index up to which this node sends the peer every message that it lacks, whoever originally
+   * The log index up to which this node sends the peer every message that it lacks, whichever node originally
    * broadcast it.
    */
   serveUpTo: Index;

@@ -47,7 +47,7 @@ export type AckEpoch = {
   readonly last: Zxid;
 };
 /**
- * The DIFF or TRUNC message, which tells a follower to keep its history up to the zxid `keep`. The field `of`
+ * The DIFF or TRUNC message, which instructs a follower to keep its history up to the zxid `keep`. The field `of`
  * is the follower's last zxid. If the two are equal, nothing is removed (DIFF). Otherwise the rest is
  * truncated (TRUNC).
  */

@@ -61,6 +61,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     return { index: write.index, epoch: zxid.epoch, command };
   },
   valueIn: (message) => (message.type === 'propose' ? message.transactions.at(-1)?.command : undefined),
+  criticalTimeoutMs: ({ tickMs, syncLimit }) => tickMs * syncLimit,
   faultModel: {
     links: ({ tickMs, syncLimit }) => ({
       roundTripMs: (tickMs * syncLimit) / 2,

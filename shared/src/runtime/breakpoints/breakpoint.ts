@@ -44,7 +44,7 @@ const eventSchema = v.variant('event', [
 const scope = {
   /** The nodes at which the breakpoint is set. The default is every server, or every node for `hold`. */
   nodes,
-  /** If true, whoever controls the run removes the breakpoint when it next resumes the run. */
+  /** If true, the tab that controls the run removes the breakpoint when it next resumes the run. */
   untilResume: v.optional(v.boolean()),
   /**
    * True if a lesson's script set the breakpoint. Rewinding to the middle of the script removes the

@@ -130,6 +130,14 @@ it.each(['raft', 'zab'] as const)(
 );
 
 describe.each(protocolNames)('ephemeral entries and watches under %s', (name) => {
+  it('keeps an ephemeral entry if only its owner lengthens its timeouts', () => {
+    const cluster = new Cluster(name);
+    cluster.createEphemeral(cluster.guest, '/mine');
+    cluster.guest.runtime.run(harnessRunId)?.setMinTimeout(3_000);
+    cluster.harness.run(3 * sessionMs);
+    expect(cluster.children()).toEqual(['/mine']);
+  });
+
   it('keeps an ephemeral entry while its owner runs and deletes it after the owner crashes', () => {
     const cluster = new Cluster(name);
     cluster.createEphemeral(cluster.guest, '/members/guest');

@@ -12,6 +12,7 @@ export class ClockFaults {
    */
   private applied: ReadonlySet<string> | null = null;
   private rate = 1;
+  private baseRate = 1;
 
   constructor(self: NodeId, clock: ClusterClock) {
     this.self = self;
@@ -21,6 +22,12 @@ export class ClockFaults {
   /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
   isSlowerThan(bound: ClockAssumptions | null): boolean {
     return bound !== null && this.rate < 1 / (1 + bound.driftPercent / 100);
+  }
+
+  /** Sets the rate that the clock has without faults. */
+  setBaseRate(baseRate: number): void {
+    if (baseRate !== this.baseRate) this.clock.setSpeed(this.rate * baseRate);
+    this.baseRate = baseRate;
   }
 
   replace(entries: readonly FaultWithId[]): void {
@@ -35,7 +42,7 @@ export class ClockFaults {
     this.applied = done;
     // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
     rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
-    if (rate !== this.rate) this.clock.setSpeed(rate);
+    if (rate !== this.rate) this.clock.setSpeed(rate * this.baseRate);
     this.rate = rate;
   }
 }

@@ -54,7 +54,7 @@ export function samplePartition(
 }
 
 /**
- * Returns a function that tells whether the partition separates two nodes, given their positions in the node
+ * Returns a function that checks whether the partition separates two nodes, given their positions in the node
  * list (lower position first).
  */
 function separation(

@@ -54,6 +54,10 @@ class Cluster {
     for (const node of nodes) node.setSpeed(speed, isPaused);
   }
 
+  setMinTimeout(nodes: readonly VirtualNode[], realMs: number): void {
+    for (const node of nodes) node.runtime?.run(simulatedRunId)?.setMinTimeout(realMs);
+  }
+
   isolateLeader(): void {
     for (const { id } of this.followers) {
       this.world.network.cut(id, this.leader.id);
@@ -118,6 +122,21 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       cluster.setSpeed(cluster.followers, 1);
       cluster.run(10_000);
       expect(cluster.readLocally()).toBe('old');
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('only the leader lengthens its timeouts while it holds a lease', () => {
+      const cluster = new Cluster(protocol);
+      cluster.setMinTimeout([cluster.leader], 3_000);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('only the followers shorten their timeouts', () => {
+      const cluster = new Cluster(protocol);
+      cluster.setMinTimeout(cluster.world.nodes, 3_000);
+      cluster.run(5_000);
+      expect(cluster.readLocally()).toBe('old');
+      cluster.setMinTimeout(cluster.followers, 0);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 

@@ -57,8 +57,8 @@ export const simulationActionSchema = v.variant('type', [
     type: v.literal('setSpeed'),
     speed: v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1)),
   }),
-  v.object({ type: v.literal('pause'), reason: v.optional(name) }),
-  v.object({ type: v.picklist(['resume', 'clearFaults', 'stop']) }),
+
+  v.object({ type: v.picklist(['pause', 'resume', 'clearFaults', 'stop']) }),
 ]);
 
 /** Something that a user does to a simulated cluster, as plain data. */
@@ -148,7 +148,7 @@ function change(
     case 'setSpeed':
       return cluster.setPlayback(action.speed, cluster.isPaused);
     case 'pause':
-      return cluster.setPaused(true, action.reason);
+      return cluster.setPaused(true);
     case 'resume':
       return cluster.setPaused(false);
     case 'stop':

@@ -57,8 +57,6 @@ export type ByzantineBehaviour = {
  */
 export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
   isStopped = false;
-  /** The reason that was given for the current pause, if any. */
-  pauseReason: string | null = null;
   behaviours: readonly ByzantineBehaviour[] = [];
   private readonly lastEvents = new Map<NodeId, TraceEvent>();
 
@@ -114,8 +112,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
     super.crash(node);
   }
 
-  setPaused(isPaused: boolean, reason: string | null = null): void {
-    this.pauseReason = reason;
+  setPaused(isPaused: boolean): void {
     this.setPlayback(this.speed, isPaused);
   }
 

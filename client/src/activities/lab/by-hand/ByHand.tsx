@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
@@ -22,15 +22,19 @@ export function ByHand({ view, step, isAnonymous }: Props) {
   const text = labsText.value;
   const roster = useRoster();
   const [index, setIndex] = useState(0);
+  // Another player's concurrent answer overwrites this one for a moment, which must not bring the task back.
+  const [hasFinished, setFinished] = useState(false);
   const { driver, progress, member, self, isAlone, act } = view;
   const viewer = { self, nameOf: (node: string) => roster.nameOf(node) };
   const { isStaging } = driver;
   const tasks = isStaging ? [] : step.listTasks(driver.context, viewer);
   const { awaited, ready } = driver.readiness;
-  const isAwaited = !isStaging && (isAlone || awaited.includes(member ?? ''));
+  const isAwaited = !isStaging && !hasFinished && (isAlone || awaited.includes(member ?? ''));
   const finish = async (): Promise<void> => {
-    if (index + 1 < tasks.length) setIndex(index + 1);
-    else await (isAlone || member === null ? driver.proceed(progress) : driver.markReady(member, progress));
+    if (index + 1 < tasks.length) return setIndex(index + 1);
+    if (isAlone || member === null) return driver.proceed(progress);
+    await driver.markReady(member, progress);
+    setFinished(true);
   };
   const absent = awaited.filter((node) => !view.present.includes(node));
   // Naming an absent player does not show who is slow to decide.
@@ -78,7 +82,7 @@ export function ByHand({ view, step, isAnonymous }: Props) {
       <TaskScreen
         key={index}
         {...{ view, task, index, finish }}
-        waiting={ready.includes(member ?? '') && waiting}
+        waiting={(hasFinished || ready.includes(member ?? '')) && waiting}
       />
     );
   return (
@@ -115,6 +119,11 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
   const needsConfirmation = rows.length > 1 && !isConfirmed;
   const isComplete = !chosen.includes('');
   const feedback = isComplete && !needsConfirmation ? task.getFeedback?.(chosen) : undefined;
+  const brokenRule = feedback?.brokenRule;
+  useLayoutEffect(() => {
+    if (brokenRule !== undefined && self !== null && !view.isAlone)
+      act(() => driver.recordMistake(self, brokenRule, progress));
+  }, [brokenRule]);
   const proceed = async (): Promise<void> => {
     if (needsConfirmation) return setConfirmed(true);
     await task.apply?.(chosen);

@@ -58,7 +58,7 @@ export function drawOwnNode(
   return addLogs(network({ actors, arrows, minSize: { width: 340, height: 250 } }), [own]);
 }
 
-export function drawAllNodes(nodes: readonly NamedNode[]): Figure {
+export function drawAllNodes(nodes: readonly NamedNode[], arrows: readonly Arrow[] = []): Figure {
   const actors = nodes.map(({ role = '', status = '', ...node }) => ({
     ...node,
     tone: findValueTone(node.value),
@@ -66,7 +66,7 @@ export function drawAllNodes(nodes: readonly NamedNode[]): Figure {
     // Beside logs, there is space for only one of the two lines.
     status: { text: node.log === undefined ? status : '' },
   }));
-  return addLogs(cluster({ actors }), nodes);
+  return addLogs(cluster({ actors, arrows }), nodes);
 }
 
 function addLogs(panel: Panel, nodes: readonly NamedNode[]): Figure {

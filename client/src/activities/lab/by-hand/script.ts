@@ -45,6 +45,8 @@ export type Script<State> = {
   describeNode(state: State, node: Alias, nameOf: NameOf): NodeState;
   /** Returns undefined for a message that is neither recorded nor drawn. */
   describeMessage(message: Message, nameOf: NameOf): Pick<Arrow, 'label' | 'tone'> | undefined;
+  /** Returns every `rule` of the steps' decisions, in a fixed order. The teacher sees how many players broke each. */
+  listRules(): readonly string[];
   /** Stages the round's initial state. If the protocol assigns the roles, it returns the nodes in their order. */
   prepare?(run: ScriptedRun): Promise<readonly NodeId[] | undefined>;
   readonly steps: { readonly [name: string]: ScriptStep<State> };

@@ -14,7 +14,7 @@ type Context = RoundContext<ScriptFacts>;
 /** Returns the parts of a round in which the players decide what their nodes answer. */
 export function createRoundByHand<State>(
   script: Script<State>,
-): Pick<Round<ScriptFacts>, 'minPlayers' | 'setUp' | 'goals' | 'Result'> {
+): Pick<Round<ScriptFacts>, 'minPlayers' | 'setUp' | 'listRules' | 'goals' | 'Result'> {
   const createStep = (step: ScriptStep<State>, index: number): StepByHand<Context> => ({
     staging: {
       isDue: ({ facts }) => facts.played !== index + 1,
@@ -31,14 +31,11 @@ export function createRoundByHand<State>(
       return turns.filter(({ node }) => isOwn(node)).map((turn) => createTask(step, turn));
     },
     describe(context, { self, nameOf }) {
-      const { nodes, getName } = readScene(script, context.facts, nameOf);
+      const { nodes, getName, drawInboxes } = readScene(script, context.facts, nameOf);
       const own = nodes.find(({ id }) => self !== null && id === getOwnNode(context, self));
-      // On the projector, the nodes' states would give the answers away.
-      const figure =
-        own === undefined
-          ? drawAllNodes(nodes.map(({ id, name }) => ({ id, name })))
-          : drawOwnNode(own, nodes);
-      return { sentence: step.story(getName), figure };
+      const sentence = step.story(getName);
+      if (own !== undefined) return { sentence, figure: drawOwnNode(own, nodes) };
+      return { sentence, figure: context.facts.played === index + 1 ? drawInboxes() : drawAllNodes(nodes) };
     },
   });
   function Result({ facts }: RoundViewProps<ScriptFacts>) {
@@ -56,6 +53,7 @@ export function createRoundByHand<State>(
       nodes: players.slice(0, script.nodeCount),
       scene: JSON.stringify({ turns: [], states: [] }),
     }),
+    listRules: script.listRules,
     goals: Object.fromEntries(goals),
     Result,
   };
@@ -87,7 +85,11 @@ function readScene<State>(script: Script<State>, facts: ScriptFacts, nameOf: Vie
   const createTask = (step: ScriptStep<State>, turn: Turn<State>): Task => {
     const { sentence, question, choices, answer, rule, reason } = step.decide(turn, getName);
     assert(answer in choices, `the answer "${answer}" is not a choice of "${question}"`);
-    const [received, sent] = [listArrows(turn.received, 'delivered'), listArrows(turn.sent, 'ready')];
+    const brokenRule = script.listRules().indexOf(rule);
+    assert(brokenRule >= 0, `listRules lacks "${rule}"`);
+    // Only the last message to each node is drawn, because a new PBFT primary sends four.
+    const answers = [...new Map(turn.sent.map((message) => [message.to, message])).values()];
+    const [received, sent] = [listArrows(turn.received, 'delivered'), listArrows(answers, 'ready')];
     const after = drawOwnNode(describe(turn.node, turn.after), nodes, sent.length > 0 ? sent : received);
     return {
       sentence,
@@ -97,8 +99,17 @@ function readScene<State>(script: Script<State>, facts: ScriptFacts, nameOf: Vie
       getFeedback: ([choice]) =>
         choice === answer
           ? { isCorrect: true, text: reason, figure: after }
-          : { isCorrect: false, text: rule },
+          : { isCorrect: false, text: rule, brokenRule },
     };
   };
-  return { turns, nodes, getName, createTask };
+  // The states after the step would give the answers away.
+  const drawInboxes = () =>
+    drawAllNodes(
+      nodes.map(({ id }, i) => describe(id, turns.find(({ node }) => node === id)?.before ?? states[i])),
+      listArrows(
+        turns.flatMap(({ received }) => received),
+        'delivered',
+      ),
+    );
+  return { turns, nodes, getName, createTask, drawInboxes };
 }

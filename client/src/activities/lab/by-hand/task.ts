@@ -8,6 +8,8 @@ export type Feedback = {
   readonly text: string;
   /** A player who is wrong has to choose again. Undefined if any choice is accepted. */
   readonly isCorrect?: boolean;
+  /** The position of the rule that a wrong choice breaks, among the round's rules. */
+  readonly brokenRule?: number;
   /** Replaces the task's figure. */
   readonly figure?: Figure;
 };

@@ -10,5 +10,5 @@ export const byHandText = defineText('byHand', {
   confirm: 'Confirm',
   chooseFirst: 'Make your decision first',
   skipWarning:
-    'Whoever has not finished misses this decision. A correct node answers by itself, and a spare may replace an absent one.',
+    'A player who has not finished misses this decision. A correct node answers by itself, and a spare may replace an absent one.',
 });

@@ -21,6 +21,12 @@ export function listUp(stage: Stage): readonly NodeId[] {
   return stage.status.voters.filter((node) => stage.isUp(node));
 }
 
+/** Returns whether a node is known to be up. While its link to this page is down, its silence would go unnoticed. */
+export function isKnownToBeUp(stage: Stage, node: NodeId): boolean {
+  const link = stage.cluster.nodes.peek().find(({ id }) => id === node)?.link;
+  return stage.isUp(node) && link !== 'connecting' && link !== 'backoff';
+}
+
 /** Returns the voters that are known to be down. A silent node is not one of them. */
 export function listDown({ status, cluster }: Stage): readonly NodeId[] {
   return cluster.nodes

@@ -1,6 +1,5 @@
 import { Submenu } from '../../../ui/Menu.js';
 import { Slot } from '../../../workbench/feature.js';
-import { findGoal } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation, RestartRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
@@ -10,7 +9,7 @@ import './lab.css';
 /** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */
 export function LabBar({ view, group }: LabViewProps & { readonly group: number | undefined }) {
   const text = labsText.value;
-  const { driver, progress, round } = view;
+  const { driver, progress, round, showsCluster } = view;
   const isFinished = progress.phase === 'finished';
   const place = [group === undefined ? [] : text.group(group), driver.lab.text.value.title];
   const title = (
@@ -23,13 +22,10 @@ export function LabBar({ view, group }: LabViewProps & { readonly group: number 
   );
   if (view.isProjector) return title;
   const canAct = view.hasControls && !isFinished;
-  const goal = findGoal(driver.lab, progress);
-  const View = progress.phase === 'result' ? round.Result : (goal?.View ?? goal?.byHand);
-  const showsCluster = progress.run !== null && View === undefined;
   // The key withdraws an open confirmation once another member has moved the group on.
   const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
   return (
-    <Slot name="activityBar" props={{ title, hasRunControls: canAct && showsCluster, menuItems }}>
+    <Slot name="activityBar" props={{ title, hasRunControls: view.hasControls && showsCluster, menuItems }}>
       <header class="bar top-bar">{title}</header>
     </Slot>
   );

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Notice } from '../../../ui/Notice.js';
+import { PausedByNotice } from '../../../workbench/frame/PausedByNotice.js';
 import { formatErrorMessage } from '../../../workbench/stores/commands.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { tickMs } from '../driver.js';
@@ -25,16 +26,24 @@ export function LabPage(source: LabSource) {
   useLayoutEffect(() => {
     scrollTo({ top: 0 });
   }, [round, phase]);
+  const writePath = phase === 'finished' ? undefined : view.round.writePath;
+  useLayoutEffect(() => {
+    stores.commands.writePath = writePath;
+    return () => {
+      stores.commands.writePath = undefined;
+    };
+  }, [stores, writePath]);
   return (
     <div class="lab" data-round={round} data-phase={phase} data-goal={goal}>
       <LabBar view={view} group={source.group} />
-      {error !== null && (
-        <div class="notices">
+      <div class="notices">
+        {view.showsCluster && <PausedByNotice />}
+        {error !== null && (
           <Notice role="alert">
             <p class="error">{labsText.value.retrying(formatErrorMessage(error))}</p>
           </Notice>
-        </div>
-      )}
+        )}
+      </div>
       <MalformedRoundBoundary revision={revision}>
         <Phase view={view} />
       </MalformedRoundBoundary>

@@ -1,13 +1,15 @@
 import { getOwn } from '@quorate/shared/core';
+import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';
 import { useRoom } from '../../../workbench/stores/index.js';
 import { canChooseActivity } from '../../../workbench/stores/room.js';
-import { parseTerms } from '../../glossary/terms.js';
+import { stripTerms } from '../../glossary/terms.js';
 import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
+import { FreeExperiment } from './FreeExperiment.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import './lab.css';
 
@@ -15,10 +17,23 @@ import './lab.css';
 export function LabSummary({ view }: LabViewProps) {
   const text = labsText.value;
   const room = useRoom();
+  const [isExperimenting, setExperimenting] = useState(false);
   const { driver, hasControls, intervene } = view;
+  const hasFreeRun = view.progress.players.length > 0;
+  const experiment = (): void => {
+    setExperimenting(true);
+    if (!hasFreeRun) view.act(() => driver.startFreeRun(view.progress));
+  };
+  if (isExperimenting && hasFreeRun)
+    return <FreeExperiment view={view} onLeave={() => setExperimenting(false)} />;
   return (
     <main class="lab-text">
       <StepBody text={{ body: driver.lab.text.value.conclusion }} />
+      {hasControls && (
+        <div class="lab-buttons">
+          <Button onClick={experiment}>{text.experimentFreely}</Button>
+        </div>
+      )}
       <ol class="lab-summary">
         {summarizeRounds(view).map(({ title, outcome, question, answer, prediction, isPredicted }, i) => (
           <li key={i}>
@@ -48,6 +63,7 @@ export function LabSummary({ view }: LabViewProps) {
       {!view.isProjector && (
         <div class="lab-buttons">
           <Button onClick={() => saveSummary(view)}>{text.saveSummary}</Button>
+          {view.nextLink}
         </div>
       )}
       {!view.isAlone && view.member !== null && !canChooseActivity(room) && (
@@ -95,9 +111,6 @@ function saveSummary(view: LabView): void {
     `${i + 1}. ${title}: ${outcome}`,
     ...[question, answer, prediction].filter((line) => line !== undefined),
   ]);
-  const plainConclusion = parseTerms(conclusion)
-    .map((piece) => piece.text)
-    .join('');
   // Without the byte order mark, some phones display Korean in the wrong encoding.
-  saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', plainConclusion, ...rounds]);
+  saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', stripTerms(conclusion), ...rounds]);
 }

@@ -12,7 +12,7 @@ import { ByHand } from '../by-hand/ByHand.js';
 import type { GoalText } from '../lab.js';
 import { findGoal } from '../progress.js';
 import { labsText } from '../text.js';
-import { RestartRound } from './Confirmation.js';
+import { Confirmation, RestartRound } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
 import { RoundScreen } from './RoundScreen.js';
@@ -93,9 +93,12 @@ function Obstacle({ view }: LabViewProps) {
     return (
       <div class="lab-aside" role="status">
         <p>{text.silent(formatNames([silent]))}</p>
-        <Button onClick={() => view.act(() => driver.confirmCrash(silent, progress))}>
-          {text.confirmCrash}
-        </Button>
+        <Confirmation
+          title={text.confirmCrash}
+          warning={text.warnings.crash}
+          isShared
+          onConfirm={() => view.act(() => driver.confirmCrash(silent, progress))}
+        />
       </div>
     );
   if (reason === undefined) return null;

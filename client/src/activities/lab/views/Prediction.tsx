@@ -4,6 +4,7 @@ import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
+import { Confirmation } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
 import './lab.css';
 
@@ -39,7 +40,7 @@ export function Prediction({ view }: LabViewProps) {
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
       {setback !== undefined && progress.attemptId > 0 && (
         <p class="lab-note" role="status">
-          {text.setbacks[setback.cause](view.formatNames(setback.nodes))}
+          {text.setbacks[setback.cause]}
         </p>
       )}
       <StepQuestion
@@ -69,9 +70,12 @@ export function Prediction({ view }: LabViewProps) {
       {round.isOptional === true && view.hasControls && (
         <div class="lab-aside">
           <p>{text.optional}</p>
-          <Button onClick={() => view.intervene('skip', (seen) => driver.open(seen.round + 1, seen))}>
-            {text.skipOptional}
-          </Button>
+          <Confirmation
+            title={text.skipOptional}
+            warning={text.warnings.skip}
+            isShared={!view.isAlone}
+            onConfirm={() => view.intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
+          />
         </div>
       )}
       {view.isAlone && progress.attemptId === 0 && <p class="hint">{text.alone}</p>}

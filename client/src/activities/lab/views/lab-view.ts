@@ -1,22 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { ComponentChildren } from 'preact';
 import type { LabIntervention, LabProgress } from '../../../api/labs.js';
 import type { Stores } from '../../../workbench/stores/index.js';
 import { markUpFacts } from '../../lesson/step-text.js';
 import { without } from '../../stage/nodes.js';
 import type { LabDriver } from '../driver.js';
-import { getPredictions, getRound } from '../progress.js';
+import { findGoal, getPredictions, getRound } from '../progress.js';
 
 export type LabSource = {
   /** Holds the round, the predictions and the results. */
   readonly driver: LabDriver;
   readonly group?: number | undefined;
+  /** The link to the rest of the course, for a learner who plays alone. */
+  readonly nextLink?: ComponentChildren;
 };
 
 export type LabView = ReturnType<typeof createLabView>;
 export type LabViewProps = { readonly view: LabView };
 
 /** Collects what the parts of a lab's page display. */
-export function createLabView({ roster, navigation, commands }: Stores, { driver }: LabSource) {
+export function createLabView({ roster, navigation, commands }: Stores, { driver, nextLink }: LabSource) {
   const shared = driver.store.read();
   const { progress } = shared;
   const findOwn = (among: readonly NodeId[]): NodeId | null =>
@@ -29,11 +32,16 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
   const self = findOwn(progress.players);
   const spares = self === progress.players.at(-1) ? progress.spares : [];
   const present = driver.listPresent();
+  const [round, goal] = [getRound(driver.lab, progress), findGoal(driver.lab, progress)];
+  const ownView = progress.phase === 'result' ? round.Result : (goal?.View ?? goal?.byHand);
   return {
     driver,
+    nextLink,
     shared,
     progress,
-    round: getRound(driver.lab, progress),
+    round,
+    /** Whether the page shows the ordinary cluster screen, whose run the members control. */
+    showsCluster: progress.run !== null && ownView === undefined,
     isAlone,
     isProjector: navigation.isProjector,
     isPaused: shared.isPausedByTeacher,
@@ -47,9 +55,9 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
     present,
     /** The absent members that the group has not yet gone on without. */
     absent: without(shared.members, ...present, ...(shared.progress.absent ?? [])),
-    /** Returns the facts as the round's text takes them. The round's definition has checked their type. */
+    /** Returns the facts as the round's text takes them. */
     markUp: (added: object = {}) =>
-      markUpFacts({ ...progress.facts, ...added }, (id) => roster.tab(id) && roster.nameOf(id)) as never,
+      markUpFacts({ ...progress.facts, ...added }, (id) => roster.tab(id) && roster.nameOf(id)),
     getPrediction: (round = progress.round) => getPredictions(shared.answers, round)[member ?? ''],
     formatNames: (nodes: readonly NodeId[]) => nodes.map((node) => roster.nameOf(node)).join(', '),
     act: (action: () => Promise<unknown>) => commands.act(action),

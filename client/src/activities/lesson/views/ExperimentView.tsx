@@ -1,15 +1,20 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
+import { useCommands } from '../../../workbench/stores/index.js';
 import type { ExperimentSession } from '../experiment-session.js';
 import type { ExperimentValue } from '../lesson.js';
+import { hasNode } from '../node-set.js';
 import { playerText } from '../text.js';
 import './experiment.css';
 
 export type ExperimentControls = {
   /** Whether a group shares the controls. A new choice must then wait for the current trial to end. */
   readonly isShared?: boolean;
+  /** Whether no other page follows the choices. A slider then stays at its outcome when it is released. */
+  readonly isPrivate?: boolean;
   choose(value: ExperimentValue): void;
   skip(): void;
 };
@@ -18,25 +23,25 @@ type Props = {
   readonly experiment: ExperimentSession;
   /** Null on a page that only follows someone else's choices. */
   readonly controls: ExperimentControls | null;
+  readonly children?: ComponentChildren;
 };
 type ControlProps = {
   readonly experiment: ExperimentSession;
   readonly label: string;
   readonly value: ExperimentValue;
   readonly disabledReason: string | null;
-  readonly onChoose: (value: ExperimentValue) => void;
+  readonly controls: ExperimentControls;
 };
 
-const controlViews = { target: TargetButtons, slider: Slider, rule: RuleSwitch };
+const controlViews = { target: TargetButtons, slider: Slider, rule: RuleSwitch, nodes: NodeToggles };
 
-/** Shows an experiment's control, and the outcomes so far. */
-export function ExperimentView({ experiment, controls }: Props) {
+/** Shows an experiment's control. */
+export function ExperimentView({ experiment, controls, children }: Props) {
   const text = playerText.value;
-  const { definition, isPlaying } = experiment;
+  const { definition, isPlaying, value } = experiment;
   const label = experiment.text?.label;
   if (label === undefined) return null;
   const chosen = experiment.chosen.value;
-  const value = chosen ?? definition.values[0];
   const Control = controlViews[definition.control];
   const isSet = chosen !== undefined || definition.control !== 'target';
   const runLabel = chosen === undefined ? text.runTrial : text.runAgain;
@@ -48,22 +53,19 @@ export function ExperimentView({ experiment, controls }: Props) {
         {controls === null ? (
           <Setting label={label} value={isSet ? experiment.formatValue(value) : ''} />
         ) : (
-          <Control {...{ experiment, label, value, disabledReason }} onChoose={controls.choose} />
+          <Control {...{ experiment, label, value, disabledReason, controls }} />
         )}
         {controls === null && !isSet && (
           <p>{stripMarkup(definition.values.map((each) => experiment.formatValue(each)).join(' | '))}</p>
         )}
-        {controls !== null && (isPlaying || definition.control !== 'target') && (
+        {controls !== null && (
           <Button onClick={() => (isPlaying ? controls.skip() : controls.choose(value))}>
             {isPlaying ? text.skip : runLabel}
           </Button>
         )}
       </div>
       {isShared && <small class="muted">{disabledReason ?? text.sharedChoice}</small>}
-      <TrialList
-        experiment={experiment}
-        title={controls === null || isShared ? text.classTried : text.youTried}
-      />
+      {children}
     </div>
   );
 }
@@ -76,7 +78,7 @@ function Setting({ label, value }: { readonly label: string; readonly value: str
   );
 }
 
-function TargetButtons({ experiment, label, disabledReason, onChoose }: ControlProps) {
+function TargetButtons({ experiment, label, disabledReason, controls }: ControlProps) {
   return (
     <fieldset class="experiment-targets">
       <legend>{stripMarkup(label)}</legend>
@@ -85,7 +87,7 @@ function TargetButtons({ experiment, label, disabledReason, onChoose }: ControlP
           key={value}
           pressed={value === experiment.chosen.value}
           disabledReason={disabledReason}
-          onClick={() => onChoose(value)}
+          onClick={() => controls.choose(value)}
         >
           {stripMarkup(experiment.formatValue(value))}
         </Button>
@@ -94,11 +96,36 @@ function TargetButtons({ experiment, label, disabledReason, onChoose }: ControlP
   );
 }
 
-/** A slider whose label follows the thumb. The trial starts when the thumb is released. */
-function Slider({ experiment, label, value, disabledReason, onChoose }: ControlProps) {
+/** A button for each node that can be clicked in the figure. */
+function NodeToggles({ experiment, label, value, disabledReason, controls }: ControlProps) {
+  return (
+    <fieldset class="experiment-targets">
+      <legend>{stripMarkup(label)}</legend>
+      {experiment.names.map((name, position) => {
+        const toggled = experiment.findClickedValue(position);
+        return (
+          toggled !== undefined && (
+            <Button
+              key={position}
+              pressed={hasNode(Number(value), position)}
+              disabledReason={disabledReason}
+              onClick={() => controls.choose(toggled)}
+            >
+              {stripMarkup(name)}
+            </Button>
+          )
+        );
+      })}
+    </fieldset>
+  );
+}
+
+/** A slider whose value's outcome is shown while the thumb is dragged. Other pages follow when it is released. */
+function Slider({ experiment, label, value, disabledReason, controls }: ControlProps) {
+  const commands = useCommands();
   const { values } = experiment.definition;
-  const [position, setPosition] = useState(values.indexOf(value));
-  useLayoutEffect(() => setPosition(values.indexOf(value)), [values, value]);
+  const position = values.indexOf(value);
+  useEffect(() => commands.actInBackground(() => experiment.prepare()), [experiment]);
   const format = (index: number): string => stripMarkup(experiment.formatValue(values.at(index) ?? value));
   return (
     <>
@@ -111,8 +138,10 @@ function Slider({ experiment, label, value, disabledReason, onChoose }: ControlP
           disabled={disabledReason !== null}
           aria-label={stripMarkup(label)}
           aria-valuetext={format(position)}
-          onInput={({ currentTarget }) => setPosition(currentTarget.valueAsNumber)}
-          onChange={({ currentTarget }) => onChoose(values[currentTarget.valueAsNumber] ?? value)}
+          onInput={({ currentTarget: { valueAsNumber } }) =>
+            commands.act(() => experiment.choose(values[valueAsNumber], false))
+          }
+          onChange={controls.isPrivate ? undefined : () => controls.choose(experiment.value)}
         />
         <span>{format(0)}</span>
         <span>{format(-1)}</span>
@@ -121,7 +150,7 @@ function Slider({ experiment, label, value, disabledReason, onChoose }: ControlP
   );
 }
 
-function RuleSwitch({ experiment, label, value, disabledReason, onChoose }: ControlProps) {
+function RuleSwitch({ experiment, label, value, disabledReason, controls }: ControlProps) {
   const isOn = !experiment.isUnsafe(value);
   return (
     <>
@@ -133,7 +162,7 @@ function RuleSwitch({ experiment, label, value, disabledReason, onChoose }: Cont
         aria-label={stripMarkup(label)}
         aria-checked={isOn}
         aria-disabled={disabledReason !== null}
-        onClick={disabledReason === null ? () => onChoose(isOn ? 'off' : 'on') : undefined}
+        onClick={disabledReason === null ? () => controls.choose(isOn ? 'off' : 'on') : undefined}
       >
         {experiment.formatValue(value)}
       </button>
@@ -141,11 +170,13 @@ function RuleSwitch({ experiment, label, value, disabledReason, onChoose }: Cont
   );
 }
 
-function TrialList({ experiment, title }: Pick<Props, 'experiment'> & { readonly title: string }) {
+/** Lists an experiment's outcomes so far. */
+export function TrialList({ experiment, controls }: Props) {
+  const title = playerText.value[controls === null || controls.isShared ? 'classTried' : 'youTried'];
   const { outcomes } = experiment;
   if (outcomes.length === 0) return null;
   return (
-    <section class="trial-list">
+    <section class="trial-list" aria-live="off">
       <h2>{title}</h2>
       <ul>
         {outcomes.map(({ value, summary, isViolation }) => (

@@ -1,7 +1,5 @@
 import { useContext } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
-import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
-import { DownloadIcon } from '../../../ui/icons.js';
 import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../../workbench/figure-export/text.js';
 import { useStores } from '../../../workbench/stores/index.js';
@@ -16,7 +14,6 @@ type Props = { readonly session: LessonSession; readonly experiment: ExperimentS
 /** The button that exports the displayed step, with the learner's choice if the step is an experiment. */
 export function ExportStepButton({ session, experiment }: Props) {
   const stores = useStores();
-  const isNarrow = useIsNarrow();
   const label = `${figureExportText.value.title}…`;
   const wording = useContext(RehearsedWording);
   const open = (): void =>
@@ -26,13 +23,8 @@ export function ExportStepButton({ session, experiment }: Props) {
     );
   const isRunning = session.isRunning.value || experiment?.isPlaying === true;
   return (
-    <Button
-      kind="quiet"
-      label={label}
-      disabledReason={isRunning ? playerText.value.isRunning : null}
-      onClick={open}
-    >
-      {isNarrow ? <DownloadIcon /> : label}
+    <Button disabledReason={isRunning ? playerText.value.isRunning : null} onClick={open}>
+      {label}
     </Button>
   );
 }

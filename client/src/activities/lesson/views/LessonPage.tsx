@@ -1,37 +1,30 @@
-import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
-import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
-import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
-import { navigateTo } from '../../../workbench/setup/playground-url.js';
 import { useCommands, useStores } from '../../../workbench/stores/index.js';
 import type { LessonActions } from '../actions.js';
 import { ExperimentSession } from '../experiment-session.js';
-import { type CodeReference, experimentStep, type Scene } from '../lesson.js';
+import type { CodeReference, Scene } from '../lesson.js';
 import type { LessonSession } from '../lesson-session.js';
 import { extractFunction } from '../source-code.js';
-import { getStepSource } from '../step-source.js';
 import { playerText } from '../text.js';
-import { useSnapshot } from '../use-snapshot.js';
-import { AssignmentLinks } from './AssignmentLinks.js';
-import { ExperimentView } from './ExperimentView.js';
+import { type ExperimentControls, ExperimentView, TrialList } from './ExperimentView.js';
 import { ExportStepButton } from './ExportStepButton.js';
+import { LessonBar } from './LessonBar.js';
+import { LessonLayout, useIsUpright } from './LessonLayout.js';
 import { SceneView } from './SceneView.js';
-import { StepArea } from './StepArea.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import './lesson-page.css';
 
 type Props = {
   readonly session: LessonSession;
   readonly actions: LessonActions;
-  /** The link that leads on from the last step. */
-  readonly nextLink: ComponentChildren;
 };
 
 /** The page on which a learner takes a lesson alone: one step's text beside the simulated cluster. */
-export function LessonPage({ session, actions, nextLink }: Props) {
+export function LessonPage({ session, actions }: Props) {
   const commands = useCommands();
   const { entry } = session;
   const { lesson } = entry;
@@ -40,122 +33,118 @@ export function LessonPage({ session, actions, nextLink }: Props) {
   const [previous, scene] = [scenes.at(-2), scenes.at(-1)];
   const isRunning = session.isRunning.value;
   const experiment = useExperiment(session);
+  const isUpright = useIsUpright();
   if (scene === undefined) return null;
   const upcoming = session.upcoming.value;
   const stepText = getText(upcoming ?? scene);
   const choices = session.choices.value;
   const prediction = upcoming === undefined ? choices[previous?.step ?? ''] : undefined;
-  const isLast = scenes.length === Object.keys(lesson.steps).length;
+  const step = scenes.length + Number(isRunning);
   const isUntried = experiment?.outcomes.length === 0;
+  const controls: ExperimentControls = {
+    isPrivate: true,
+    choose: (value) => commands.act(async () => experiment?.choose(value)),
+    skip: () => experiment?.skip(),
+  };
+  const heading = <LessonHeading entry={entry} step={scenes.length} />;
   return (
     <>
-      <header class="bar">
-        <span class="brand">Quorate</span>
-        <ContentsLink />
-        <span class="space" />
+      <LessonBar heading={heading}>
         <ExportStepButton {...{ session, experiment }} />
-        {!isLast && (
-          <span class="playground-link">
-            <PlaygroundButton session={session} label={playerText.value.openInPlayground} />
-          </span>
-        )}
-        <PreferenceButtons />
-      </header>
-      <main class="lesson">
-        <div class="panel lesson-text">
-          <LessonHeading entry={entry} step={scenes.length} />
-          <StepArea step={scenes.length + Number(upcoming !== undefined)}>
-            {previous !== undefined && prediction !== undefined && (
-              <PredictionFeedback lesson={lesson} asked={previous} chosen={prediction} />
-            )}
-            <StepBody text={stepText} />
-            <StepQuestion
-              isDense
-              text={upcoming === undefined ? stepText : {}}
-              chosen={choices[scene.step]}
-              onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}
-            />
-            {experiment !== null && (
-              <ExperimentView
-                experiment={experiment}
-                controls={{
-                  choose: (value) => commands.act(() => experiment.choose(value)),
-                  skip: () => experiment.skip(),
-                }}
-              />
-            )}
-            {isLast && <Conclusion session={session} />}
-          </StepArea>
-          <div class="lesson-buttons">
+      </LessonBar>
+      <LessonLayout
+        step={step}
+        heading={!isUpright && heading}
+        scene={<SoloScene {...{ session, actions, scene, experiment, controls }} />}
+        isPlaying={isRunning || experiment?.isPlaying === true}
+        after={
+          experiment !== null && (
+            <>
+              <TrialList {...{ experiment, controls }} />
+              <Sources entry={entry} />
+            </>
+          )
+        }
+        buttons={
+          <>
             <ActionButton action={actions.back} />
             <ActionButton action={isUntried ? { ...actions.next, kind: () => 'plain' } : actions.next} />
-            {isLast && nextLink}
-          </div>
-        </div>
-        <SoloScene {...{ session, scene, experiment }} />
-      </main>
+          </>
+        }
+      >
+        {previous !== undefined && prediction !== undefined && (
+          <PredictionFeedback lesson={lesson} asked={previous} chosen={prediction} />
+        )}
+        <StepBody text={stepText} />
+        {experiment === null ? (
+          <StepQuestion
+            isDense
+            text={isRunning && (isUpright || upcoming !== undefined) ? {} : stepText}
+            chosen={choices[scene.step]}
+            onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}
+          />
+        ) : (
+          <ExperimentView {...{ experiment, controls }} />
+        )}
+      </LessonLayout>
     </>
   );
 }
 
-type SessionProps = Pick<Props, 'session'>;
-
-/** Returns the lesson's experiment while its step is shown, and otherwise null. */
-function useExperiment({ entry, scenes, isRunning }: LessonSession): ExperimentSession | null {
+/** Returns the lesson's experiment while its step is shown, and otherwise null. It is prepared one step earlier. */
+function useExperiment({ entry: { lesson }, scenes }: LessonSession): ExperimentSession | null {
   const stores = useStores();
-  const isShown = scenes.value.at(-1)?.step === experimentStep && !isRunning.value;
-  const experiment = useMemo(
-    () => (isShown ? new ExperimentSession(entry.lesson, stores) : null),
-    [isShown, entry, stores],
-  );
-  useLayoutEffect(() => {
-    stores.commands.actInBackground(async () => experiment?.choose());
-    return () => experiment?.cancel();
-  }, [experiment]);
-  return experiment;
+  const experiment = useMemo(() => new ExperimentSession(lesson, stores), [lesson, stores]);
+  const stepsLeft = Object.keys(lesson.steps).length - scenes.value.length;
+  useEffect(() => {
+    if (stepsLeft === 1) stores.commands.actInBackground(() => experiment.prepare());
+    if (stepsLeft === 0) stores.commands.actInBackground(() => experiment.choose());
+    return () => experiment.cancel();
+  }, [experiment, stepsLeft]);
+  return stepsLeft === 0 ? experiment : null;
 }
 
-function SoloScene(
-  props: SessionProps & { readonly scene: Scene; readonly experiment: ExperimentSession | null },
-) {
-  const { session, scene, experiment } = props;
+type SceneProps = Props & {
+  readonly scene: Scene;
+  readonly experiment: ExperimentSession | null;
+  readonly controls: ExperimentControls;
+};
+
+function SoloScene({ session, actions, scene, experiment, controls }: SceneProps) {
   const stores = useStores();
-  const { lesson } = session.entry;
   const isRunning = session.isRunning.value;
-  const snapshot = useSnapshot(experiment?.source ?? getStepSource(stores, lesson, scene, isRunning));
   const upcoming = session.upcoming.value;
-  const { headline, question = headline } = useStepText(lesson)(upcoming ?? scene);
-  const note = experiment === null ? undefined : playerText.value.separateRun;
+  const { headline, question = headline } = useStepText(session.entry.lesson)(upcoming ?? scene);
+  // A click on the node that the step's task names does the same as the button.
+  const canContinue = !isRunning && !actions.next.disabledReason?.(stores);
+  const nodes = canContinue ? (scene.task?.nodes ?? []) : [];
   return (
     <SceneView
       headline={isRunning && upcoming === undefined ? question : headline}
-      {...{ snapshot, experiment, note }}
+      figure={session.getFigure() ?? session.getFigure(-2)}
+      player={(experiment ?? session).player}
+      clicks={new Map(nodes.map((node) => [node, () => stores.commands.act(() => session.next())]))}
+      {...{ experiment, controls }}
     />
   );
 }
 
-function Conclusion({ session }: SessionProps) {
-  const { entry } = session;
+/** Cites the lesson's paper, and links to its code and its programming assignment. */
+function Sources({ entry: { lesson, assignment } }: Pick<LessonSession, 'entry'>) {
   return (
-    <>
-      <p class="muted">
-        {entry.lesson.text.value.source} · <CodeButton code={entry.lesson.code} />
-        <AssignmentLinks entry={entry} />
-      </p>
-      <PlaygroundButton session={session} label={playerText.value.tryIt} />
-    </>
-  );
-}
-
-function PlaygroundButton({ session, label }: SessionProps & { readonly label: string }) {
-  const commands = useCommands();
-  return (
-    <Button
-      disabledReason={session.isRunning.value ? playerText.value.isRunning : null}
-      onClick={() => commands.act(() => navigateTo(session.formatPlaygroundLink()))}
-    >
-      {label}
-    </Button>
+    <p class="muted">
+      {lesson.text.value.source}
+      <br />
+      <CodeButton code={lesson.code} />
+      {assignment !== undefined && (
+        <>
+          {' · '}
+          <a class="code-link" href={formatRoute('editor', { assignment })}>
+            {playerText.value.writeIt}
+          </a>
+        </>
+      )}
+    </p>
   );
 }
 

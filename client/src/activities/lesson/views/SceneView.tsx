@@ -1,72 +1,116 @@
-import { useCallback, useLayoutEffect, useMemo } from 'preact/hooks';
-import { withoutControl } from '../../../cluster/cluster.js';
 import { FigureView } from '../../../figure/FigureView.js';
 import { estimateWidth } from '../../../figure/shapes.js';
+import { Button } from '../../../ui/Button.js';
+import { PauseIcon, PlayIcon } from '../../../ui/icons.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { formatNumber, stripMarkup } from '../../../ui/text/sentence.js';
-import { Inspector } from '../../../workbench/inspector/Inspector.js';
-import { StoresProvider, useStores } from '../../../workbench/stores/index.js';
 import type { ExperimentSession } from '../experiment-session.js';
+import type { FramePlayer } from '../frame-player.js';
 import { playerText } from '../text.js';
-import type { Snapshot } from '../use-snapshot.js';
+import type { ShownFigure } from '../use-snapshot.js';
+import type { ExperimentControls } from './ExperimentView.js';
 import './scene.css';
 
 /** The width up to which a headline keeps its fixed row, in the units of a figure. A class plan's may be wider. */
 const maxTitleWidth = 560;
 
+/** What a click does, for each node that can be clicked. */
+type NodeClicks = ReadonlyMap<string, () => void>;
+
 type Props = {
   readonly headline: string | undefined;
-  readonly snapshot: Snapshot | null;
-  /** The step's experiment, if any. Its trial replaces the headline. */
+  readonly figure: ShownFigure | null;
+  /** The step's experiment, if any. Its trial replaces the headline, the figure and the clicks. */
   readonly experiment: ExperimentSession | null;
+  readonly controls?: ExperimentControls | null;
+  readonly clicks?: NodeClicks;
+  /** The recording that the viewer can pause and scrub. */
+  readonly player?: FramePlayer | undefined;
   /** A few words about the origin of the figure, such as "Simulated". */
   readonly note?: string | undefined;
-  /** Whether the snapshot is of an earlier step. The inspector shows only the present, so it is unavailable. */
-  readonly isPast?: boolean;
   /** Whether the figure is incomplete or out of date. */
   readonly isBusy?: boolean;
 };
 
-/** Shows a headline and a figure. The inspector is a sibling of their panel, so that it can cover the step's text. */
-export function SceneView({ headline, snapshot, experiment, note, isPast = false, isBusy = false }: Props) {
-  const page = useStores();
+/** Shows a headline and a figure. */
+export function SceneView(props: Props) {
+  const { headline, experiment, player, note, isBusy } = props;
   const text = playerText.value;
-  const { selection } = page;
-  const { stores = page, warning } = snapshot ?? {};
-  // An action in the inspector would make the lesson's text untrue.
-  const observing = useMemo(() => ({ ...stores, cluster: withoutControl(stores.cluster) }), [stores]);
-  useLayoutEffect(() => selection.clear(), [selection, stores, snapshot?.key]);
-  const getFigure = useCallback(() => snapshot?.draw(snapshot.run) ?? null, [snapshot]);
+  const figure = experiment?.figure ?? props.figure;
+  const warning = figure?.warning;
   const outcome = experiment?.outcome;
-  const title = experiment?.isPlaying === true ? text.running : (outcome?.headline ?? headline ?? '');
-  const canInspect = !isPast && !page.navigation.isProjector;
+  const clicks = listClicks(props, figure?.run.voters ?? []);
+  const title = outcome?.headline ?? (experiment?.player?.isPlaying.value ? text.running : (headline ?? ''));
   return (
-    <StoresProvider stores={observing}>
-      <div
-        class={`panel scene ${warning === undefined ? '' : 'unsafe'}`}
-        aria-busy={isBusy || snapshot === null}
-        data-long-title={estimateWidth(stripMarkup(title)) > maxTitleWidth}
-        data-running={snapshot?.isRunning}
-      >
-        <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
-          <Sentence text={title} />
-        </h2>
-        <FigureView
-          getFigure={getFigure}
-          label={text.figure}
-          playback={stores.cluster.status}
-          onSelect={canInspect ? (subject) => selection.inspect(subject) : undefined}
-        />
-        <p class="scene-status">
-          {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
-          {warning === undefined && canInspect && <span class="scene-hint">{text.inspect}</span>}
-          {note !== undefined && <strong>{note}</strong>}
-          {snapshot !== null && (
-            <span title={text.clusterTime}>t = {formatNumber(Math.max(0, snapshot.run.nowMs))} ms</span>
-          )}
-        </p>
+    <div
+      class={`panel scene ${warning === undefined ? '' : 'unsafe'}`}
+      aria-busy={isBusy || experiment?.isBusy || figure === null}
+      data-long-title={estimateWidth(stripMarkup(title)) > maxTitleWidth}
+      data-running={figure?.isRunning}
+    >
+      <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
+        <Sentence text={title} />
+      </h2>
+      <FigureView
+        getFigure={() => figure?.draw(figure.run) ?? null}
+        label={text.figure}
+        playback={figure?.stores?.cluster.status ?? figure?.run.nowMs}
+        selectable={[...clicks.keys()]}
+        onSelect={({ node = '' }) => clicks.get(node)?.()}
+      />
+      <div class="scene-status">
+        {player !== undefined && player.frames.length > 1 ? (
+          <Scrubber player={player} />
+        ) : (
+          clicks.size > 0 && <span class="scene-hint">{text.clickNode}</span>
+        )}
+        {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
+        {note !== undefined && <strong>{note}</strong>}
+        {figure !== null && (
+          <span class="scene-time" title={text.clusterTime}>
+            t = {formatNumber(Math.max(0, figure.run.nowMs))} ms
+          </span>
+        )}
       </div>
-      {canInspect && selection.inspected.value !== null && <Inspector isDocked />}
-    </StoresProvider>
+    </div>
+  );
+}
+
+function listClicks(
+  { experiment, controls, clicks = new Map() }: Props,
+  voters: readonly string[],
+): NodeClicks {
+  if (experiment === null || !controls || (controls.isShared && experiment.isPlaying)) return clicks;
+  return new Map(
+    voters.flatMap((node, position) => {
+      const value = experiment.findClickedValue(position);
+      return value === undefined ? [] : [[node, () => controls.choose(value)]];
+    }),
+  );
+}
+
+function Scrubber({ player }: { readonly player: FramePlayer }) {
+  const text = playerText.value;
+  const isPlaying = player.isPlaying.value;
+  const label = isPlaying ? text.pause : player.isAtEnd.value ? text.replay : text.play;
+  return (
+    <div class="scrubber">
+      <Button
+        kind="quiet"
+        label={label}
+        title={label}
+        onClick={() => (isPlaying ? player.pause() : player.play())}
+      >
+        {isPlaying ? <PauseIcon /> : <PlayIcon />}
+      </Button>
+      <input
+        type="range"
+        aria-label={text.scrubber}
+        max={player.frames.length - 1}
+        value={player.index.value}
+        onPointerDown={() => player.pause()}
+        onInput={({ currentTarget }) => player.pause(currentTarget.valueAsNumber)}
+      />
+    </div>
   );
 }

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/Button.js';
 import { formatRoute, type Route } from '../../../ui/platform/routes.js';
 import { language } from '../../../ui/text/language.js';
 import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
-import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { PageHeader } from '../../../workbench/frame/PageHeader.js';
 import { markCompleted } from '../../progress.js';
 import type { Question, Quiz } from '../quiz.js';
 import { quizText } from '../text.js';
@@ -31,18 +31,13 @@ export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
   );
   return (
     <>
-      <header class="bar">
-        <span class="brand">Quorate</span>
+      <PageHeader>
         <ContentsLink />
         <p class="quiz-title">
           <strong>{quizText.value.title}</strong>
           <span class="muted">{getUnitTitle()}</span>
         </p>
-        <span class="space" />
-        <div class="preferences">
-          <LanguageAndThemeButtons />
-        </div>
-      </header>
+      </PageHeader>
       <main class="quiz">
         <Attempt key={route.seed} quiz={quiz} nextLink={nextLink} route={route} onChange={setRoute} />
       </main>

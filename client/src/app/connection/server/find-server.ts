@@ -1,6 +1,7 @@
 import { type ServerConfig, ServerConfigSchema, signalingVersion } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../../api/error.js';
+import { fetchJson } from './fetch-json.js';
 
 /** The location and configuration of the signaling server that a page uses. */
 export type SignalingServerInfo = {
@@ -13,34 +14,12 @@ export type SignalingServerInfo = {
 /** The `config.json` of a statically hosted client, which names its signaling server. */
 const StaticHostConfigSchema = v.object({ server: v.string() });
 
-/** Requests to a machine that is switched off hang instead of failing, so they need a timeout. */
-const defaultTimeoutMs = 8_000;
-
 /** Returns an http or https URL with a trailing slash and without query, or null for any other text. */
 function parseBaseUrl(text: string): string | null {
   try {
     const { protocol, origin, pathname } = new URL(text);
     return protocol === 'http:' || protocol === 'https:' ? origin + pathname.replace(/\/?$/, '/') : null;
   } catch {
-    return null;
-  }
-}
-
-/**
- * Fetches a URL and parses the response as JSON. Resolves to null if the request fails. The result's `json`
- * is null if the body is not JSON.
- */
-async function fetchJson(
-  url: URL,
-  timeoutMs = defaultTimeoutMs,
-): Promise<{ readonly status: number; readonly json: unknown } | null> {
-  try {
-    const response = await fetch(url, { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
-    const text = await response.text();
-    const json = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
-    return { status: response.status, json: json.success ? json.output : null };
-  } catch (cause) {
-    console.warn(`${url.origin} did not respond:`, cause);
     return null;
   }
 }
@@ -78,10 +57,10 @@ async function checkRemoteServer(url: string): Promise<SignalingServerInfo> {
  */
 export async function findSignalingServer(
   folder = new URL('.', location.href),
-  timeoutMs = defaultTimeoutMs,
+  request = fetchJson,
 ): Promise<SignalingServerInfo> {
   const file = new URL('config.json', folder);
-  const response = await fetchJson(file, timeoutMs);
+  const response = await request(file);
   if (response === null || response.status >= 500) return { url: folder.href, config: null };
   const config = parseConfig(response.json);
   if (config !== null) return { url: folder.href, config };

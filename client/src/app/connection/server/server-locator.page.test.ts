@@ -1,5 +1,6 @@
 import { signalingVersion } from '@quorate/shared/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { stubLocalStorage } from '../../../../testing/local-storage.js';
 import { ServerLocator } from './server-locator.js';
 
 const [wifi, cable, hotspot] = [
@@ -29,12 +30,7 @@ beforeEach(() => {
     const text = JSON.stringify(files.get(href) ?? null);
     return { status: files.has(href) ? 200 : 502, text: async () => text };
   });
-  const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-    removeItem: (key: string) => stored.delete(key),
-  });
+  stubLocalStorage();
 });
 
 afterEach(() => {

@@ -3,6 +3,7 @@ import type { ServerConfig } from '@quorate/shared/wire';
 import type { SignalingClient } from '../../../net/index.js';
 import { isLoopback } from '../../../net/loopback.js';
 import { loadPreference, savePreference } from '../../../preferences.js';
+import { fetchJson } from './fetch-json.js';
 import { fetchServerConfig, findSignalingServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
@@ -40,9 +41,13 @@ export class ServerLocator {
   });
 
   /** `folder` is the URL of the built client's root. */
-  constructor(signaling: Pick<SignalingClient, 'setUrl'>, folder = new URL('.', location.href)) {
+  constructor(
+    signaling: Pick<SignalingClient, 'setUrl'>,
+    folder = new URL('.', location.href),
+    firstRequest = fetchJson,
+  ) {
     this.#folder = folder;
-    this.found = findSignalingServer(folder).then(({ url, config }) => {
+    this.found = findSignalingServer(folder, firstRequest).then(({ url, config }) => {
       signaling.setUrl(url);
       if (url === folder.href && isLoopback(folder)) this.#track(config);
       if (url === folder.href && config === null)
@@ -69,7 +74,9 @@ export class ServerLocator {
   async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, pollMs));
-      const { url, config } = await findSignalingServer(this.#folder, retryTimeoutMs);
+      const { url, config } = await findSignalingServer(this.#folder, (file) =>
+        fetchJson(file, retryTimeoutMs),
+      );
       if (url !== this.#folder.href) return signaling.setUrl(url);
       if (config !== null) return;
     }

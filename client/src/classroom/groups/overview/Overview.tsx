@@ -1,15 +1,13 @@
 import type { GroupAssignment } from '../../../api/types.js';
-import { Menu } from '../../../ui/Menu.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
-import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { formatRoomCode, useInvite } from '../../lobby/invite/invite.js';
-import { MembersButton, openMembersDialog } from '../../lobby/members/MembersDialog.js';
+import { MembersButton } from '../../lobby/members/MembersDialog.js';
 import { lobbyText } from '../../lobby/text.js';
-import { chooseRound, compareResults, confirmEnd, openSeating, toggleAllPaused } from '../actions.js';
+import { compareResults, confirmEnd, toggleAllPaused } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { listUnseated } from '../lobby/tables.js';
@@ -62,14 +60,7 @@ function Controls() {
     <>
       <ActionButton action={toggleAllPaused} />
       <ActionButton action={compareResults} />
-      <Menu title={groupsText.value.more}>
-        <ActionButton action={chooseRound} />
-        <ActionButton action={openSeating} />
-        <ActionButton action={openMembersDialog} />
-        <ActionButton action={toggleRoomCode} />
-        <hr />
-        <ActionButton action={confirmEnd} />
-      </Menu>
+      <ActionButton action={confirmEnd} />
     </>
   );
 }

@@ -202,9 +202,7 @@ describe('a group in a lab', () => {
   ] as const)('with the setback %s is %s, and never highlighted in public', async (cause, expected) => {
     const { sim, read, readAfter, ada } = await startGroup(lab);
     const before = read(sim.host, true);
-    await sim.waitFor(
-      ada.quorate.groups.setLab({ ...initialProgress, revision: 1, setback: { cause, nodes: [] } }),
-    );
+    await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, setback: { cause } }));
     expect(readAfter(2_000)).toMatch(expected);
     expect(read(sim.host, true)).toBe(before);
   });

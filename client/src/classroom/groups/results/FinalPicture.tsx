@@ -2,9 +2,11 @@ import { useEffect } from 'preact/hooks';
 import type { GroupActivity } from '../../../api/types.js';
 import { PanelView } from '../../../figure/PanelView.js';
 import { Button } from '../../../ui/Button.js';
+import { Sentence } from '../../../ui/Sentence.js';
 import { pictureText } from '../../../workbench/picture/text.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { describeActivity } from '../activity.js';
+import { getAssignment, getCurrentGroup } from '../../../workbench/stores/room.js';
+import { describeActivity, findAssignedLab } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { showGroupPage } from '../group-page.js';
 import { groupsText } from '../text.js';
@@ -23,7 +25,9 @@ export function PictureReporter() {
     const timer = setInterval(() => {
       if (document.hidden || viewStore.past.shown.value !== null) return;
       clearInterval(timer);
-      room?.setReportedPicture(encodePicture(stores));
+      const [assignment, progress] = [getAssignment(room), getCurrentGroup(room)?.lab];
+      const lab = assignment && findAssignedLab(assignment.activity);
+      if (lab && progress) room?.setReportedPicture(encodePicture(stores, lab, progress));
     }, traceDelayMs);
     return () => {
       clearInterval(timer);
@@ -44,13 +48,18 @@ export function FinalPicturePage({ activity, round, picture }: Props) {
   return (
     <ClassPage
       caption={`${title} · ${rounds[round - 1] ?? ''}`}
-      title={panels === null ? text.malformedPicture : text.finalPicture}
+      title={panels?.summary ?? text.malformedPicture}
       controls={
         <Button onClick={() => showGroupPage(stores, { name: 'answer', number: round })}>
           ← {groupsText.value.compare}
         </Button>
       }
     >
+      {panels !== null && (
+        <p>
+          <Sentence text={panels.explanation} />
+        </p>
+      )}
       {panels !== null && (
         <div class="final-picture">
           <PanelView panel={panels.nodes} description={pictureText.value.nodes} />

@@ -112,6 +112,7 @@ function Comparison({
           </li>
         ))}
       </ul>
+      {!(isPublic && isHidden) && <Mistakes groups={groups} limit={isPublic ? maxShownRules : undefined} />}
       {isPublic ? (
         !isHidden && <OutcomeCounts groups={groups} />
       ) : (
@@ -122,6 +123,30 @@ function Comparison({
         </ul>
       )}
     </>
+  );
+}
+
+/** Number of rules that fit on the projector.  */
+const maxShownRules = 3;
+
+/** Shows the rules that most students broke in a round by hand. */
+function Mistakes({
+  groups,
+  limit,
+}: Pick<QuestionResults, 'groups'> & { readonly limit: number | undefined }) {
+  const totals = new Map<string, number>();
+  for (const { rule, count } of groups.flatMap(({ mistakes }) => mistakes ?? []))
+    totals.set(rule, (totals.get(rule) ?? 0) + count);
+  if (totals.size === 0) return null;
+  const commonest = [...totals].sort(([, a], [, b]) => b - a).slice(0, limit);
+  return (
+    <ul class="class-mistakes">
+      {commonest.map(([rule, count]) => (
+        <li key={rule}>
+          <strong>{groupResultsText.value.brokenBy(count)}</strong> {rule}
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -1,7 +1,11 @@
 import * as v from 'valibot';
+import { stripTerms } from '../../../activities/glossary/terms.js';
+import type { Lab } from '../../../activities/lab/lab.js';
+import { findOutcome, getRound } from '../../../activities/lab/progress.js';
+import { markUpFacts } from '../../../activities/lesson/step-text.js';
+import type { LabProgress } from '../../../api/labs.js';
 import { maxPictureLength } from '../../../api/limits.js';
 import { maxGroupMembers } from '../../../api/seating.js';
-import type { Panel } from '../../../figure/figure.js';
 import { cluster } from '../../../figure/parts/cluster.js';
 import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
 import { getPicture } from '../../../workbench/picture/use-picture.js';
@@ -29,8 +33,10 @@ const NodeSchema = v.object({
 
 /** A message between two positions in `nodes`. */
 const ArrowSchema = v.object({ from: v.string(), to: v.string(), label: text, tone });
-/** The nodes, messages and logs of a run. It has no names, because the class discusses the run and not its players. */
+/** The verdict, nodes, messages and logs of a run. It has no names, because the class discusses only the run. */
 const PictureSchema = v.object({
+  summary: v.string(),
+  explanation: v.string(),
   heading: v.string(),
   columns: v.pipe(v.array(v.string()), v.maxLength(maxColumns)),
   nodes: v.pipe(v.array(NodeSchema), v.minLength(1), v.maxLength(maxGroupMembers)),
@@ -39,10 +45,17 @@ const PictureSchema = v.object({
 const EncodedSchema = v.pipe(v.string(), v.parseJson(), PictureSchema);
 
 /** Encodes the displayed nodes and logs for a group's report. Returns null if there are none or they do not fit. */
-export function encodePicture(stores: Stores): string | null {
+export function encodePicture(stores: Stores, lab: Lab, progress: LabProgress): string | null {
   const { actors, rows, drawNodes } = getPicture(stores);
   const getPosition = (node: string) => String(actors.findIndex(({ id }) => id === node));
-  const arrows = drawNodes().arrows.filter(
+  const ids = [...new Set([...actors, ...stores.roster.tabs].map(({ id }) => id))];
+  const facts = markUpFacts(progress.facts, (id) =>
+    ids.includes(id) ? recordText.value.anonymousNode(ids.indexOf(id) + 1) : undefined,
+  );
+  const outcome = findOutcome(lab, progress);
+  // No time passes in a round by hand, so the messages of all its steps would be drawn together.
+  const recent = getRound(lab, progress).Result === undefined ? drawNodes().arrows : [];
+  const arrows = recent.filter(
     ({ fate, label }) => fate === 'delivered' && !actors.some(({ name }) => label?.includes(name)),
   );
   const { figure } = getRunProtocol(stores.cluster);
@@ -50,6 +63,8 @@ export function encodePicture(stores: Stores): string | null {
   const last = labels?.length ?? Math.max(3, ...rows.map(({ length }) => length));
   const indexes = Array.from({ length: Math.min(last, maxColumns) }, (_, i) => last - i).reverse();
   const { success, output } = v.safeParse(PictureSchema, {
+    summary: outcome?.summary,
+    explanation: outcome && stripTerms(outcome.explain(facts)),
     heading: figure.getLogHeading(),
     arrows: arrows
       .slice(0, maxArrows)
@@ -61,11 +76,11 @@ export function encodePicture(stores: Stores): string | null {
   return success && encoded.length <= maxPictureLength ? encoded : null;
 }
 
-/** Returns the panels of an encoded picture, or null if it is malformed. */
-export function decodePicture(encoded: string): { readonly nodes: Panel; readonly logs: Panel } | null {
+/** Returns the verdict and the panels of an encoded picture, or null if it is malformed. */
+export function decodePicture(encoded: string) {
   const parsed = v.safeParse(EncodedSchema, encoded);
   if (!parsed.success) return null;
-  const { heading, columns, nodes } = parsed.output;
+  const { summary, explanation, heading, columns, nodes } = parsed.output;
   const actors = nodes.map((node, i) => ({
     ...node,
     id: String(i),
@@ -81,5 +96,10 @@ export function decodePicture(encoded: string): { readonly nodes: Panel; readonl
   const arrows = parsed.output.arrows
     .filter(({ from, to }) => from !== to && isDrawn(from) && isDrawn(to))
     .map((arrow, i) => ({ ...arrow, id: String(i), fate: 'delivered' as const }));
-  return { nodes: cluster({ actors, arrows }), logs: clusterLogs({ rows, heading, columns }) };
+  return {
+    summary,
+    explanation,
+    nodes: cluster({ actors, arrows }),
+    logs: clusterLogs({ rows, heading, columns }),
+  };
 }

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { playRoomLab } from '../../../../testing/labs/room-lab.js';
+import { stubLocalStorage } from '../../../../testing/local-storage.js';
 import { returnWithoutStorage, startGroups } from '../../../../testing/simulated-room/groups.js';
 import {
   createSimulatedRoom,
@@ -20,10 +21,7 @@ setCurriculum(curriculum);
 const storage = new Map<string, string>();
 beforeEach(() => {
   storage.clear();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => storage.get(key) ?? null,
-    setItem: (key: string, value: string) => storage.set(key, value),
-  });
+  stubLocalStorage(storage);
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -163,5 +161,20 @@ test('records the answers to a lesson’s question with numbered nodes', async (
   await apply(sim.tab(1).quorate.groups.answer('lesson/4', 'early'));
   expect(listRows(undefined).filter(({ answers }) => answers)).toMatchObject([
     { title: 'Leader election', round: 4, group: 1, choice: 'Only Node 2', correct: true, answers: 1 },
+  ]);
+});
+
+test('records how many members broke each rule by hand, and keeps the highest count', async () => {
+  const { sim, apply } = await startClass();
+  await apply(sim.host.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
+  for (const [tab, rules] of [
+    [1, '0,6'],
+    [2, '0,99'],
+    [1, ''],
+  ] as const)
+    await apply(sim.tab(tab).quorate.groups.answer('mistakes/1', rules));
+  expect(readRows('mistake')).toMatchObject([
+    { group: 1, answers: 2, question: expect.stringContaining('a term older') },
+    { group: 1, answers: 1, question: expect.stringContaining('the preceding entry') },
   ]);
 });

@@ -73,12 +73,14 @@ function recordReports({ roomCode, serial, title, seats, questions, runs, isLab 
         choices: choices.map(({ label }) => label),
         correctChoice: choices.findIndex(({ isCorrect }) => isCorrect),
         tallies: [],
+        mistakes: [],
         runs: [],
       });
       for (const result of groups) {
         const current = runs.find((run) => run.group === result.number && run.round === round);
         recordTally(recorded, result);
         if (!isLab) continue;
+        recordMistakes(recorded, result);
         recordMissedVerdict(recorded, result, current);
         if (current !== undefined) recordRun(recorded, current);
       }
@@ -95,6 +97,14 @@ function recordTally({ tallies, runs }: RecordedQuestion, { number: group, count
     ? tally.last.every((count, i) => count <= (counts[i] ?? 0))
     : sum(tally.last) <= sum(counts);
   if (isAcceptable) tally.last = [...counts];
+}
+
+function recordMistakes({ mistakes }: RecordedQuestion, result: GroupResult): void {
+  for (const reported of result.mistakes ?? []) {
+    const known = mistakes.find(({ group, index }) => group === result.number && index === reported.index);
+    if (known === undefined) mistakes.push({ ...reported, group: result.number, isDoubtful: false });
+    else known.count = Math.max(known.count, reported.count);
+  }
 }
 
 function recordRun({ runs }: RecordedQuestion, { group, attemptId, outcome, picture }: CurrentRun): void {

@@ -1,8 +1,14 @@
 import { signal } from '@preact/signals';
 import type { Lab } from '../../../activities/lab/lab.js';
-import { findOutcome, getPredictionKey, initialProgress } from '../../../activities/lab/progress.js';
+import {
+  findOutcome,
+  getMistakesKey,
+  getPredictionKey,
+  initialProgress,
+} from '../../../activities/lab/progress.js';
 import type { StepText } from '../../../activities/lesson/lesson.js';
 import { type FindNodeName, getStepText } from '../../../activities/lesson/step-text.js';
+import { maxGroupMembers } from '../../../api/seating.js';
 import type { GroupActivity, GroupInfo, LessonWording } from '../../../api/types.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { getCurriculum } from '../../curriculum.js';
@@ -18,6 +24,8 @@ export type GroupResult = {
   readonly number: number;
   /** Number of members who predicted each choice. */
   readonly counts: readonly number[];
+  /** The rules that members broke in a round by hand, with the number of members for each. */
+  readonly mistakes?: readonly { readonly index: number; readonly rule: string; readonly count: number }[];
   /** Null if the group has not found out yet. */
   readonly outcome: RecordedRun['outcome'];
 };
@@ -71,6 +79,7 @@ function collectLabResults(lab: Lab, groups: readonly GroupInfo[]): readonly Que
       ...describeQuestion(text, round.answer),
       groups: groups.map((group) => ({
         ...countAnswers(group, getPredictionKey(i + 1), text),
+        mistakes: countMistakes(group, i + 1, round.listRules?.() ?? []),
         outcome: findOutcome(lab, group.report?.lab ?? initialProgress, i + 1) ?? null,
       })),
     };
@@ -131,6 +140,14 @@ function countAnswers({ number, report }: GroupInfo, key: string, { choices = {}
     number,
     counts: Object.keys(choices).map((id) => given.filter((choice) => choice === id).length),
   };
+}
+
+function countMistakes({ report }: GroupInfo, round: number, rules: readonly string[]) {
+  const given = report?.answers.find(({ question }) => question === getMistakesKey(round))?.choices ?? [];
+  return rules.flatMap((rule, index) => {
+    const count = given.filter((choice) => choice.split(',').includes(String(index))).length;
+    return count === 0 || count > maxGroupMembers ? [] : { index, rule, count };
+  });
 }
 
 /** Returns whether every group has an outcome, so that showing the answer cannot affect a prediction. */

@@ -2,10 +2,10 @@ import { defineText } from '../../../ui/text/language.js';
 
 export const groupResultsText = defineText('groupResults', {
   showPicture: 'Show the picture',
-  finalPicture: 'How one group’s run ended',
   malformedPicture: 'This picture cannot be displayed.',
   doubtful: 'Doubtful: a member was removed',
   predictions: 'Predictions of the class',
+  brokenBy: (count: number) => `${count} broke this rule:`,
   byGroup: 'Results by group',
   reveal: 'Reveal the answer',
   hasOutcome: 'Outcome hidden',

@@ -239,7 +239,7 @@ export const networkCheckText = defineText('networkCheck', {
     eachOther: 'other class devices',
     purposes,
     /**
-     * Tells network administrators which firewall rules are enough for a lesson. `rules` lists their numbers,
+     * Explains to network administrators which firewall rules are enough for a lesson. `rules` lists their numbers,
      * such as `1, 2`.
      */
     enough: (rules: string) =>

@@ -1,6 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 import { glossaryText } from '../../../activities/glossary/text.js';
 import { placeholderPattern } from '../../../activities/lesson/wording.js';
+import { maxChoiceLength, maxReplyLength } from '../../../api/limits.js';
 import type { Block, ReportProblem } from './markdown.js';
 import { planFileText } from './text.js';
 
@@ -11,34 +12,43 @@ const maxLengths = {
   question: 120,
   body: 600,
   label: 80,
-  reply: 300,
-  poll: 200,
+  reply: maxReplyLength,
+  poll: 400,
   scenario: 400,
-  choice: 120,
+  choice: maxChoiceLength,
 };
 export type TextKind = keyof typeof maxLengths;
 const maxNameLength = 60;
+/** Matches TeX such as `$2f+1$`, but not two prices. */
+const texPattern = /\$[^\s$](?:[^$]*[^\s$])?\$(?!\d)/;
 
-/** Returns whether a block can be shown as this kind of text, and reports why not. `facts` names its placeholders. */
+/**
+ * Returns whether a block can be shown as this kind of text, and reports why not. `facts` names its placeholders.
+ * Without `facts`, braces are plain text.
+ */
 export function checkText(
   block: Block,
   kind: TextKind,
   report: ReportProblem,
-  facts: readonly string[] = [],
+  facts?: readonly string[],
 ): boolean {
   if (!block.isValid) return false;
   const mistake = findMistake(block, kind, facts);
   if (mistake !== null) report(block.line, mistake);
+  // The paragraphs of a joined text have each had their own warning.
+  else if (!block.text.includes('\n') && texPattern.test(block.text))
+    report(block.line, planFileText.value.rawFormula);
   return mistake === null;
 }
 
-function findMistake(block: Block, kind: TextKind, facts: readonly string[]): string | null {
+function findMistake(block: Block, kind: TextKind, facts?: readonly string[]): string | null {
   const text = planFileText.value;
   if (block.text.length > maxLengths[kind]) return text.tooLong(maxLengths[kind]);
   if (block.links.length > 0 && kind !== 'body') return text.noLinks;
   const terms = Object.keys(glossaryText.value);
   const link = block.links.find((target) => !terms.includes(target));
   if (link !== undefined) return text.unknownTerm(shorten(link), findNearest(link, terms));
+  if (facts === undefined) return null;
   const unknown = findUnknownPlaceholder(block, facts);
   if (unknown === undefined) return null;
   const format = (name: string): string => `{${shorten(name)}}`;
@@ -47,7 +57,7 @@ function findMistake(block: Block, kind: TextKind, facts: readonly string[]): st
 }
 
 /** Returns the name of the first placeholder in a block that is not one of `facts`. */
-export function findUnknownPlaceholder(block: Block, facts: readonly string[]): string | undefined {
+function findUnknownPlaceholder(block: Block, facts: readonly string[]): string | undefined {
   const names = [...block.text.matchAll(placeholderPattern)].map(([, name = '']) => name);
   // A short name such as {A} or {n1} is a set of nodes.
   return names.find((name) => !facts.includes(name) && !/^[a-z]?\d*$/i.test(name));

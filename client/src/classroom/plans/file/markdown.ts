@@ -5,7 +5,7 @@ import { planFileText } from './text.js';
 export type Block = {
   readonly line: number;
   /** `nested` is any text within a list item, apart from the item's first paragraph. */
-  readonly kind: 'heading' | 'paragraph' | 'quote' | 'item' | 'nested';
+  readonly kind: 'heading' | 'paragraph' | 'quote' | 'item' | 'nested' | 'rule';
   /** A heading's level, from 1. It is infinite for other blocks. */
   readonly level: number;
   readonly text: string;
@@ -16,7 +16,8 @@ export type Block = {
   readonly isValid: boolean;
 };
 export type Section = { readonly heading: Block; readonly blocks: Block[] };
-export type ReportProblem = (line: number, message: string) => void;
+/** `hidesItem` marks an unclosed block that runs into the heading of an item. */
+export type ReportProblem = (line: number, message: string, hidesItem?: boolean) => void;
 
 /** Maximum length of a block's source. The time for parsing inline markup can grow faster than its length. */
 const maxBlockLength = 2_000;
@@ -26,6 +27,7 @@ const containerPrefix = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*/;
 const maxPrefixLength = 16;
 /** Maximum number of `>` markers in a file. The parser may scan all the remaining lines for each. */
 const maxQuoteMarkers = 200;
+const webLink = /\[([^[\]]*)\]\((https?:[^)]*)\)/g;
 /** Maximum number of unclosed blocks after which a file is parsed again. */
 const maxRecoveries = 5;
 
@@ -37,9 +39,16 @@ const blockParser = new MarkdownIt('commonmark', { maxNesting: 100 }).disable([
 ]);
 const inlineParser = new MarkdownIt('commonmark');
 
-/** Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks. */
-export function readBlocks(lines: readonly string[], report: ReportProblem): readonly Block[] {
-  const tokens = parseBlocks(limitNesting(lines.map(repairLine), report), report);
+/**
+ * Parses Markdown into a flat list of blocks. It drops comments and emphasis, and reports HTML, images and code blocks.
+ * `startsItem` accepts the lines at which an unclosed block must end.
+ */
+export function readBlocks(
+  lines: readonly string[],
+  startsItem: (line: string) => boolean,
+  report: ReportProblem,
+): readonly Block[] {
+  const tokens = parseBlocks(limitNesting(lines.map(repairLine), report), startsItem, report);
   let listDepth = 0;
   return tokens.flatMap((token, i): Block | [] => {
     const { type, tag, nesting, content, map, level } = token;
@@ -47,6 +56,16 @@ export function readBlocks(lines: readonly string[], report: ReportProblem): rea
     const [start, end] = map ?? [0, 0];
     const line = start + 1;
     if (isForbidden(token)) reportForbidden(line, end, report);
+    if (type === 'hr')
+      return {
+        line,
+        kind: 'rule',
+        level: Number.POSITIVE_INFINITY,
+        text: '',
+        links: [],
+        isTicked: undefined,
+        isValid: true,
+      };
     if (type !== 'inline') return [];
     const parent = tokens[i - 1];
     const isHeading = parent?.type === 'heading_open';
@@ -71,12 +90,13 @@ export function readBlocks(lines: readonly string[], report: ReportProblem): rea
 
 /**
  * Composes Korean letters, and corrects the marker of a heading or a choice. A line with a mistyped marker would
- * join the text above it, which students see.
+ * join the text above it, which students see. A slide separator would turn that text into a heading.
  */
 function repairLine(line: string): string {
   // Normalising the whole line would take quadratic time on a long series of combining marks.
   return line
     .replace(/[\u1100-\u11ff]+/g, (jamo) => jamo.normalize('NFC'))
+    .replace(/^-{3,4}$/, '***')
     .replace(/^#{2,6}(?=[^# \t])/, '$& ')
     .replace(/^(?:[-*+–—•]\s*)?(?=\[ ?x? ?\](?!\())/i, '- ');
 }
@@ -84,15 +104,19 @@ function repairLine(line: string): string {
 type Token = ReturnType<typeof blockParser.parse>[number];
 
 /** Parses the block structure. A code or HTML block that is left open ends at the plan's next item. */
-function parseBlocks(source: readonly string[], report: ReportProblem): readonly Token[] {
+function parseBlocks(
+  source: readonly string[],
+  startsItem: (line: string) => boolean,
+  report: ReportProblem,
+): readonly Token[] {
   const lines = [...source];
   for (let recoveries = 0; ; recoveries++) {
     const tokens = blockParser.parse(lines.join('\n'), {});
-    const open = tokens.find((token) => isForbidden(token) && /^## /m.test(token.content));
+    const open = tokens.find((token) => isForbidden(token) && token.content.split('\n').some(startsItem));
     const start = open?.map?.[0] ?? lines.length;
-    const end = lines.findIndex((line, i) => i > start && line.startsWith('## '));
+    const end = lines.findIndex((line, i) => i > start && startsItem(line));
     if (end === -1 || end >= (open?.map?.[1] ?? 0) || recoveries === maxRecoveries) return tokens;
-    reportForbidden(start + 1, end, report);
+    reportForbidden(start + 1, end, (line, message) => report(line, message, true));
     lines.fill('', start, end);
   }
 }
@@ -163,7 +187,12 @@ function readInline(source: string, firstLine: number, report: ReportProblem) {
     else if (type === 'image' || (type === 'html_inline' && !isComment(content)))
       reject(planFileText.value.notAllowed);
   }
-  return { text: text.trim(), links, isValid };
+  // Following a link would take a student's node out of the cluster, so a web address is only shown.
+  return {
+    text: text.replace(webLink, (_, label, url) => (label === url ? url : `${label} (${url})`)).trim(),
+    links: links.filter((link) => !/^https?:/.test(link)),
+    isValid,
+  };
 }
 
 /** Splits blocks at each heading that `isStart` accepts. `intro` holds the blocks before the first one. */
@@ -178,12 +207,12 @@ export function splitSections(blocks: readonly Block[], isStart: (heading: Block
 }
 
 /** Joins blocks into one, at the line of the first. Returns undefined if there are none. */
-export function joinBlocks(blocks: readonly Block[]): Block | undefined {
+export function joinBlocks(blocks: readonly Block[], separator = ' '): Block | undefined {
   const [first] = blocks;
   return (
     first && {
       ...first,
-      text: blocks.map(({ text }) => text).join(' '),
+      text: blocks.map(({ text }) => text).join(separator),
       links: blocks.flatMap(({ links }) => links),
       isValid: blocks.every(({ isValid }) => isValid),
     }

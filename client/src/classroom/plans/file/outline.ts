@@ -1,24 +1,88 @@
-import { readInEachLanguage } from '../../../ui/text/language.js';
+import { distance } from 'fastest-levenshtein';
+import { toWording } from '../../../activities/lesson/wording.js';
+import { language, readInEachLanguage } from '../../../ui/text/language.js';
 import { getCurriculum } from '../../curriculum.js';
+import { groupsText } from '../../groups/text.js';
 import type { PlanItem } from '../plan.js';
 import { plansText } from '../text.js';
 import { normalizeName } from './check-text.js';
-import { type ReportProblem, readBlocks, splitSections } from './markdown.js';
-import { getStepTemplate } from './step-template.js';
+import { type Block, type ReportProblem, readBlocks, type Section, splitSections } from './markdown.js';
+import { readStepPrefix } from './read-wording.js';
 import { planFileText } from './text.js';
 
 export type Catalogue = ReturnType<typeof getCatalogue>;
 
-/** Splits a plan into its title, its introduction and one section for each item. It also returns each language's catalogue. */
+/** Matches the heading of a challenge, which was an item in version 1. */
+export const challengeHeading = /^(?:challenge|도전\s*과제):/i;
+
+/**
+ * Returns a plan's title, one section for each item, and each language's catalogue. A section ends before the line
+ * `end`. The rest of the file, such as slides, is skipped and its problems are not reported.
+ */
 export async function readOutline(lines: readonly string[], report: ReportProblem) {
   const catalogues = await readInEachLanguage(getCatalogue);
-  const blocks = readBlocks(lines, report);
-  const title = blocks.find(({ level }) => level === 1);
-  const { intro, sections } = splitSections(
-    blocks.filter((block) => block !== title),
-    (heading) => heading.level <= 2 || findKind(heading.text, catalogues) !== undefined,
+  const hasKind = (heading: string): boolean => findKind(heading, catalogues) !== undefined;
+  const problems: Parameters<ReportProblem>[] = [];
+  const all = readBlocks(
+    lines,
+    (line) => line.startsWith('## ') && hasKind(line),
+    (...problem) => problems.push(problem),
   );
-  return { title, intro, sections, catalogues };
+
+  const split = splitSections(all, (heading) => heading.level <= 2 || hasKind(heading.text)).sections;
+  const title = split.find(
+    ({ heading, blocks }) => heading.level === 1 && !(hasKind(heading.text) && hasOneTick(blocks)),
+  )?.heading;
+  const sections = split
+    .map((section, i, each) => {
+      const blocks = skipSlides(section.blocks, catalogues);
+      const next =
+        section.blocks.find(({ line }) => line > (blocks.at(-1)?.line ?? 0)) ?? each[i + 1]?.heading;
+      return { heading: section.heading, blocks, end: next?.line ?? lines.length + 1 };
+    })
+    .filter(
+      (each) => each.heading !== title && (hasKind(each.heading.text) || isMisspeltItem(each, catalogues)),
+    );
+  const used = new Set<Block | undefined>(sections.flatMap(({ heading, blocks }) => [heading, ...blocks]));
+  for (const [line, message, hidesItem] of problems)
+    if (hidesItem || used.has(all.findLast((block) => block.line <= line))) report(line, message);
+  return { title, sections, catalogues };
+}
+
+/** Returns whether exactly one list item is ticked, like a poll's correct choice. */
+function hasOneTick(blocks: readonly Block[]): boolean {
+  return blocks.filter(({ isTicked }) => isTicked).length === 1;
+}
+
+/** Removes everything from a slide separator up to the next step. */
+function skipSlides(blocks: readonly Block[], catalogues: readonly Catalogue[]): Block[] {
+  let isSkipped = false;
+  return blocks.filter((block) => {
+    const isStep = block.level === 3 && readStepPrefix(block, catalogues).language !== undefined;
+    isSkipped = block.kind === 'rule' || (isSkipped && !isStep);
+    return !isSkipped;
+  });
+}
+
+/** Returns whether a section whose heading has no known kind was probably meant as an item. */
+function isMisspeltItem({ heading, blocks }: Section, catalogues: readonly Catalogue[]): boolean {
+  const hasChoices = blocks.some(({ isTicked }) => isTicked !== undefined);
+  if (challengeHeading.test(heading.text) || (hasChoices && heading.text.includes('?'))) return true;
+  const hasColon = heading.text.includes(':');
+  if (hasColon && hasOneTick(blocks)) return true;
+  const whole = normalizeName(heading.text);
+  const name = catalogues
+    .flatMap(({ activities }) => activities.map(({ title }) => normalizeName(title)))
+    .find((title) => whole.endsWith(title));
+  if (!hasColon && name === undefined) return false;
+  const word = hasColon ? normalizeName(heading.text.replace(/:.*/, '')) : whole.replace(name ?? '', '');
+  const maxEdits = name !== undefined || hasChoices ? 2 : 1;
+  // Decomposition makes a mistyped Korean letter count less than another syllable.
+  const letters = word.normalize('NFD');
+  // The first letter must match, or the slide "ZAB: Recovery" would be a misspelt lab.
+  return catalogues
+    .flatMap(({ keywords }) => keywords.map(([, each]) => normalizeName(each).normalize('NFD')))
+    .some((each) => each[0] === letters[0] && distance(each, letters) <= maxEdits);
 }
 
 /** Returns the names and the built-in text that a plan can refer to, in the current language. */
@@ -27,16 +91,21 @@ function getCatalogue() {
     id,
     isLab: false,
     title: lesson.text.value.title,
-    steps: Object.keys(lesson.steps).map((step) => getStepTemplate(lesson, step)),
+    wording: { ...toWording(lesson.text.value.steps), suggestion: lesson.text.value.suggestion },
   }));
   const labEntries = Object.entries(getCurriculum().labs).map(([id, lab]) => ({
     id,
     isLab: true,
     title: lab.text.value.title,
-    steps: [],
+    wording: {},
   }));
   const keywords = [...Object.entries(plansText.value.kinds), ['lab', planFileText.value.groupLab]];
-  return { keywords: keywords as [PlanItem['kind'], string][], activities: [...lessons, ...labEntries] };
+  return {
+    language: language.value,
+    nameStep: groupsText.value.step,
+    keywords: keywords as [PlanItem['kind'], string][],
+    activities: [...lessons, ...labEntries],
+  };
 }
 
 /** Returns the kind of item that a heading starts. A teacher may number the items, as in "2. Poll" or "Poll 2". */

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { findReworded, toWording } from '../../../activities/lesson/wording.js';
 import { course, curriculum } from '../../../course/curriculum.js';
 import { language, languageCodes, setLanguage } from '../../../ui/text/language.js';
 import { setCurriculum } from '../../curriculum.js';
 import type { Plan, PlanItem } from '../plan.js';
 import { completePlan } from './complete-plan.js';
 import { readPlan } from './read-plan.js';
-import { getStepTemplate } from './step-template.js';
 import { createStartingPlan, writePlan } from './write-plan.js';
 
 setCurriculum(curriculum);
@@ -43,7 +43,7 @@ The answer is B.
 ## 그룹 레슨: 가십`;
   const wording = {
     'elected.headline': '{leader} wins',
-    'elected.body': 'It has a [majority](majority) in term {term}. So 2 < 3.',
+    'elected.body': 'It has a [majority](majority) in term {term}.\nSo 2 < 3.',
     'predict.question': 'Who follows {leader}?',
   };
   const items = [
@@ -76,13 +76,26 @@ test.each(['##Lesson', '### Lesson', '##\u00a0Lesson', '##\u3000레슨'])(
   },
 );
 
+test('shows a step that is written in both languages in each student’s own', async () => {
+  const { plan, problems } = await read(
+    `${lesson}### Step 3: A win\nHello.\n### 장면 3: 당선\n### Step 5: For all`,
+  );
+  const [wording] = plan?.items.flatMap((item) => ('wording' in item ? [item.wording] : [])) ?? [];
+  const show = () =>
+    ['elected.headline', 'elected.body', 'replaced.headline'].map((key) => findReworded(wording, key));
+  expect(problems).toEqual([]);
+  expect(show()).toEqual(['A win', 'Hello.', 'For all']);
+  await setLanguage('ko');
+  expect(show()).toEqual(['당선', undefined, 'For all']);
+});
+
 test('offers the facts that a step’s built-in text does not use', async () => {
   const { plan, problems } = await read(
     `${lesson}### Step 5: {successor} replaces {leader}\n{leeder} is down.\n### Step 2: {leader}`,
   );
   expect(plan?.items).toMatchObject([{ wording: { 'replaced.headline': '{successor} replaces {leader}' } }]);
   expect(problems).toEqual([
-    { line: 3, message: expect.stringContaining('It has {successor}, {term}, {leader}.') },
+    { line: 3, message: expect.stringContaining('It has {leader}, {successor}, {term}.') },
     { line: 4, message: expect.stringContaining('It has {candidate}, {term}.') },
   ]);
 });
@@ -133,6 +146,52 @@ test('keeps formulas and sets', async () => {
   expect(plan?.items).toMatchObject([{ question: '2*f+1 of 3*f+1, or 2*f?', choices: ['{A}', '{n1}'] }]);
 });
 
+test('keeps braces in a poll, and warns at each line with TeX', async () => {
+  const choices = ['$C_{old}$', 'votes = {self}', '$2f+1$', '$5 or $6'];
+  const { plan, problems } = await read(['## Poll: Which?', ...choices].join('\n- [ ] '));
+  expect(plan?.items).toMatchObject([{ choices }]);
+  expect(problems).toEqual([2, 4].map((line) => ({ line, message: expect.stringContaining('typeset') })));
+});
+
+test('keeps an exam question with a full explanation', async () => {
+  const [question, choice, reply] = [300, 200, 1_200].map((length) => 'a'.repeat(length));
+  const { plan } = await read(`## Poll: ${question}\n- [x] ${choice}\n  - ${reply}\n- [ ] b`);
+  expect(plan?.items).toMatchObject([{ question, choices: [choice, 'b'], replies: [reply, ''] }]);
+});
+
+test('skips the slides around its items', async () => {
+  const slides = `---
+marp: true
+---
+<style>h1 { color: red }</style>
+
+### Agenda
+![bg](a.png)
+## Challenges
+### Step 1: Prepare<br>$n$
+- [x] Read the paper
+~~~md
+## Not a heading
+~~~
+## ZAB: Leader election
+## Gossip
+`;
+  const { plan, problems } = await read(
+    `${slides}${step}Hello.\n${slides}## Poll: Why?\n- [x] a\n- [ ] b\n${slides}`,
+  );
+  expect(problems).toEqual([]);
+  expect(plan?.items).toMatchObject([{ wording: { 'elected.body': 'Hello.' } }, { choices: ['a', 'b'] }]);
+});
+
+test('neither reads a numbered slide as a step nor saves steps on it', async () => {
+  const slide = '\n---\n### Phase 1: Prepare\n### 2. Accept';
+  const { plan } = await read(`${lesson}\n---\n### Step 3: A win\n${slide}`);
+  expect(plan?.items).toEqual([
+    { kind: 'lesson', id: 'leader-election', wording: { 'elected.headline': 'A win' } },
+  ]);
+  expect((await completePlan(plan?.lines ?? [])).slice(-slide.length)).toBe(slide);
+});
+
 test('reports an unclosed comment that runs into a later one', async () => {
   const { problems } = await read(`<!-- note\n${lesson}<!-- other -->\n## Lab: Crash Raft`);
   expect(problems).toMatchObject([{ line: 1 }]);
@@ -154,9 +213,7 @@ describe.each(languageCodes)('a plan saved in "%s"', (code) => {
   test('keeps an edit to every string of every lesson', async () => {
     await setLanguage(code);
     const items = course.map(({ id, lesson }): PlanItem => {
-      const strings = Object.keys(lesson.steps).flatMap((name) =>
-        Object.entries(getStepTemplate(lesson, name).wording),
-      );
+      const strings = Object.entries(toWording(lesson.text.value.steps));
       return {
         kind: 'lesson',
         id,
@@ -166,6 +223,23 @@ describe.each(languageCodes)('a plan saved in "%s"', (code) => {
     const plan: Plan = { title: 'Edited', items };
     expect(await read(writePlan(plan))).toEqual({ plan: { ...plan, lines }, problems: [] });
   });
+});
+
+test('a lesson’s own Markdown opens as a plan that rewords nothing', async () => {
+  const files = import.meta.glob<string>('../../../course/*/*/[a-z][a-z].md', {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  });
+  const lessons = Object.entries(files).filter(([, source]) => !source.includes('<!-- verdict '));
+  expect(lessons).toHaveLength(course.length * languageCodes.length);
+  for (const [name, source] of lessons) {
+    const { plan, problems } = await read(source);
+    expect([plan?.items, problems], name).toEqual([
+      [{ kind: 'lesson', id: expect.any(String), wording: {} }],
+      [],
+    ]);
+  }
 });
 
 test('the plans in the teacher’s guide have no mistakes, and cover the course in each language', async () => {
@@ -189,15 +263,20 @@ test.each([
   ['part of a title', '## Lesson: Partition', 1, '“Lesson: Network partition”?'],
   ['a lab that is called a lesson', '## Lesson: Break PBFT', 1, '“Lab: Break PBFT”?'],
   ['a property of every object', '## Lab: __proto__', 1, 'was not found'],
-  ['an unknown kind of item', '## Coffee', 1, '“## Poll:”'],
+  ['a misspelt kind', '## Leson: Gosip', 1, '“## Poll:”'],
+  ['a misspelt kind in Korean', '## 래슨: 가십', 1, '“## Poll:”'],
+  ['swapped letters', '## Lba: Crash Raft', 1, '“## Poll:”'],
+  ['a missing colon', '## Lesson Gossip', 1, '“## Poll:”'],
+  ['a poll under another name', '## Quiz: Why?\n- [x] a\n- [ ] b', 1, '“## Poll:”'],
+  ['such a poll without a question mark', '## Quiz: Pick one\n- [x] a\n- [ ] b', 1, '“## Poll:”'],
+  ['a poll in place of the title', '# Poll: Why?\n- [x] a', 1, '2 to 6 choices'],
   ['a challenge', '## Challenge: Split vote', 1, 'Challenges have been removed'],
   ['a challenge in Korean', '## 도전 과제: 표 분산', 1, 'Challenges have been removed'],
   ['an unknown step', `${lesson}### Step 8: Hi\nText`, 2, 'steps 1 to 7'],
   ['a step without a number', `${lesson}### constructor`, 2, 'steps 1 to 7'],
-  ['a step outside a lesson', '### Step 1: Hi', 1, 'not used here'],
+  ['choices outside a step', `${lesson}- [x] a`, 2, 'not used here'],
   ['a misspelt placeholder', `${step}{leeder} wins.`, 3, 'Did you mean {leader}?'],
   ['a misspelt term', `${step}A [quorum](qorum).`, 3, 'Did you mean “quorum”?'],
-  ['a link to a site', `${step}[Here](https://example.org)`, 3, 'glossary term'],
   ['a script', `${step}<script>\nalert(1)\n</script>`, 3, 'up to line 5'],
   ['a script after a comment', `${step}<!-- --><script>alert(1)</script><!-- -->`, 3, 'HTML'],
   ['inline HTML', `${step}One\ntwo <img src=x onerror=alert(1)>`, 4, 'HTML'],
@@ -212,7 +291,7 @@ test.each([
   ['a reply without a dash', '## Poll: Why?\n- [ ] a\n- [x] b\n  It is right.', 4, 'blank line'],
   ['a note that touches a reply', '## Poll: Why?\n- [ ] a\n- [x] b\n  - Yes.\nAsk Jun.', 5, 'blank line'],
   ['a long headline', `${lesson}### Step 1: ${'a'.repeat(121)}`, 2, '120 characters'],
-  ['a list in a step', `${step}- One`, 3, 'as a paragraph'],
+  ['a quotation in a step', `${step}> One`, 3, 'as a paragraph'],
   ['a question at a step that has none', `${step}#### Why?`, 3, 'no question'],
   ['a moved answer', `${lesson}### Step 4\n- [x] a\n- [ ] b\n- [ ] c\n- [ ] d`, 3, '[x] on number 2'],
   ['a poll without a question', '## Poll\n- [x] a\n- [ ] b', 1, 'question in the heading'],
@@ -222,7 +301,7 @@ test.each([
   ['a mistyped box', '## Poll: Why?\n- [ ] a\n- [ ] b\n- (x) c', 4, '“- [x] Text”'],
   ['two right answers', '## Poll: Why?\n- [x] a\n- [x] b', 3, 'one right answer'],
   ['nested quotations', `${step}${'>'.repeat(100_000)} a`, 3, 'too deeply'],
-  ['too many quotations', '>> a\nb\n'.repeat(101), 201, 'too many quoted lines'],
+  ['too many quotations', lesson + '>> a\nb\n'.repeat(101), 202, 'too many quoted lines'],
   ['nested lists', `${step}${'- '.repeat(100_000)}a`, 3, 'too deeply'],
   ['stacked accents', `${step}a${'\u0301\u0316'.repeat(60_000)}`, 3, 'Shorten'],
   ['nested brackets', `${step}${'[*a '.repeat(50_000)}`, 3, 'Shorten'],
@@ -250,4 +329,12 @@ test('keeps only as many items, and as much wording, as a room accepts', async (
   const { plan, problems } = await read(lesson + steps.join('') + lesson.repeat(200));
   expect(problems.map(({ line }) => line)).toEqual([11, 111]);
   expect(plan?.items).toHaveLength(100);
+});
+
+test('keeps a step’s paragraphs, bullets and web addresses, and warns once about a formula', async () => {
+  const { plan, problems } = await read(`${step}See [Raft](https://raft.github.io).\n\n- One\n- $2f+1$`);
+  expect(plan?.items).toMatchObject([
+    { wording: { 'elected.body': 'See Raft (https://raft.github.io).\n• One\n• $2f+1$' } },
+  ]);
+  expect(problems).toEqual([{ line: 6, message: expect.stringContaining('not typeset') }]);
 });

@@ -3,7 +3,14 @@ import type { Plan, PlanItem, PlannedPoll, PlanProblem } from '../plan.js';
 import { plansText } from '../text.js';
 import { checkNotes, checkText, findNearest, shorten } from './check-text.js';
 import { joinBlocks, type ReportProblem, type Section, splitSections } from './markdown.js';
-import { type Catalogue, findActivityId, findKind, readOutline, removeKind } from './outline.js';
+import {
+  type Catalogue,
+  challengeHeading,
+  findActivityId,
+  findKind,
+  readOutline,
+  removeKind,
+} from './outline.js';
 import { readWording } from './read-wording.js';
 import { planFileText } from './text.js';
 
@@ -28,15 +35,13 @@ export async function readPlan(file: File): Promise<Result> {
   if (lines.length > maxLines) return refuse(text.tooLarge(maxKib, maxLines));
 
   const problems: { line: number; message: string }[] = [];
-  const report: ReportProblem = (line, message) => problems.push({ line, message });
-  const { title, intro, sections, catalogues } = await readOutline(lines, report);
-  const hasTitle = title !== undefined && title.text !== '' && checkText(title, 'title', report);
-  checkNotes(intro, report);
-  const items: PlanItem[] = [];
-  for (const section of sections.slice(0, maxItems)) {
-    const item = await readItem(section, catalogues, report);
-    if (item !== null) items.push(item);
-  }
+  const report: ReportProblem = (line, message) => {
+    if (!problems.some((each) => each.line === line && each.message === message))
+      problems.push({ line, message });
+  };
+  const { title, sections, catalogues } = await readOutline(lines, report);
+  const hasTitle = title !== undefined && title.text !== '' && checkText(title, 'title', () => undefined);
+  const items = sections.slice(0, maxItems).flatMap((section) => readItem(section, catalogues, report) ?? []);
   const surplus = sections[maxItems];
   if (surplus !== undefined) report(surplus.heading.line, text.tooManyItems(maxItems));
   problems.sort((a, b) => a.line - b.line);
@@ -44,18 +49,17 @@ export async function readPlan(file: File): Promise<Result> {
   return { plan: { title: hasTitle ? title.text : shorten(file.name), items, lines }, problems };
 }
 
-async function readItem(
+function readItem(
   { heading, blocks }: Section,
   catalogues: readonly Catalogue[],
   report: ReportProblem,
-): Promise<PlanItem | null> {
+): PlanItem | null {
   if (!heading.isValid) return null;
   const text = planFileText.value;
   const name = removeKind(heading.text);
   const kind = findKind(heading.text, catalogues);
   if (kind === undefined) {
-    const isChallenge = /^(?:challenge|도전\s*과제)/i.test(heading.text);
-    report(heading.line, isChallenge ? text.challengesRemoved : text.unknownKind);
+    report(heading.line, challengeHeading.test(heading.text) ? text.challengesRemoved : text.unknownKind);
     return null;
   }
   if (kind === 'poll') return readPoll({ heading: { ...heading, text: name }, blocks }, report);
@@ -77,8 +81,11 @@ async function readItem(
     checkNotes(blocks, report);
     return { kind: 'lab', id };
   }
-  const builtIn = activities.filter((each) => each.id === id).map(({ steps }) => steps);
-  return { kind, id, wording: await readWording(blocks, entry, builtIn, report) };
+  const builtIn = catalogues.map((each) => ({
+    ...each,
+    wording: each.activities.find((activity) => activity.id === id)?.wording ?? {},
+  }));
+  return { kind, id, wording: readWording(blocks, entry.lesson, builtIn, report) };
 }
 
 /** Returns null if any part has a mistake, because the rest of the poll would be misleading. */

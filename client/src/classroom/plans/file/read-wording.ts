@@ -1,64 +1,98 @@
 import * as v from 'valibot';
-import type { CourseEntry } from '../../../activities/lesson/lesson.js';
+import type { Lesson } from '../../../activities/lesson/lesson.js';
 import type { LessonWording } from '../../../api/types.js';
 import { WordingSchema } from '../../../room/index.js';
-import { checkNotes, checkText, findUnknownPlaceholder, type TextKind } from './check-text.js';
+import { checkNotes, checkText, normalizeName, type TextKind } from './check-text.js';
 import { type Block, joinBlocks, type ReportProblem, splitSections } from './markdown.js';
-import { listStepFacts } from './step-facts.js';
-import type { StepTemplate } from './step-template.js';
 import { planFileText } from './text.js';
 
 /** Matches the beginning of a step's heading in any language, such as `Step 3: `, and captures the number. */
-export const stepPrefix = /^\p{L}* ?(\d+) ?(?:[:.–—-] *|$)/u;
+const stepPrefix = /^\p{L}* ?(\d+) ?(?:[:.–—-] *|$)/u;
 
 /** One string of a step. `choice` is the id of the choice that a label or a reply belongs to. */
 type Part = { readonly kind: TextKind; readonly block: Block; readonly choice?: string };
 
+/** A lesson's built-in text in one language. */
+type BuiltIn = {
+  readonly language: string;
+  readonly nameStep: (number: number) => string;
+  readonly wording: LessonWording;
+};
+
 /**
- * Returns the text below a lesson's heading that differs from the built-in text. `builtIn` lists the lesson's
- * steps once for each language.
+ * Returns the text below a lesson's heading that differs from the built-in text. If a step has headings in several
+ * languages, each version applies only to its own language.
  */
-export async function readWording(
+export function readWording(
   content: readonly Block[],
-  entry: CourseEntry,
-  builtIn: readonly (readonly StepTemplate[])[],
+  lesson: Lesson,
+  builtIn: readonly BuiltIn[],
   report: ReportProblem,
-): Promise<LessonWording> {
+): LessonWording {
   const text = planFileText.value;
-  const steps = Object.entries(entry.lesson.steps);
-  const { intro, sections } = splitSections(content, ({ level }) => level === 3);
+  const steps = Object.entries(lesson.steps);
+  // A lesson's own file ends with its suggestion for free play, which a class does not see.
+  const shown = content.filter((block) => !builtIn.some((each) => each.wording['suggestion'] === block.text));
+  const { intro, sections } = splitSections(shown, ({ level }) => level === 3);
   const wording: Record<string, string> = {};
   checkNotes(intro, report);
-  for (const { heading, blocks } of sections) {
-    const [prefix = '', number] = stepPrefix.exec(heading.text) ?? [];
-    const index = Number(number) - 1;
+  const versions = sections.map((section) => ({ ...section, ...readStepPrefix(section.heading, builtIn) }));
+  for (const { heading, blocks: given, prefix, index, language } of versions) {
+    const blocks = convertBullets(given);
+    const isTranslated =
+      language !== undefined && versions.some((each) => each.index === index && each.language !== language);
     const [step = '', definition] = steps[index] ?? [];
     if (definition === undefined) {
       report(heading.line, text.unknownStep(steps.length));
       continue;
     }
-    const templates = builtIn.flatMap((each) => each[index] ?? []);
-    const used = templates.flatMap((each) => each.facts);
-    const needsMore = [heading, ...blocks].some((block) => findUnknownPlaceholder(block, used) !== undefined);
-    const facts = [...new Set([...used, ...(needsMore ? await listStepFacts(entry, step) : [])])];
+    const facts = Object.keys(lesson.facts[step] ?? {});
     const parts: readonly Part[] = [
       { kind: 'headline', block: { ...heading, text: heading.text.slice(prefix.length) } },
       ...readBody(blocks, facts, report),
-      ...readQuestion(blocks, Object.keys(templates[0]?.text.choices ?? {}), definition.answer, report),
+      ...readQuestion(
+        blocks,
+        Object.keys(lesson.text.value.steps[step]?.choices ?? {}),
+        definition.answer,
+        report,
+      ),
     ];
     for (const { kind, block, choice } of parts) {
       const key = choice === undefined ? `${step}.${kind}` : `${step}.${choice}.${kind}`;
-      const isBuiltIn = block.text === '' || templates.some((each) => each.wording[key] === block.text);
+      const isBuiltIn = block.text === '' || builtIn.some((each) => each.wording[key] === block.text);
       if (isBuiltIn || !checkText(block, kind, report, facts)) continue;
-      if (key in wording) report(block.line, text.repeated);
-      else if (v.is(WordingSchema, { ...wording, [key]: block.text })) wording[key] = block.text;
+      const stored = isTranslated ? `${key}.${language}` : key;
+      if (stored in wording) report(block.line, text.repeated);
+      else if (v.is(WordingSchema, { ...wording, [stored]: block.text })) wording[stored] = block.text;
       else report(block.line, text.tooMuchWording);
     }
   }
   return wording;
 }
 
-/** Joins a step's paragraphs into one. Each is checked first, so that a mistake is reported at its own line. */
+/** Reads the beginning of a step's heading. `language` is undefined unless it has a language's word for a step. */
+export function readStepPrefix(heading: Block, builtIn: readonly Omit<BuiltIn, 'wording'>[]) {
+  const [prefix = '', digits] = stepPrefix.exec(heading.text) ?? [];
+  const number = Number(digits);
+  const language = builtIn.find(
+    ({ nameStep }) => normalizeName(nameStep(number)) === normalizeName(prefix),
+  )?.language;
+  return { prefix, index: number - 1, language };
+}
+
+/** Turns the list items that cannot be the choices of a step's question into paragraphs. */
+function convertBullets(blocks: readonly Block[]): readonly Block[] {
+  const question = blocks.findIndex(({ kind }) => kind === 'heading');
+  const body = question < 0 ? blocks : blocks.slice(0, question);
+  if (body.some(({ isTicked }) => isTicked !== undefined)) return blocks;
+  return blocks.map((block, i) =>
+    i < body.length && (block.kind === 'item' || block.kind === 'nested')
+      ? { ...block, kind: 'paragraph', text: `• ${block.text}` }
+      : block,
+  );
+}
+
+/** Joins a step's paragraphs, one per line. Each is checked first, so that a mistake is reported at its own line. */
 function readBody(
   blocks: readonly Block[],
   facts: readonly string[],
@@ -68,7 +102,7 @@ function readBody(
   const paragraphs = blocks.filter(
     (block) => block.kind === 'paragraph' && checkText(block, 'body', report, facts),
   );
-  const block = joinBlocks(paragraphs);
+  const block = joinBlocks(paragraphs, '\n');
   return block === undefined ? [] : [{ kind: 'body', block }];
 }
 
@@ -85,8 +119,7 @@ function readQuestion(
   const first = items[0] ?? questions[0];
   if (first === undefined) return [];
   if (answer === undefined) {
-    const isPlainList = questions.length === 0 && first.isTicked === undefined;
-    report((questions[0] ?? first).line, isPlainList ? text.notInStep : text.noQuestion);
+    report((questions[0] ?? first).line, text.noQuestion);
     return [];
   }
   const right = choices.indexOf(answer);

@@ -8,7 +8,8 @@ export const planFileText = defineText('planFile', {
   instructions: `Each ## heading is a Lesson, a Group lesson, a Lab or a Poll. Reorder, copy or delete them.
 Each ### heading is the sentence that the projector shows at a step. Edit it and the text below it.
 Text that you delete or leave unchanged appears as usual, in each student's language.
-A name in braces is filled in from the run. [x] marks the right answer. Comments like this one are not shown.
+All students see your new text. To translate it, repeat the step with a Korean heading, such as “### 장면 3: …”.
+A name in braces is filled in from the run. [x] marks the right answer. Emphasis and comments like this one are not shown.
 Students see a poll's paragraph above its choices at once, and a choice's indented reply when you reveal the answer.`,
   groupLab: 'Group lab',
   tooLarge: (kib: number, lines: number) =>
@@ -20,6 +21,8 @@ Students see a poll's paragraph above its choices at once, and a choice's indent
   tooManyQuotes: 'The plan has too many quoted lines. Remove the “>” from this one.',
   tooLong: (max: number) => `Shorten this text to at most ${max} characters.`,
   notAllowed: 'A plan cannot contain HTML, images or code blocks. Write plain text, without indentation.',
+  rawFormula:
+    'Formulas are not typeset, so students will see the dollar signs. Write it as plain text, such as 2f + 1.',
   brokenComment: 'Write a comment as “<!-- Note -->”, with two hyphens at each end.',
   joinedToChoice: 'This line would become part of the choice or reply above it. Put a blank line before it.',
   ignoredUntil: (line: number) => `Everything up to line ${line} is ignored.`,
@@ -32,7 +35,7 @@ Students see a poll's paragraph above its choices at once, and a choice's indent
   unknownStep: (count: number) =>
     `This lesson has steps 1 to ${count}. Write a heading such as “### Step 1: Your headline”.`,
   repeated: 'This part of the step already appears above. Keep only one of them.',
-  notInStep: 'A step cannot show a list or a quotation. Write it as a paragraph.',
+  notInStep: 'A step cannot show a quotation. Write it as a paragraph.',
   unknownFact: (name: string, nearest: string, all: string) =>
     `This step has no ${name}. Did you mean ${nearest}? It has ${all}.`,
   noFacts: (name: string) => `No placeholders are available here. Replace ${name} with words.`,

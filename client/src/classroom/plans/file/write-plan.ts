@@ -5,7 +5,6 @@ import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';
 import { getItemTitle, type Plan, type PlanItem } from '../plan.js';
 import { plansText } from '../text.js';
-import { getStepTemplate } from './step-template.js';
 import { planFileText } from './text.js';
 
 /** Returns a plan with these lessons, followed by an example of a poll and of a lab. */
@@ -49,13 +48,11 @@ function writeItem(item: PlanItem): readonly string[] {
 
 /** Returns the Markdown blocks of each step. */
 export function writeSteps(lesson: Lesson, wording: LessonWording): readonly (readonly string[])[] {
-  return Object.entries(lesson.steps).map(([step, { answer }], i) => {
-    const text = mapStepText(step, getStepTemplate(lesson, step).text, (key, builtIn) =>
-      escapeMarkdown(wording[key] ?? builtIn),
-    );
+  return Object.entries(lesson.text.value.steps).map(([step, template], i) => {
+    const text = mapStepText(step, template, (key, builtIn) => escapeMarkdown(wording[key] ?? builtIn));
     const blocks = [`### ${groupsText.value.step(i + 1)}: ${text.headline}`, text.body];
     const choices = Object.entries(text.choices ?? {}).map(([id, { label, reply }]) =>
-      writeChoice(label, id === answer, reply),
+      writeChoice(label, id === lesson.steps[step]?.answer, reply),
     );
     return text.question === undefined ? blocks : [...blocks, `#### ${text.question}`, choices.join('\n')];
   });

@@ -22,3 +22,20 @@ test('merges simultaneous crashes into one event regardless of the order in whic
     ['n1', null],
   ]);
 });
+
+test('does not report a one-way cut between the restoration of a link’s two directions', () => {
+  const links = [
+    ['a', 'b'],
+    ['b', 'a'],
+  ] as const;
+  const cut = (count: number, seenMs: number): TimelineEvent => ({
+    kind: 'cut',
+    links: links.slice(0, count),
+    atMs: seenMs,
+    seenMs,
+  });
+  const merge = (...events: TimelineEvent[]) =>
+    events.reduce<readonly TimelineEvent[]>(appendTimelineEvent, []);
+  expect(merge(cut(2, 0), cut(1, 500), cut(0, 600))).toEqual([cut(2, 0), cut(0, 600)]);
+  expect(merge(cut(1, 0), cut(0, 5_000))).toHaveLength(2);
+});

@@ -67,8 +67,8 @@ export type TimelineEvent = EventTime &
 /** Maximum number of timeline events to keep, which is enough for a one-hour class. */
 const maxTimelineEvents = 400;
 
-/** Crashes that are less than this far apart, in real-time ms, are merged into one timeline event. */
-const simultaneousCrashMs = 1_000;
+/** Crashes or cuts that are less than this far apart, in real-time ms, are merged into one timeline event. */
+const simultaneousMs = 1_000;
 
 /**
  * Returns the timeline with an event added. An event that continues an earlier one, such as another commit or
@@ -85,14 +85,18 @@ export function appendTimelineEvent(
   )
     return [...events.slice(0, -1), { ...event, count: last.count + event.count }];
   // Sort the nodes, because each page learns of simultaneous crashes in a different order.
-  if (
-    event.kind === 'crashed' &&
-    last?.kind === 'crashed' &&
-    event.seenMs - last.seenMs < simultaneousCrashMs
-  ) {
+  if (event.kind === 'crashed' && last?.kind === 'crashed' && event.seenMs - last.seenMs < simultaneousMs) {
     const nodes = [...new Set([...last.nodes, ...event.nodes])].sort();
     return [...events.slice(0, -1), { ...event, nodes, leader: last.leader ?? event.leader }];
   }
+  // One press cuts or restores the two directions of a link one after the other.
+  if (
+    event.kind === 'cut' &&
+    last?.kind === 'cut' &&
+    event.seenMs - last.seenMs < simultaneousMs &&
+    !isSymmetric(last.links)
+  )
+    return events.with(-1, event);
   if (event.kind === 'elected') {
     // A node becomes leader at most once per epoch, so a second report is a late duplicate.
     const known = events.findLast(
@@ -140,4 +144,9 @@ export function markLeadershipEnded(
   const last = events.findLast((event) => event.kind === 'elected' && event.node === node);
   if (last?.kind !== 'elected' || last.untilMs !== null) return events;
   return events.map((event) => (event === last ? { ...last, untilMs } : event));
+}
+
+function isSymmetric(links: CutLinks): boolean {
+  const keys = new Set(links.map((link) => link.join()));
+  return links.every(([from, to]) => keys.has(`${to},${from}`));
 }

@@ -26,7 +26,7 @@ const maxTrackedBroadcasts = 100;
 export type BroadcastCopy = { readonly message: string; readonly hops: number };
 
 /**
- * Updates a broadcast's statistics for one received message. If `identify` cannot tell which
+ * Updates a broadcast's statistics for one received message. If `identify` cannot determine which
  * broadcast the message carries, all statistics are marked as uncertain. `missed` returns how many trace events
  * this tab is missing.
  */

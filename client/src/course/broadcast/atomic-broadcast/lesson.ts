@@ -13,6 +13,7 @@ import {
   textbookReliableBroadcast,
   untilDelivered,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawFifo, drawReplicas } from './figures.js';
 import { text } from './text.js';
 
@@ -24,8 +25,11 @@ const slowLinkMs = 60;
 /** The speed of the parts that take many message delays. */
 const briskSpeed = 1 / 20;
 
+const commonFacts = { top: String, first: String, second: String, pizza: String, tea: String, soup: String };
+
 /** Reliable broadcast has no common order. Atomic broadcast has one, and needs consensus for it. */
 export const atomicBroadcast = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -38,9 +42,16 @@ export const atomicBroadcast = defineLesson({
     predict: { figure: drawReplicas, answer: 'first' },
     different: { figure: drawReplicas },
     same: { figure: drawReplicas },
-    explore: {},
     crash: { figure: drawReplicas },
     conclusion: { figure: drawReplicas },
+    explore: {},
+  },
+  facts: {
+    fifo: commonFacts,
+    predict: commonFacts,
+    same: commonFacts,
+    crash: commonFacts,
+    conclusion: commonFacts,
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -60,7 +71,6 @@ export const atomicBroadcast = defineLesson({
     const facts = getFacts(voters);
     await broadcastThroughLeader(stage, voters, messages, first);
     yield { step: 'same', facts };
-    yield { step: 'explore', facts: {} };
 
     const replication = await stage.hold(dataMessages, [leader]);
     await stage.setSpeed(watchingSpeed);
@@ -71,12 +81,14 @@ export const atomicBroadcast = defineLesson({
 
     await deliverAll(stage, [soup], [replication]);
     yield { step: 'conclusion', facts };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'target',
     values: ['fifo-first', 'fifo-second', 'total-first', 'total-second'],
     nodeCount: 3,
     figure: drawReplicas,
+    click: (position, choice) => `${choice.split('-')[0]}-${['leader', 'first', 'second'][position]}`,
     async *run(stage, choice) {
       const messages = [exampleValues.value.pizza, exampleValues.value.tea] as const;
       const isTotal = choice.startsWith('total');

@@ -29,9 +29,10 @@ export function drawDeliveries(run: TracedRun): Figure {
     cells: broadcasts.map((each) =>
       hasDelivered(each, node) ? { text: each.value, tone: each.tone, isCommitted: true } : {},
     ),
-    note: broadcasts.every((each) => hasDelivered(each, node))
-      ? undefined
-      : ({ text: text.missed, tone: 'fault', isBold: true } as const),
+    note:
+      run.isUp(node) && broadcasts.every((each) => hasDelivered(each, node))
+        ? undefined
+        : ({ text: run.isUp(node) ? text.missed : text.senderCrashed, tone: 'fault', isBold: true } as const),
   }));
-  return [logs({ rows, columns: 2, heading: text.order, legend: null, noteWidth: 96 })];
+  return [logs({ rows, columns: 2, heading: text.order, legend: null, noteWidth: 112 })];
 }

@@ -12,6 +12,7 @@ import {
   startBroadcastRun,
   untilDelivered,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawCrash, drawDeliveries, drawRetransmission } from './figures.js';
 import { text } from './text.js';
 
@@ -19,8 +20,18 @@ const options = { retransmitMs: 80 };
 /** How long the cluster runs after the crash. A running sender would retransmit many times in this period. */
 const waitMs = 2_000;
 
+const commonFacts = {
+  sender: String,
+  reached: String,
+  lossy: String,
+  last: String,
+  pizza: String,
+  tea: String,
+};
+
 /** Some nodes never deliver a message whose sender crashes (Cachin, Guerraoui and Rodrigues, section 3.2). */
 export const bestEffort = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -34,8 +45,15 @@ export const bestEffort = defineLesson({
     halfway: { figure: (run) => drawCrash(run, 2) },
     predict: { figure: (run) => drawCrash(run, 2), answer: 'neither' },
     missed: { figure: (run, facts) => drawCrash(run, 2, facts !== undefined) },
-    explore: {},
     conclusion: { figure: drawDeliveries },
+    explore: {},
+  },
+  facts: {
+    algorithm: commonFacts,
+    delivered: commonFacts,
+    halfway: commonFacts,
+    predict: commonFacts,
+    missed: commonFacts,
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -68,14 +86,15 @@ export const bestEffort = defineLesson({
     await stage.releaseAll();
     await waitAtFullSpeed(stage);
     yield { step: 'missed', facts };
-    yield { step: 'explore', facts: {} };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'target',
     values: [0, 1, 2, 3],
     nodeCount: 4,
     figure: (run, _copies, result) => drawCrash(run, 1, result !== undefined),
+    click: (lastReached) => lastReached,
     async *run(stage, copies) {
       const { pizza } = exampleValues.value;
       await startBroadcastRun(stage, 'best-effort', 4, options);

@@ -58,16 +58,20 @@ function listArrivals(heartbeats: readonly TracedMessage[]): readonly number[] {
     .sort((a, b) => a - b);
 }
 
-/** Returns a node's heartbeats and the periods in which it was suspected. A false suspicion is red. */
+/**
+ * Returns a node's heartbeats and the periods in which it was suspected. A false suspicion is red. As in a textbook
+ * detector, a period ends at the next heartbeat. The real detector also waits for SWIM's refutation.
+ */
 function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: readonly number[]): BarRow {
   const labels = text.value.figure;
-  const listTimes = (code: string) =>
-    run.notes(code, observer).flatMap((note) => (note.data['node'] === node ? run.getTimeMs(note) : []));
-  const [suspected, trusted] = [listTimes('node-suspected'), listTimes('node-trusted')];
+  const suspected = run
+    .notes('node-suspected', observer)
+    .flatMap((note) => (note.data['node'] === node ? run.getTimeMs(note) : []));
+  const findEnd = (from: number) => ticks.find((ms) => ms > from);
   const spans = suspected.slice(-maxMarks).map(
     (from): Span => ({
       from,
-      to: trusted.find((ms) => ms >= from) ?? run.nowMs,
+      to: findEnd(from) ?? run.nowMs,
       tone: run.isUp(node) ? 'fault' : 'muted',
     }),
   );
@@ -75,7 +79,7 @@ function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: read
   const trust = suspected.length > 0 ? labels.trustedAgain : labels.trusted;
   return {
     label: labels.heartbeatsOf(run.nameOf(node)),
-    value: suspected.length > trusted.length ? suspicion : trust,
+    value: spans.some(({ from }) => findEnd(from) === undefined) ? suspicion : trust,
     spans,
     ticks: ticks.slice(-maxMarks),
   };

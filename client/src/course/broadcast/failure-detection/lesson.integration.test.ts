@@ -27,13 +27,15 @@ testLesson(
   },
 );
 
-testExperiment(failureDetection, ({ value, result, run }) => {
+testExperiment(failureDetection, ({ value, result, run, labels }) => {
   const [crashed, , , observer] = run.voters;
   const suspicions = run.notes('node-suspected', observer);
   // Each silence is a delay plus the 25 ms between a ping and a reply.
   const mistakes = [125, 325].filter((silenceMs) => silenceMs > value).length;
   expect(suspicions.filter(({ data }) => data['node'] !== crashed)).toHaveLength(mistakes);
   expect(result).toMatchObject({ mistakes, isViolation: mistakes > 0 });
+  // The delayed heartbeats have arrived by the end of a trial.
+  expect(labels).not.toContain('falsely suspected');
 
   const detection = suspicions.find(({ data }) => data['node'] === crashed) ?? expect.fail('not detected');
   const last = run

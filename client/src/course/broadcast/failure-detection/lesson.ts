@@ -5,6 +5,7 @@ import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { startRun } from '../../../activities/stage/start.js';
 import { textbookReliableBroadcast, untilStarted, untilSuspected } from '../set-up.js';
+import prose from './en.md';
 import { drawDetector } from './figures.js';
 import { type Detection, text } from './text.js';
 
@@ -29,8 +30,19 @@ const plainDetector = {
 /** The silence at which φ reaches 0.5, about half a deviation above the mean interval. */
 const phiTimeoutMs = 1.5 * heartbeatMs;
 
+const commonFacts = {
+  crashed: String,
+  slow: String,
+  late: String,
+  observer: String,
+  timeoutMs: Number,
+  longMs: Number,
+  shortMs: Number,
+};
+
 /** A failure detector suspects a slow node like a crashed one (Chandra and Toueg, sections 1 and 2). */
 export const failureDetection = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -42,8 +54,14 @@ export const failureDetection = defineLesson({
     heartbeats: { figure: (run) => drawDetector(run, timeoutMs) },
     predict: { figure: (run) => drawDetector(run, timeoutMs), answer: 'two' },
     mistaken: { figure: (run) => drawDetector(run, timeoutMs) },
-    explore: {},
     conclusion: { figure: (run) => drawDetector(run, timeoutMs) },
+    explore: {},
+  },
+  facts: {
+    heartbeats: commonFacts,
+    predict: commonFacts,
+    mistaken: commonFacts,
+    conclusion: commonFacts,
   },
   async *play(stage) {
     const voters = await startDetectors(stage, timeoutMs, speeds.lesson);
@@ -60,12 +78,12 @@ export const failureDetection = defineLesson({
     // A suspicion needs some duration to be visible on the time axis.
     await stage.runFor(heartbeatMs);
     yield { step: 'mistaken', facts };
-    yield { step: 'explore', facts: {} };
 
     await stage.resume();
     await untilSuspected(stage, slow, false);
     await stage.runFor(heartbeatMs);
     yield { step: 'conclusion', facts };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'slider',

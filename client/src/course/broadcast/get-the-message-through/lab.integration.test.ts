@@ -15,7 +15,7 @@ describe.each(isFull ? [3, 4, 5, 6] : [4])('Get the message through with %i play
       await group.untilResult();
       await group.sleep(10_000);
     });
-    expect(result.explanation).not.toMatch(/undefined|NaN/);
+    expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
     const orders = result.logs.map(String);
     return { ...result, orders, receiverCount: orders.slice(1).filter((order) => order === 'tea').length };
   }

@@ -1,15 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
-import { clearBreakpoints, labSpeed, listDecided, listDown } from '../../../activities/lab/common/cluster.js';
+import {
+  clearBreakpoints,
+  isKnownToBeUp,
+  labSpeed,
+  listDecided,
+  listDown,
+} from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Goal, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import type { EventOf } from '../../../activities/lab/run-history.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
 import type { Json } from '../../../api/types.js';
 import { requireControl } from '../../../cluster/cluster.js';
+import { defineProse } from '../../../ui/text/prose.js';
 import { startWithLeader } from '../../raft/lab-set-up.js';
 import { dataMessages, textbookReliableBroadcast, untilStarted } from '../set-up.js';
-import { type BroadcastFacts, text } from './text.js';
+import prose from './en.md';
+import type { BroadcastFacts } from './facts.js';
+import { text } from './text.js';
 
 type Context = RoundContext<BroadcastFacts>;
 
@@ -134,7 +144,7 @@ const crashGoals: { readonly [goal: string]: Goal<BroadcastFacts> } = {
 const finish = ({ stage }: Context) => clearBreakpoints(stage);
 
 const bestEffort = defineRound<BroadcastFacts>({
-  text: () => text.value.bestEffort,
+  text: defineRoundText(prose, 'bestEffort'),
   answer: 'never',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'best-effort'),
   goals: crashGoals,
@@ -143,7 +153,7 @@ const bestEffort = defineRound<BroadcastFacts>({
 });
 
 const reliable = defineRound<BroadcastFacts>({
-  text: () => text.value.reliable,
+  text: defineRoundText(prose, 'reliable'),
   answer: 'relayed',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'reliable', textbookReliableBroadcast),
   goals: {
@@ -160,7 +170,7 @@ const reliable = defineRound<BroadcastFacts>({
         );
         return node !== undefined && { facts: { node } };
       },
-      remark: ({ stage, facts }) => stage.isUp(facts.sender) && { name: 'returned' },
+      remark: ({ stage, facts }) => isKnownToBeUp(stage, facts.sender) && { name: 'returned' },
     },
   },
   finish,
@@ -168,7 +178,7 @@ const reliable = defineRound<BroadcastFacts>({
 });
 
 const gossip = defineRound<BroadcastFacts>({
-  text: () => text.value.gossip,
+  text: defineRoundText(prose, 'gossip'),
   answer: 'probably',
   setUp: (stage, players) => setUpHeldCopies(stage, players, 'gossip', fanOutGossip),
   goals: crashGoals,
@@ -197,7 +207,7 @@ function findInversion({ history, players }: Context) {
 }
 
 const order = defineRound<BroadcastFacts>({
-  text: () => text.value.order,
+  text: defineRoundText(prose, 'order'),
   answer: 'arrival',
   setUp: async (stage, players) => {
     // Frequent anti-entropy lets a reconnected node catch up within seconds.
@@ -218,7 +228,7 @@ const order = defineRound<BroadcastFacts>({
 });
 
 const atomic = defineRound<BroadcastFacts>({
-  text: () => text.value.atomic,
+  text: defineRoundText(prose, 'atomic'),
   answer: 'waits',
   setUp: async (stage, players) => {
     // With PreVote, the partitioned sender does not raise its term, which would distract from the deliveries.
@@ -257,7 +267,8 @@ const atomic = defineRound<BroadcastFacts>({
 
 /** A group tries the same two attacks on broadcast protocols with increasingly strong guarantees. */
 export const getTheMessageThrough: Lab = {
-  text,
+  text: defineProse(prose),
+  protocol: 'reliable',
   minPlayers: 3,
   simulatedPlayers: 4,
   rounds: [bestEffort, reliable, gossip, order, atomic],

@@ -12,7 +12,7 @@ export function drawSpread(run: TracedRun, isOver = false): Figure {
   const [first = '', second = ''] = run.voters;
   const later = findBroadcast(run, second);
   const broadcast = later.value === '' ? findBroadcast(run, first) : later;
-  const { origin, value, tone } = broadcast;
+  const { origin, tone } = broadcast;
   const messages = run.messages('Gossip').filter(({ tracked, summary }) => tracked && !summary['isRepair']);
   const own = messages.filter(({ from, summary }) => from === origin && summary['round'] === 0);
   const arrivals = listFirstArrivals(run, broadcast);
@@ -29,7 +29,7 @@ export function drawSpread(run: TracedRun, isOver = false): Figure {
     ({ id, summary }) =>
       summary['message'] === own[0]?.summary['message'] && !arrivals.some(({ message }) => message === id),
   );
-  const title = own.length === 0 ? '' : text.value.figure.title(value, own.length, nodes.length);
+  const title = own.length === 0 ? '' : text.value.figure.title(own.length, nodes.length);
   return [tree({ title, tone, nodes, otherCopies, isOver, rounds: Math.ceil(Math.log2(nodes.length + 1)) })];
 }
 

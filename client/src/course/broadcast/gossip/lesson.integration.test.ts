@@ -21,12 +21,12 @@ for (const simulatedNodeCount of [3, 24])
       const reached = new Set([sender, ...copies.map(({ to }) => to)]).size;
       expect(facts).toMatchObject({ reached, missed: nodes.length - reached });
       expect(labels).toEqual(
-        expect.arrayContaining([`first copies: ${reached - 1}`, `missed: ${facts.missed}`]),
+        expect.arrayContaining([`first copies: ${reached - 1}`, `missed by every copy: ${facts.missed}`]),
       );
 
       const last = at('conclusion');
       expect(new Set([sender, ...listDeliverers(last.events, last.facts.message)])).toEqual(new Set(nodes));
-      expect(last.labels.join()).toMatch(/repaired: (\d+) of \1/);
+      expect(last.labels.join()).toMatch(/anti-entropy: (\d+) of \1/);
     },
   );
 

@@ -17,6 +17,7 @@ import {
   untilNonePending,
   untilStarted,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawSpread, drawTrial } from './figures.js';
 import { createFanOutOptions, sampleCount, sampleGossip, trialNodeCount } from './statistics.js';
 import { type BroadcastSpread, text } from './text.js';
@@ -32,6 +33,7 @@ const speed = 1 / 25;
 
 /** Gossip outlives its sender, but sends duplicates and can miss nodes, which anti-entropy repairs. */
 export const gossip = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   simulatedNodeCount: 24,
@@ -44,8 +46,15 @@ export const gossip = defineLesson({
     firstRound: { figure: (run) => drawSpread(run) },
     predict: { figure: (run) => drawSpread(run), answer: 'once' },
     spread: { figure: (run, facts) => drawSpread(run, facts !== undefined) },
-    explore: {},
     conclusion: { figure: (run) => drawSpread(run, true) },
+    explore: {},
+  },
+  facts: {
+    firstRound: { sender: String, pizza: String, fanOut: Number },
+    predict: { sender: String, pizza: String, fanOut: Number, doubleFanOut: Number, tripleFanOut: Number },
+    spread: { pizza: String, reached: Number, missed: Number },
+    explore: { nodes: Number, runs: Number },
+    conclusion: { message: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -68,14 +77,14 @@ export const gossip = defineLesson({
     await forwarding.release();
     const spread = await runUntilSpread(stage, pizza);
     yield { step: 'spread', facts: { pizza, ...spread } };
-    yield { step: 'explore', facts: { nodes: trialNodeCount, runs: sampleCount } };
 
     const message = spread.missed > 0 ? pizza : tea;
     if (message === tea) await broadcastWithout(stage, third, second, tea);
     await stage.releaseAll();
     await stage.resume();
     await untilDelivered(stage, message, listRunningNodes(stage), overlayGossip.antiEntropyMs);
-    yield { step: 'conclusion', facts: { message, unreachable: message === tea ? [third] : [] } };
+    yield { step: 'conclusion', facts: { message } };
+    yield { step: 'explore', facts: { nodes: trialNodeCount, runs: sampleCount } };
   },
   experiment: {
     control: 'slider',

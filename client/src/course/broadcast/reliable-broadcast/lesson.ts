@@ -16,14 +16,18 @@ import {
   untilDelivered,
   untilSuspected,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawHistory, drawRelays } from './figures.js';
 import { text } from './text.js';
 
 /** How long the failure detector takes to suspect a disconnected node: one round of indirect probes. */
 const probeMs = 2.5 * slowMotionTransitMs;
 
+const commonFacts = { sender: String, holder: String, one: String, other: String, tea: String };
+
 /** Receivers relay the messages of a suspected sender (Cachin, Guerraoui and Rodrigues, section 3.3). */
 export const reliableBroadcast = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -35,8 +39,13 @@ export const reliableBroadcast = defineLesson({
     halfway: { figure: (run) => drawRelays(run) },
     predict: { figure: (run) => drawRelays(run), answer: 'three' },
     relayed: { figure: (run) => drawRelays(run) },
-    explore: {},
     conclusion: { figure: drawHistory },
+    explore: {},
+  },
+  facts: {
+    halfway: commonFacts,
+    predict: commonFacts,
+    relayed: commonFacts,
   },
   async *play(stage) {
     const { tea } = exampleValues.value;
@@ -65,14 +74,15 @@ export const reliableBroadcast = defineLesson({
     await untilDelivered(stage, tea, listRunningNodes(stage));
     await stage.runFor(2 * slowMotionTransitMs);
     yield { step: 'relayed', facts };
-    yield { step: 'explore', facts: {} };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'target',
     values: [0, 1, 2, 3],
     nodeCount: 4,
     figure: (run, _copies, result) => drawRelays(run, result !== undefined),
+    click: (lastReached) => lastReached,
     async *run(stage, copies) {
       const { tea } = exampleValues.value;
       await startBroadcastRun(stage, 'reliable', 4, textbookReliableBroadcast);

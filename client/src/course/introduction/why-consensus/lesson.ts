@@ -6,6 +6,7 @@ import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js'
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { dataMessages, listDeliveries, startBroadcastRun } from '../../broadcast/set-up.js';
 import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../../raft/set-up.js';
+import prose from './en.md';
 import { drawAgreedWrites, drawDirectWrites, drawLastWrite, writeCount } from './figures.js';
 import { type Delays, text } from './text.js';
 
@@ -14,6 +15,7 @@ import { type Delays, text } from './text.js';
  * act as clients. The second is Raft.
  */
 export const whyConsensus = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -25,10 +27,20 @@ export const whyConsensus = defineLesson({
     replicas: { figure: drawDirectWrites },
     predict: { figure: drawDirectWrites, answer: 'swapped' },
     diverged: { figure: drawDirectWrites },
-    explore: {},
     consensus: { figure: drawAgreedWrites },
     silence: { figure: drawLastWrite },
+    majority: { figure: drawLastWrite },
     conclusion: { figure: drawLastWrite },
+    explore: {},
+  },
+  facts: {
+    replicas: { left: String, right: String, pizza: String },
+    predict: { left: String, right: String, tea: String, soup: String },
+    diverged: { left: String, right: String, tea: String, soup: String },
+    consensus: { leader: String },
+    silence: { leader: String, crashed: String, slow: String },
+    majority: { leader: String, crashed: String, slow: String },
+    conclusion: { slow: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -40,7 +52,6 @@ export const whyConsensus = defineLesson({
 
     await finishWrites(stage);
     yield { step: 'diverged', facts: { left, right, tea, soup } };
-    yield { step: 'explore', facts: {} };
 
     const voters = await startRaft(stage, 3);
     const [leader, crashed, slow] = voters;
@@ -63,7 +74,9 @@ export const whyConsensus = defineLesson({
     await stage.setSpeed(watchingSpeed);
     await stage.resume();
     await untilApplied(stage, writeCount, [leader, slow]);
+    yield { step: 'majority', facts: { leader, crashed, slow } };
     yield { step: 'conclusion', facts: { slow } };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'target',

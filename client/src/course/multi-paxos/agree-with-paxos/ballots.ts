@@ -12,12 +12,15 @@ import { isHeld, releaseHeld } from '../../../activities/lab/common/holds.js';
 import { offerMoves } from '../../../activities/lab/common/moves.js';
 import { listStates } from '../../../activities/lab/common/states.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
-import { type PaxosFacts, text } from './text.js';
+import { sharedValues } from '../../../ui/text/example-values.js';
+import prose from './en.md';
+import type { PaxosFacts } from './facts.js';
+import { text } from './text.js';
 
 type Context = RoundContext<PaxosFacts>;
 
@@ -84,7 +87,7 @@ function remarkOnDuellists(context: Context) {
 }
 
 export const duel = defineRound<PaxosFacts>({
-  text: () => text.value.duel,
+  text: defineRoundText(prose, 'duel'),
   answer: 'forever',
   async setUp(stage, players) {
     await start(stage, players, 0);
@@ -161,10 +164,10 @@ function checkChallenge(context: Context) {
 }
 
 export const changeChosenValue = defineRound<PaxosFacts>({
-  text: () => text.value.change,
+  text: defineRoundText(prose, 'change'),
   answer: 'never',
   async setUp(stage, players) {
-    const { pizza } = exampleValues.value;
+    const { pizza } = sharedValues.value;
     const holders = players.slice(0, majority(players.length));
     const [first] = takeNodes(1, holders);
     await start(stage, players, 100);

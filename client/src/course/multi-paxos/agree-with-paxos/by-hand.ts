@@ -8,10 +8,13 @@ import {
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { text } from './by-hand.text.js';
+import prose from './en.md';
+import { taskText } from './task-text.js';
+import { text } from './text.js';
 
 type State = ReturnType<typeof readState>;
 
@@ -30,7 +33,7 @@ function request(run: ScriptedRun, kind: string, proposer: Alias, acceptors: rea
 }
 
 function decide(turn: Turn<State>, nameOf: NameOf): Decision {
-  const { prepare, accept, propose, learn } = text.value;
+  const { prepare, accept, propose, learn } = taskText.value;
   const { node, before, after, received, sent } = turn;
   const { from = '', info } = received[0] ?? {};
   const ballot = info?.epoch ?? 0;
@@ -64,16 +67,16 @@ function decide(turn: Turn<State>, nameOf: NameOf): Decision {
 }
 
 function createStep(
-  story: keyof typeof text.value.stories,
+  story: keyof typeof taskText.value.stories,
   proposer: Alias,
   play: ScriptStep<State>['play'],
 ): ScriptStep<State> {
-  return { play, decide, story: (nameOf) => text.value.stories[story](nameOf(proposer)) };
+  return { play, decide, story: (nameOf) => taskText.value.stories[story](nameOf(proposer)) };
 }
 
 /** A second proposer interrupts the first one's phase 2, and has to adopt its value. */
 export const paxosByHand = defineRound({
-  text: () => text.value.round,
+  text: defineRoundText(prose, 'byHand'),
   answer: 'reported',
   verdicts: { adopted: 'solved' },
   ...createRoundByHand({
@@ -101,6 +104,10 @@ export const paxosByHand = defineRound({
     async prepare(run) {
       await run.submit('n1', [exampleValues.value.pizza], 'Prepare');
       return run.nodes;
+    },
+    listRules() {
+      const { prepare, accept, propose, compare, learn } = taskText.value;
+      return [prepare, accept, propose, compare, learn, propose.minority].map(({ rule }) => rule);
     },
     steps: {
       promise: createStep('prepare', 'n1', (run) =>
@@ -137,8 +144,8 @@ export const paxosByHand = defineRound({
       }),
       compare: {
         play: (run) => Promise.all(['n1', 'n2', 'n3', 'n4'].map((node) => run.idle(node))),
-        story: () => text.value.compare.sentence,
-        decide: () => ({ ...text.value.propose, ...text.value.compare, answer: 'tea' }),
+        story: () => taskText.value.compare.sentence,
+        decide: () => ({ ...taskText.value.propose, ...taskText.value.compare, answer: 'tea' }),
       },
     },
   }),

@@ -14,7 +14,7 @@ const getNumber = (round: Round) => agreeWithPaxos.rounds.indexOf(round) + 1;
 async function play(round: Round, verdict: string, script: RoundScript<VirtualPlayers>) {
   const result = await playSoloRound(agreeWithPaxos, { round: getNumber(round) }, script);
   expect(result).toMatchObject({ verdict, attempt: 1 });
-  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
   return result.facts;
 }
 
@@ -113,21 +113,21 @@ describe('a lease', () => {
 
   it('outlasts five minutes of discussion', () =>
     play(staleRead, 'stale', async (group) => {
-      const [leader] = await slowLeader(group);
+      const [leader, other] = await slowLeader(group);
       await group.sleep(300_000);
       await group.cut(leader);
-      await group.press(null, 'write');
+      await group.submit(other, 'tea');
       await group.press(leader, 'read');
     }));
 
-  it('ignores other commands, and a read before the write', () =>
+  it('ignores a write of the same value, and a read before the write', () =>
     play(staleRead, 'stale', async (group) => {
       const [leader, other] = await slowLeader(group);
       await group.cut(leader);
       group.driverOf().context.stage.beginSubmit(leader, { op: 'get', path: '/lunch' });
-      for (const node of [leader, leader, leader, other]) await group.submit(node, 'tea');
-      await group.untilRemark('otherCommand');
-      await group.press(null, 'write');
+      for (const node of [leader, leader, leader, other]) await group.submit(node, 'pizza');
+      await group.untilRemark('unchanged');
+      await group.submit(other, 'tea');
       await group.untilGoal('read');
       await group.sleep(5_000);
       await group.press(leader, 'read');

@@ -8,12 +8,14 @@ import {
 } from '../../../activities/lab/common/cluster.js';
 import { offerAlternatives, offerMoves } from '../../../activities/lab/common/moves.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
-import { without } from '../../../activities/stage/nodes.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
+import { sharedValues } from '../../../ui/text/example-values.js';
 import { electionTimer } from '../set-up.js';
 import { exampleOverwrittenValue } from '../stale-read.js';
-import { type PaxosFacts, text } from './text.js';
+import prose from './en.md';
+import type { PaxosFacts } from './facts.js';
+import { text } from './text.js';
 
 type Context = RoundContext<PaxosFacts>;
 
@@ -47,6 +49,14 @@ function listWrites({ history }: Context) {
   return history.listCommitted().filter((entry) => entry.text.startsWith(writePrefix));
 }
 
+/** Returns a later leader's write whose value differs from the last one that was written before its election. */
+function findOverwrite(context: Context) {
+  const { ballot, pizza } = context.facts;
+  const writes = listWrites(context).sort((a, b) => a.index - b.index);
+  const old = writes.findLast(({ epoch }) => epoch <= ballot)?.text ?? writePrefix + pizza;
+  return writes.find((entry) => entry.epoch > ballot && entry.text !== old);
+}
+
 /** Reads the trace, because a node sends no new summary when only its lease changes. */
 function findLatestState({ history }: Context, node: NodeId) {
   return [...history.list('state', node), ...history.list('keyframe', node)].sort(compareEvents).at(-1);
@@ -66,10 +76,11 @@ const awaitsCrashOf = ({ facts }: Context) => [facts.leader];
 
 /** A Multi-Paxos leader with a slow clock serves a read after it has been replaced. */
 export const staleRead = defineRound<PaxosFacts>({
-  text: () => text.value.lease,
+  text: defineRoundText(prose, 'lease'),
   answer: 'drift',
+  writePath: path,
   async setUp(stage, players) {
-    const { pizza, tea } = exampleValues.value;
+    const { pizza } = sharedValues.value;
     await stage.setSpeed(2 * labSpeed);
     await stage.start({
       protocol: 'multi-paxos',
@@ -79,7 +90,7 @@ export const staleRead = defineRound<PaxosFacts>({
     stage.beginSubmit(await stage.untilLeader(), { op: 'put', path, value: pizza });
     await stage.setSpeed(labSpeed);
     await stage.untilEach(players, (node) => (stage.observe(node)?.appliedIndex ?? 0) > 0);
-    return { pizza, tea };
+    return { pizza };
   },
   goals: {
     slow: {
@@ -112,29 +123,15 @@ export const staleRead = defineRound<PaxosFacts>({
     write: {
       enter: ({ stage }) => clearBreakpoints(stage),
       awaitsCrashOf,
-      moves: ({ stage, players, facts: { leader, tea } }) =>
-        offerAlternatives(
-          stage,
-          without(players, leader).map((node) => ({
-            name: 'write',
-            node,
-            label: text.value.write(tea),
-            play: () => stage.beginSubmit(node, { op: 'put', path, value: tea }),
-          })),
-        ),
       check: (context) => {
-        const { ballot, pizza } = context.facts;
-        const write = listWrites(context).find(
-          (entry) => entry.epoch > ballot && entry.text !== writePrefix + pizza,
-        );
+        const write = findOverwrite(context);
         if (write === undefined) return checkLeaseEnded(context);
         const earlierRead = listLeaseReads(context).at(-1)?.seq ?? 0;
         return { facts: { value: write.text.slice(writePrefix.length), index: write.index, earlierRead } };
       },
-      remark: ({ history, facts }) =>
-        history.listCommitted().some((entry) => entry.epoch > facts.ballot && !entry.text.includes(path)) && {
-          name: 'otherCommand',
-        },
+      remark: (context) =>
+        findOverwrite(context) === undefined &&
+        listWrites(context).some(({ epoch }) => epoch > context.facts.ballot) && { name: 'unchanged' },
     },
     read: {
       awaitsCrashOf,

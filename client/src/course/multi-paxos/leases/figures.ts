@@ -17,17 +17,23 @@ export function drawLease(run: TracedRun): Figure {
   const [leader = '', successor = '', third = ''] = run.voters;
   const labels = text.value.figure;
   const isPartitioned = run.isCut(leader, successor);
+  // The learner predicts what the cut-off leader does with a read.
+  const isAnswerHidden = isPartitioned && !describeRead(run).some(({ from }) => from === leader);
   const renewal = keepLatest(
     run
       .messages('Heartbeat', 'HeartbeatAck')
       .filter(({ from, to, fate }) => fate === 'delivered' && [from, to].every((end) => end !== third)),
   );
   const actors = [
-    { ...describeNode(run, leader, describeLeaseClock(run)), x: 0.22, y: 0.18 },
+    {
+      ...describeNode(run, leader, describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2)),
+      x: 0.22,
+      y: 0.18,
+    },
     { ...describeNode(run, successor, describeGrantClock(run)), x: 0.72, y: 0.18 },
     { ...describeNode(run, third), x: 0.92, y: 0.18 },
-    { ...run.client(leader, labels.reader), x: 0.22, y: 0.85 },
-    { ...run.client(successor, labels.writer), x: 0.72, y: 0.85 },
+    { ...run.client(leader, labels.reader), x: 0.22, y: 0.86 },
+    { ...run.client(successor, labels.writer), x: 0.72, y: 0.86 },
   ];
   const arrows = isPartitioned
     ? [...describeWrite(run), ...describeRead(run)]
@@ -72,14 +78,14 @@ export function drawDriftBound(): Figure {
   ];
 }
 
-function describeNode(run: TracedRun, id: NodeId, dial?: Detail): Actor {
+function describeNode(run: TracedRun, id: NodeId, details: readonly Detail[] = []): Actor {
   const state = run.observe(id);
   return {
     ...run.node(id),
     value: run.getAppliedCommand(id),
     tone: findValueTone(run.getAppliedCommand(id)),
     isLeader: state?.leader === id,
-    details: [dial],
+    details,
   };
 }
 
@@ -99,24 +105,32 @@ function getClockRate({ faults }: TracedRun): number {
   return faults.find((fault) => fault.kind === 'clock')?.rate ?? 1;
 }
 
-function describeLeaseClock(run: TracedRun): Detail {
+function describeLeaseClock(run: TracedRun): readonly Detail[] {
   return describeDial(
     text.value.figure.ownLease,
+    text.value.figure.readsAlone,
     leaseMs - (getLeaseEndMs(run) - run.nowMs) * getClockRate(run),
     leaseMs,
   );
 }
 
-function describeGrantClock(run: TracedRun): Detail {
-  return describeDial(text.value.figure.grant, run.nowMs - (findRenewal(run)?.endMs ?? 0), grantMs);
+function describeGrantClock(run: TracedRun): readonly Detail[] {
+  return describeDial(
+    text.value.figure.grant,
+    text.value.figure.refusesOthers,
+    run.nowMs - (findRenewal(run)?.endMs ?? 0),
+    grantMs,
+  );
 }
 
-function describeDial(name: string, elapsedMs: number, totalMs: number): Detail {
+/** Returns a timer's dial and, until it expires, its `effect` on the node. */
+function describeDial(name: string, effect: string, elapsedMs: number, totalMs: number): readonly Detail[] {
   const { expired, elapsed } = text.value.figure;
-  return clock(
-    elapsedMs / totalMs,
-    elapsedMs >= totalMs ? expired(name) : elapsed(name, Math.max(0, Math.round(elapsedMs)), totalMs),
-  );
+  if (elapsedMs >= totalMs) return [clock(1, expired(name))];
+  return [
+    clock(elapsedMs / totalMs, elapsed(name, Math.max(0, Math.round(elapsedMs)), totalMs)),
+    { text: effect, tone: 'plain', isBold: true },
+  ];
 }
 
 function describeRead(run: TracedRun): readonly Arrow[] {

@@ -6,6 +6,7 @@ import { createPartitionFaults } from '../../../cluster/state/faults/partition-f
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import { exampleOverwrittenValue } from '../stale-read.js';
+import prose from './en.md';
 import { drawDriftBound, drawLease } from './figures.js';
 import { text } from './text.js';
 import { driftPercent, grantMs, leaseMs } from './timing.js';
@@ -26,6 +27,7 @@ const { path } = exampleOverwrittenValue;
 
 /** A leader whose clock is too slow serves a stale read under its lease (Paxos Made Live, section 5.2). */
 export const leases = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -38,8 +40,16 @@ export const leases = defineLesson({
     drift: { figure: drawLease },
     predict: { figure: drawLease, answer: 'stale' },
     stale: { figure: drawLease },
-    explore: {},
     conclusion: { figure: drawDriftBound },
+    explore: {},
+  },
+  facts: {
+    lease: { leader: String, grantMs: Number, leaseMs: Number },
+    drift: { leader: String, slowPercent: Number },
+    predict: { leader: String, successor: String, pizza: String, tea: String },
+    stale: { leader: String, pizza: String, tea: String },
+    explore: { leader: String },
+    conclusion: { driftPercent: Number },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -57,8 +67,8 @@ export const leases = defineLesson({
     await untilLeaseExtended(stage, successor);
     await stage.submit(leader, { op: 'get', path });
     yield { step: 'stale', facts: { leader, pizza, tea } };
-    yield { step: 'explore', facts: { leader } };
     yield { step: 'conclusion', facts: { driftPercent } };
+    yield { step: 'explore', facts: { leader } };
   },
   experiment: {
     control: 'slider',

@@ -4,6 +4,7 @@ import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
+import prose from './en.md';
 import { drawCost, drawRounds } from './figures.js';
 import { text } from './text.js';
 
@@ -12,6 +13,7 @@ const electionTimeoutMaxMs = 300;
 
 /** A leader runs phase 1 once, and then needs one round trip per command (Paxos Made Simple, section 3). */
 export const stableLeader = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -24,8 +26,14 @@ export const stableLeader = defineLesson({
     accept: { figure: drawRounds },
     predict: { figure: drawRounds, answer: 'two' },
     skipped: { figure: drawRounds },
-    explore: {},
     conclusion: { figure: drawCost },
+    explore: {},
+  },
+  facts: {
+    prepare: { leader: String },
+    accept: { leader: String, pizza: String },
+    predict: { leader: String, tea: String, soup: String },
+    skipped: { leader: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -40,8 +48,8 @@ export const stableLeader = defineLesson({
 
     for (const command of [tea, soup]) await submitUntilLearned(stage, leader, command, voters);
     yield { step: 'skipped', facts: { leader } };
-    yield { step: 'explore', facts: {} };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'slider',

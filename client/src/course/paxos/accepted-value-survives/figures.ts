@@ -1,8 +1,20 @@
 import type { Figure } from '../../../figure/figure.js';
 import { network } from '../../../figure/parts/network.js';
+import { overlap } from '../../../figure/parts/overlap.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { describeMessage, describeProposer, listRounds, placeAcceptors } from '../figure-parts.js';
+import { getValueTone } from '../../../figure/value-tone.js';
+import {
+  describeAcceptor,
+  describeMessage,
+  describeProposer,
+  findWantedValue,
+  listRounds,
+  placeAcceptors,
+} from '../figure-parts.js';
+import { listChosenValues } from '../set-up.js';
+import { paxosFigureText } from '../text.js';
+import { text } from './text.js';
 
 export function drawFirstProposal(run: TracedRun): Figure {
   return drawCluster(run, listRounds(run, 1, 'Accept').flat());
@@ -18,12 +30,53 @@ export function drawRetry(run: TracedRun): Figure {
   return drawCluster(run, rounds.slice(-2).flat());
 }
 
+/** Once a value is chosen, draws the majority that accepted it with one that a later proposer could ask. */
+export function drawMajorities(run: TracedRun): Figure {
+  const [chosen] = listChosenValues(run.events);
+  if (chosen === undefined) return drawRetry(run);
+  const [, , unknown = '', later = '', earlier = ''] = run.voters;
+  const [labels, tone] = [text.value.figure, getValueTone(chosen)];
+  const holders = [later, earlier];
+  return [
+    overlap({
+      actors: [
+        ...holders.map((id) => describeAcceptor(run, id)),
+        { ...run.node(unknown), details: [labels.mayRestart] },
+      ],
+      sets: [
+        { label: labels.accepting(chosen), tone, ids: holders, isQuorum: true },
+        { label: labels.promising, tone: 'plain', ids: [earlier, unknown], isQuorum: true },
+      ],
+      sharedLabel: labels.reports(chosen),
+      notes: [{ text: labels.mustAdopt(chosen), tone }],
+    }),
+  ];
+}
+
 function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure {
   const [first = '', second = '', unknown = '', later = '', earlier = ''] = run.voters;
+  const proposer = describeProposer(run, first);
+  const details = [...(proposer.details ?? []), describeAdoption(run, messages)];
   const actors = [
     { ...describeProposer(run, second), x: 0.08, y: 0.13, side: 'right' as const },
-    { ...describeProposer(run, first), x: 0.63, y: 0.13, side: 'right' as const },
+    { ...proposer, details, x: 0.6, y: 0.13, side: 'right' as const },
     ...placeAcceptors(run, [later, unknown, earlier]),
   ];
   return [network({ actors, arrows: messages.map((message) => describeMessage(run, message)) })];
+}
+
+/** Returns why a proposer has sent another one's value, if these messages show that it has. */
+function describeAdoption(run: TracedRun, messages: readonly TracedMessage[]): string | undefined {
+  const accept = messages.find(({ kind, from, summary }) => kind === 'Accept' && summary['by'] !== from);
+  const value = accept && findWantedValue(run, String(accept.summary['by']));
+  const reported = messages.flatMap(({ kind, summary }) =>
+    kind === 'Promise' ? Number(summary['accepted']) : [],
+  );
+  return (
+    value &&
+    paxosFigureText.value.adopts(
+      value,
+      reported.sort((a, b) => b - a),
+    )
+  );
 }

@@ -12,13 +12,16 @@ import {
   untilPhase,
   untilPreempted,
 } from '../set-up.js';
-import { drawFirstProposal, drawRetry, drawSecondProposal } from './figures.js';
+import prose from './en.md';
+import { drawFirstProposal, drawMajorities, drawRetry, drawSecondProposal } from './figures.js';
 import { text } from './text.js';
 
 /** A proposer must adopt the highest-numbered value that the promises report (Paxos Made Simple, section 2.2). */
 export const acceptedValueSurvives = defineLesson({
+  prose,
   text,
   nodeCount: 5,
+  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/src/protocols/paxos/proposer.ts',
     functionName: 'onPromise',
@@ -29,8 +32,16 @@ export const acceptedValueSurvives = defineLesson({
     rival: { figure: drawSecondProposal },
     predict: { figure: drawRetry, answer: 'tea' },
     adopted: { figure: drawRetry },
+    conclusion: { figure: drawMajorities },
     explore: {},
-    conclusion: { figure: drawRetry },
+  },
+  facts: {
+    partial: { first: String, earlier: String, pizza: String },
+    rival: { second: String, unknown: String, later: String, tea: String },
+    predict: { first: String, pizza: String, tea: String, ballot: Number },
+    adopted: { first: String, unknown: String, tea: String },
+    explore: { first: String, unknown: String, tea: String },
+    conclusion: { tea: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -53,11 +64,11 @@ export const acceptedValueSurvives = defineLesson({
     await stage.setSpeed(closeUpSpeed);
     await stage.runTo({ event: 'send', kind: 'Accept' }, [first]);
     yield { step: 'adopted', facts: { first, unknown, tea } };
-    yield { step: 'explore', facts: { first, unknown, tea } };
 
     await stage.resume();
     await untilEachStateMatches(stage, [first, earlier, later], ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { tea } };
+    yield { step: 'explore', facts: { first, unknown, tea } };
   },
   experiment: {
     control: 'rule',

@@ -3,6 +3,7 @@ import type { Figure } from '../../../figure/figure.js';
 import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { voteCount } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
+import { figureText } from '../../../figure/text.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
@@ -42,6 +43,10 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
       voteCount(length, acceptorCount, majority(acceptorCount))
     );
   };
+  const lacksPromise = (node: string): boolean =>
+    run.messages('Accept').length > 0 && !run.messages('Promise').some(({ from }) => from === node);
+  const isPromising = (node: string): boolean =>
+    messages.some(({ kind, from }) => kind === 'Promise' && from === node);
   const learned = run.observe(learner)?.detail['chosenValue']?.toString();
   const proposing = describeProposer(run, proposer);
   const actors = [
@@ -61,12 +66,25 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
       y: 0.11,
       side: 'right' as const,
     },
-    ...placeAcceptors(run, acceptors),
+    ...placeAcceptors(run, acceptors).map((acceptor, i) => ({
+      ...acceptor,
+      y: 0.6,
+      // The label of the other two's majority goes below the middle one.
+      details:
+        i === 1 && acceptor.isCrashed
+          ? []
+          : [
+              lacksPromise(acceptor.id) &&
+                (acceptor.value === undefined ? text.noPromise : text.noHigherPromise),
+              ...(acceptor.details ?? []),
+              isPromising(acceptor.id) && text.refusesLower,
+            ],
+    })),
   ];
   const ids = run.notes('accepted').map(({ node }) => node);
   const regions = listChosenValues(run.events).map((value) => ({
     ids,
-    label: text.chosen(value),
+    label: `${figureText.value.count(new Set(ids).size, acceptorCount)}: ${text.chosen(value)}`,
     tone: getValueTone(value),
     isLabelBelow: true,
   }));

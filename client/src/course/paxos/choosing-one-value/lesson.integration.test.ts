@@ -1,3 +1,4 @@
+import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
 import { expect } from 'vitest';
@@ -28,7 +29,9 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
   expect(nodesThat('promised', 'chosen')).not.toContain(late);
   expect(nodesThat('chosen', 'chosen')).toEqual(new Set());
   expect(at('promise').labels).toContain('2 of 3');
-  expect(at('chosen').labels).toContain('pizza is chosen');
+  expect(at('chosen').labels).toEqual(
+    expect.arrayContaining(['2 of 3: pizza is chosen', 'no higher promise']),
+  );
 
   for (const learner of [proposer, idle, both, late])
     expect(
@@ -43,7 +46,7 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
 });
 
 testExperiment(choosingOneValue, ({ value, result, run }) => {
-  const count = { nobody: 3, oneAcceptor: 2, twoAcceptors: 1, proposer: 0 }[value];
+  const count = hasNode(value, 0) ? 0 : 3 - pickNodes(run.voters, value).length;
   expect(run.notes('accepted')).toHaveLength(count);
   expect(run.notes('chosen', run.voters[1])).toHaveLength(Number(count >= 2));
   expect(result).toMatchObject({ count, isChosen: count >= 2 });

@@ -1,16 +1,20 @@
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { listChosenValues, sendPrepare, startPaxos, untilEachStateMatches } from '../set-up.js';
+import prose from './en.md';
 import { drawPhase1, drawPhase2 } from './figures.js';
 import { text } from './text.js';
 
 /** Each phase needs a majority of the acceptors, and the two may differ (Paxos Made Simple, section 2.2). */
 export const choosingOneValue = defineLesson({
+  prose,
   text,
   nodeCount: 5,
+  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/src/protocols/paxos/acceptor.ts',
     functionName: 'onAccept',
@@ -22,8 +26,16 @@ export const choosingOneValue = defineLesson({
     promise: { figure: drawPhase1 },
     predict: { figure: drawPhase2, answer: 'all' },
     chosen: { figure: drawPhase2 },
-    explore: {},
     conclusion: { figure: drawPhase2 },
+    explore: {},
+  },
+  facts: {
+    roles: { proposer: String, learner: String, early: String, both: String, late: String },
+    prepare: { proposer: String, late: String, pizza: String, ballot: Number },
+    promise: { early: String, both: String, ballot: Number },
+    predict: { proposer: String, both: String, late: String, pizza: String },
+    chosen: { both: String, late: String, pizza: String },
+    conclusion: { learner: String, pizza: String },
   },
   async *play(stage) {
     const { pizza } = exampleValues.value;
@@ -45,34 +57,37 @@ export const choosingOneValue = defineLesson({
     await stage.resume();
     await untilEachStateMatches(stage, [both, late], ({ accepted }) => accepted !== null);
     yield { step: 'chosen', facts: { both, late, pizza } };
-    yield { step: 'explore', facts: {} };
 
     await acceptances.release();
     await stage.resume();
     await untilEachStateMatches(stage, without(voters, early), ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { learner, pizza } };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
-    control: 'target',
-    values: ['nobody', 'oneAcceptor', 'twoAcceptors', 'proposer'],
+    control: 'nodes',
+    values: listNodeSets(0, 2, 3, 4),
     nodeCount: 5,
     figure: drawPhase2,
     async *run(stage, target) {
-      const [proposer, , first, , third] = await startPaxos(stage);
+      const [proposer] = await startPaxos(stage);
       await stage.setSpeed(watchingSpeed);
       await stage.runTo({ event: 'send', kind: 'Accept' }, [proposer], () =>
         stage.beginSubmit(proposer, exampleValues.value.pizza),
       );
       yield;
 
-      await stage.crash(
-        ...{ nobody: [], oneAcceptor: [third], twoAcceptors: [first, third], proposer: [proposer] }[target],
-      );
+      await stage.crash(...pickNodes(stage.status.voters, target));
       await stage.runFor(3 * slowMotionTransitMs);
       const count = stage.status.voters.filter(
         (node) => Number(stage.observe(node)?.detail['accepted']) > 0,
       ).length;
-      return { isViolation: false, count, isChosen: listChosenValues(stage.events()).length > 0 };
+      return {
+        isViolation: false,
+        count,
+        hasMajority: stage.status.voters.slice(2).filter((node) => stage.isUp(node)).length >= 2,
+        isChosen: listChosenValues(stage.events()).length > 0,
+      };
     },
   },
 });

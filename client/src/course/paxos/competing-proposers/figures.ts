@@ -15,8 +15,24 @@ type Exchange = { readonly request: TracedMessage; readonly reply: TracedMessage
 
 /** Draws the requests that one acceptor has handled with its replies, and then the pending ones. */
 export function drawExchanges(run: TracedRun): Figure {
+  return drawDuel(run, listExchangeRows(run));
+}
+
+/** Draws the same, with the backoff that follows the last refusal. */
+export function drawBackoff(run: TracedRun): Figure {
+  const rows = listExchangeRows(run);
+  const refusal = listExchanges(run).findLast(({ reply }) => reply?.kind === 'Refused')?.reply;
+  const backoff = { at: refusal?.to ?? '', text: paxosFigureText.value.backsOff };
+  const hasRefusal = (row: Row) => row.some((item) => 'id' in item && item.id === refusal?.id);
+  return drawDuel(
+    run,
+    rows.flatMap((row) => (hasRefusal(row) ? [row, [backoff]] : [row])),
+  );
+}
+
+function listExchangeRows(run: TracedRun): readonly Row[] {
   const chosen = listChosenValues(run.events);
-  const rows = listExchanges(run).flatMap(({ request, reply }) => {
+  return listExchanges(run).flatMap(({ request, reply }) => {
     const value = run.notes('accepted').find(({ data }) => data['ballot'] === request.epoch)?.data['value'];
     const position = reply?.kind === 'Accepted' ? chosen.indexOf(String(value)) : -1;
     const choice: LocalEvent = {
@@ -32,7 +48,6 @@ export function drawExchanges(run: TracedRun): Figure {
       markAcceptSent(run, reply),
     ];
   });
-  return drawDuel(run, rows);
 }
 
 /** Draws only the requests, so that several rounds fit. */

@@ -13,7 +13,8 @@ import {
   untilPhase,
   untilPreempted,
 } from '../set-up.js';
-import { drawExchanges, drawRequests } from './figures.js';
+import prose from './en.md';
+import { drawBackoff, drawExchanges, drawRequests } from './figures.js';
 import { text } from './text.js';
 
 /** A ballot that every acceptor has promised, and the breakpoint that holds back its Accept messages. */
@@ -21,8 +22,10 @@ type PreparedBallot = { readonly ballot: number; readonly accepts: Hold };
 
 /** Two proposers preempt each other until one backs off (Paxos Made Simple, sections 2.2 and 2.4). */
 export const competingProposers = defineLesson({
+  prose,
   text,
   nodeCount: 5,
+  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/src/protocols/paxos/proposer.ts',
     functionName: 'onRefused',
@@ -33,9 +36,17 @@ export const competingProposers = defineLesson({
     lowPrepare: { figure: drawExchanges },
     predict: { figure: drawExchanges, answer: 'nothing' },
     overtaken: { figure: drawExchanges },
-    explore: {},
     livelock: { figure: drawRequests },
-    conclusion: { figure: drawExchanges },
+    conclusion: { figure: drawBackoff },
+    explore: {},
+  },
+  facts: {
+    rivals: { winner: String, loser: String, pizza: String, tea: String, low: Number, first: Number },
+    lowPrepare: { winner: String, low: Number, first: Number },
+    predict: { winner: String, loser: String, pizza: String, tea: String, first: Number, second: Number },
+    overtaken: { loser: String, first: Number, second: Number },
+    livelock: { first: Number, second: Number, third: Number, fourth: Number },
+    conclusion: { winner: String, loser: String, pizza: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -57,7 +68,6 @@ export const competingProposers = defineLesson({
     await first.accepts.release();
     await untilRejected(stage, first.ballot, acceptors);
     yield { step: 'overtaken', facts: { loser, ...ballots } };
-    yield { step: 'explore', facts: {} };
 
     const third = await retry(stage, loser, acceptors);
     await second.accepts.release();
@@ -74,6 +84,7 @@ export const competingProposers = defineLesson({
     await stage.resume();
     await untilEachStateMatches(stage, voters, ({ chosen }) => chosen !== null);
     yield { step: 'conclusion', facts: { winner, loser, pizza } };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'rule',

@@ -1,12 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RoundViewProps } from '../../../activities/lab/lab.js';
+import { Confirmation } from '../../../activities/lab/views/Confirmation.js';
 import { without } from '../../../activities/stage/nodes.js';
-import { Button } from '../../../ui/Button.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { SlotPicture } from '../../../workbench/byzantine/manual/SlotTables.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { decodeHistory, type SecretFacts } from './facts.js';
 import { listTurns } from './roles.js';
+import { taskText } from './task-text.js';
 import { text } from './text.js';
 import { listUnreported } from './verdict.js';
 import './break-pbft.css';
@@ -18,7 +19,7 @@ const collectMs = 6_000;
 
 /** Says what the verdict is waiting for, and lets the group do without one. */
 export function AwaitedTraces(props: Props) {
-  const { reveal } = text.value;
+  const { reveal } = taskText.value;
   const roster = useRoster();
   if (!useSustainedCondition(true, collectMs)) return null;
   const names = listUnreported(props).map((node) => roster.nameOf(node));
@@ -26,7 +27,12 @@ export function AwaitedTraces(props: Props) {
     <div class="secret-round">
       <p role="status">{names.length > 0 ? reveal.awaited(names.join(', ')) : reveal.incomplete}</p>
       {props.self !== null && (
-        <Button onClick={() => props.onComplete({ verdict: 'unknown' })}>{reveal.giveUp}</Button>
+        <Confirmation
+          title={text.value.giveUp}
+          warning={reveal.giveUpWarning}
+          isShared={!props.isSolo}
+          onConfirm={() => props.onComplete({ verdict: 'unknown' })}
+        />
       )}
     </div>
   );
@@ -34,7 +40,7 @@ export function AwaitedTraces(props: Props) {
 
 /** Shows every message of the attack, the accusations, and who has not been Byzantine yet. */
 export function Reveal({ facts, answers, players, self, isSolo }: Props) {
-  const { reveal } = text.value;
+  const { reveal } = taskText.value;
   const roster = useRoster();
   if (!Object.hasOwn(facts, 'byzantine')) return null;
   const nameOf = (node: NodeId) => roster.nameOf(node);

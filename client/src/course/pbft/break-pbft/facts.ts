@@ -1,11 +1,14 @@
 import { manualPhases, type NodeId } from '@quorate/shared/core';
 import type { ContestedSlot } from '@quorate/shared/faults';
+import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import {
   findRequest,
   requestIndexes,
   type SlotHistory,
 } from '../../../workbench/byzantine/manual/slot-messages.js';
 import type { PlayerCount } from './roles.js';
+
+export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary', 'view'>;
 
 /** A `SlotHistory` as facts. Each character of `messages` and `executed` is a request's index, or a dash. */
 export type HistoryFacts = {

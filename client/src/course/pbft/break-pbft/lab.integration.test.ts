@@ -37,7 +37,7 @@ it.each([
   fixRoles(0.1);
   const result = await playSoloRound(breakPbft, { round: expected.round }, solve(expected.round));
   expect(result).toMatchObject({ ...expected, isSolved: true });
-  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
 });
 
 describe('a round with secret roles', () => {
@@ -144,6 +144,17 @@ describe('a round with secret roles', () => {
       }
       await solve(4)(group);
       expect(await group.untilResult()).toMatchObject({ verdict: 'violated' });
+    }));
+
+  it('does not say that a victim who has reloaded sent or executed nothing', () =>
+    withRound(4, async (group) => {
+      await attack(group, 'discuss');
+      const victim = String(group.progress.players.find((node) => !group.listByzantine().includes(node)));
+      await group.close(victim);
+      await group.gather();
+      await group.sleep(2_000);
+      await attack(group, 'accuse');
+      expect(group.decisions.findLast(({ player }) => player === victim)?.task.note).not.toMatch(/nothing/i);
     }));
 
   it('reveals players whose tabs are hidden', () =>

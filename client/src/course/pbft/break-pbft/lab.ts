@@ -1,14 +1,16 @@
 import { hasPendingRequest, type NodeId } from '@quorate/shared/core';
 import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { isKnownToBeDown } from '../../../api/availability.js';
-import type { SecretFacts } from './facts.js';
+import { defineProse } from '../../../ui/text/prose.js';
+import prose from './en.md';
+import type { SecretFacts, ViewChangeFacts } from './facts.js';
 import { QuorumComparison, QuorumPicker } from './Quorums.js';
 import { roleFacts } from './roles.js';
 import { createSecretRound } from './secret-round.js';
-import { text, type ViewChangeFacts } from './text.js';
 import { threePhases } from './three-phases.js';
 
 /** At `labSpeed`, clients retransmit every four seconds and a view change starts after six. */
@@ -24,7 +26,7 @@ async function setUp(stage: Stage, players: readonly NodeId[]) {
 }
 
 const viewChange = defineRound<ViewChangeFacts>({
-  text: () => text.value.viewChange,
+  text: defineRoundText(prose, 'viewChange'),
   answer: 'request',
   setUp,
   goals: {
@@ -58,7 +60,7 @@ const viewChange = defineRound<ViewChangeFacts>({
 
 const oneByzantine = defineRound<SecretFacts>({
   ...createSecretRound(1),
-  text: () => text.value.oneByzantine,
+  text: defineRoundText(prose, 'oneByzantine'),
   answer: 'never',
   verdicts: {
     held: 'solved',
@@ -71,7 +73,7 @@ const oneByzantine = defineRound<SecretFacts>({
 
 const collusion = defineRound<SecretFacts>({
   ...createSecretRound(2),
-  text: () => text.value.collusion,
+  text: defineRoundText(prose, 'collusion'),
   answer: 'violate',
   verdicts: {
     violated: 'solved',
@@ -83,7 +85,7 @@ const collusion = defineRound<SecretFacts>({
 });
 
 const quorums = defineRound({
-  text: () => text.value.quorums,
+  text: defineRoundText(prose, 'quorums'),
   answer: 'two',
   goals: {
     choose: { View: QuorumPicker, answer: 'smallest' },
@@ -96,7 +98,8 @@ const quorums = defineRound({
 
 /** Four replicas tolerate one Byzantine replica but not two, because any two quorums share two replicas. */
 export const breakPbft: Lab = {
-  text,
+  text: defineProse(prose),
+  protocol: 'pbft',
   minPlayers: 4,
   simulatedPlayers: 4,
   keptFacts: Object.values(roleFacts),

@@ -12,13 +12,16 @@ import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js
 import {
   findRequest,
   listSenders,
+  type RequestIndex,
   readSlotHistory,
   requestIndexes,
 } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { manualText, phaseNames } from '../../../workbench/byzantine/manual/text.js';
 import { findCorrectVote } from './correct-replica.js';
 import { getSlot, type SecretFacts } from './facts.js';
+import { taskText } from './task-text.js';
 import { text } from './text.js';
+import { hasRestarted } from './verdict.js';
 
 /* In a group, every replica's task has the same rows and accepts any choice, so the taps reveal no role. */
 
@@ -26,20 +29,23 @@ type Context = RoundContext<SecretFacts>;
 type NameOf = Viewer['nameOf'];
 
 export const briefing = createReplicaStep(null, (context, node, nameOf) => {
-  const { secret } = text.value;
+  const { secret } = taskText.value;
   const { facts } = context;
   return {
-    sentence: secret.briefing(facts.playerCount, nameOf(facts.primary)),
+    sentence:
+      facts.playerCount === 1
+        ? secret.sentences.oneByzantine
+        : secret.sentences.twoByzantine(nameOf(facts.primary)),
     figure: drawReplicas(context, nameOf),
     question: isAlone(context) ? secret.soloRole : secret.hideScreen,
-    rows: [{ choices: { show: secret.showRole } }],
+    rows: [{ choices: { show: text.value.showRole } }],
     getFeedback: () => ({ text: describeRole(context, node, nameOf) }),
   };
 });
 
 export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
   return createReplicaStep(phase, (context, node, nameOf) => {
-    const { secret } = text.value;
+    const { secret } = taskText.value;
     const { stage, facts } = context;
     const isByzantine = listKnownPlayers(stage.cluster).includes(node);
     const isSender = listSenders(facts.replicas, phase).includes(node);
@@ -52,7 +58,7 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
     const first =
       phase === 'PrePrepare' && !isByzantine && vote !== null ? secret.first(formatRequest(vote)) : '';
     return {
-      sentence: secret.phases[phase](nameOf(facts.primary)),
+      sentence: secret.sentences[phase](nameOf(facts.primary)),
       note: [
         `${describeRole(context, node, nameOf)} ${first}`,
         ...listSent(context, node, manualPhases.indexOf(phase), nameOf),
@@ -67,9 +73,8 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
       })),
       getFeedback(chosen) {
         const isRight = chosen.every((choice) => choice === String(vote));
-        const outcome = isByzantine
-          ? secret.asChosen
-          : secret[isRight ? 'right' : 'corrected'](formatRequest(vote));
+        const sent = describeRequest(context, node, vote, secret[isRight ? 'right' : 'corrected']);
+        const outcome = isByzantine ? secret.asChosen : sent;
         return { text: `${isSender ? outcome : secret.guessed} ${secret.rules[phase]}` };
       },
       async apply(chosen) {
@@ -85,13 +90,13 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
 }
 
 export const discussion = createTableStep((context, observer, nameOf) => {
-  const { secret } = text.value;
+  const { secret } = taskText.value;
   const executed = readInbox(context, observer).executed[context.facts.replicas.indexOf(observer)] ?? null;
   const isCorrect = listCorrect(context).includes(observer);
   return {
-    sentence: isAlone(context) ? secret.nowYouAre(nameOf(observer)) : secret.discuss,
+    sentence: isAlone(context) ? secret.sentences.nowYouAre(nameOf(observer)) : secret.sentences.discuss,
     note: [
-      isCorrect ? secret.executed(formatRequest(executed)) : secret.listen,
+      isCorrect ? describeRequest(context, observer, executed, secret.executed) : secret.listen,
       ...listSent(context, observer, manualPhases.length, nameOf),
     ].join('\n'),
     question: secret.clue,
@@ -100,15 +105,15 @@ export const discussion = createTableStep((context, observer, nameOf) => {
 });
 
 export const accusation = createTableStep((context, observer, nameOf) => {
-  const { secret } = text.value;
+  const { secret } = taskText.value;
   const { replicas, playerCount, primary } = context.facts;
   const suspects = replicas
     .slice(playerCount - 1)
     .map((node) => [`r${replicas.indexOf(node)}`, truncate(nameOf(node), 50)]);
   return {
-    sentence: playerCount === 1 ? secret.who : secret.whoColludes(nameOf(primary)),
+    sentence: playerCount === 1 ? secret.sentences.who : secret.sentences.whoColludes(nameOf(primary)),
     question: isAlone(context) ? secret.soloAccuse(nameOf(observer)) : secret.accuse,
-    rows: [{ choices: { ...Object.fromEntries(suspects), unknown: secret.cannotKnow } }],
+    rows: [{ choices: { ...Object.fromEntries(suspects), unknown: text.value.cannotKnow } }],
     getFeedback: () => ({ text: secret.noProof }),
     isPublic: true,
   };
@@ -133,7 +138,7 @@ function createReplicaStep(
     },
     describe: (context, viewer) => ({
       ...describeForSpectator(context, viewer),
-      ...(isAlone(context) && phase !== null && { sentence: text.value.secret.rules[phase] }),
+      ...(isAlone(context) && phase !== null && { sentence: taskText.value.secret.rules[phase] }),
     }),
   };
 }
@@ -158,14 +163,14 @@ function createTableStep(
 
 function describeForSpectator(context: Context, { self, nameOf }: Viewer) {
   return {
-    sentence: text.value.secret[self === null ? 'spectator' : 'client'],
+    sentence: taskText.value.secret.sentences[self === null ? 'spectator' : 'client'],
     figure: drawReplicas(context, nameOf),
   };
 }
 
 function describeRole(context: Context, node: NodeId, nameOf: NameOf): string {
-  const { secret } = text.value;
-  const role = node === context.facts.primary ? secret.primary : secret.backup;
+  const { secret } = taskText.value;
+  const role = node === context.facts.primary ? text.value.primary : text.value.backup;
   const correct = listCorrect(context);
   if (correct.includes(node)) return secret.correct(role);
   const [partner] = without(context.facts.replicas, node, ...correct);
@@ -173,6 +178,18 @@ function describeRole(context: Context, node: NodeId, nameOf: NameOf): string {
   return partner === undefined
     ? secret.byzantine(role)
     : secret.colluding(role, nameOf(partner), first, second);
+}
+
+/** Says what a replica has sent or executed. After a reload, a missing request is unknown rather than nothing. */
+function describeRequest(
+  context: Context,
+  node: NodeId,
+  request: RequestIndex | null,
+  describe: (request: string) => string,
+): string {
+  return request === null && hasRestarted(context, node)
+    ? taskText.value.secret.reloaded
+    : describe(formatRequest(request));
 }
 
 /** Returns a line for each of the first `phaseCount` phases in which a node was a sender. */
@@ -185,19 +202,21 @@ function listSent(context: Context, node: NodeId, phaseCount: number, nameOf: Na
     play === undefined
       ? findCorrectVote(inbox, node, phase)
       : (play.choices.find((choice) => choice.phase === phase && choice.to === to)?.request ?? null);
+  const isKnown = (phase: ManualPhase) =>
+    play !== undefined || findSent(phase, node) !== null || !hasRestarted(context, node);
   return manualPhases
     .slice(0, phaseCount)
-    .filter((phase) => listSenders(inbox.replicas, phase).includes(node))
+    .filter((phase) => listSenders(inbox.replicas, phase).includes(node) && isKnown(phase))
     .map((phase) => {
       const sent = without(inbox.replicas, node).map(
         (to) => `${nameOf(to)} ${formatRequest(findSent(phase, to))}`,
       );
-      return text.value.secret.sent(phaseNames[phase], sent.join(', '));
+      return taskText.value.secret.sent(phaseNames[phase], sent.join(', '));
     });
 }
 
 function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
-  const { primary, backup } = text.value.secret;
+  const { primary, backup } = text.value;
   return drawAllNodes(
     facts.replicas.map((id, i) => ({
       id,
@@ -210,7 +229,6 @@ function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
 
 /** Draws the messages of the first `phaseCount` phases at one replica, by sender. */
 function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): Figure {
-  const { secret } = text.value;
   const inbox = readInbox(context, node);
   const rows = without(inbox.replicas, node).map((from) => ({
     name: from === context.facts.primary ? `★ ${truncate(nameOf(from), 50)}` : truncate(nameOf(from), 64),
@@ -225,7 +243,7 @@ function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: N
     }),
   }));
   const columns = manualPhases.map((phase) => phaseNames[phase]);
-  return [logs({ rows, columns, heading: secret.from, legend: secret.inbox, nameWidth: 70 })];
+  return [logs({ rows, columns, heading: text.value.from, legend: text.value.inbox, nameWidth: 70 })];
 }
 
 function readInbox({ stage, facts }: Context, node: NodeId) {

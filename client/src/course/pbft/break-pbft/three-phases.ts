@@ -8,12 +8,15 @@ import {
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { findSlot } from '../queries.js';
-import { text } from './three-phases.text.js';
+import prose from './en.md';
+import { taskText } from './task-text.js';
+import { text } from './text.js';
 
 const replicas = ['n1', 'n2', 'n3', 'n4'];
 const firstBackups = replicas.slice(1);
@@ -51,9 +54,9 @@ function createPrepareStep(view: number): ScriptStep<State> {
   };
   return {
     play: (run) => Promise.all(without(replicas, primary).map((node) => receive(run, node))),
-    story: () => text.value.stories.prepare(getRequest(view)),
+    story: () => taskText.value.stories.prepare(getRequest(view)),
     decide(turn, nameOf) {
-      const { sentence, reasons, ...wording } = text.value.prepare;
+      const { sentence, reasons, ...wording } = taskText.value.prepare;
       return {
         ...wording,
         sentence: sentence(nameOf(primary), view, getRequest(view)),
@@ -64,16 +67,25 @@ function createPrepareStep(view: number): ScriptStep<State> {
   };
 }
 
+function describeCount({ none, one, many }: typeof taskText.value.commit.sentences, count: number): string {
+  return [none, one][count] ?? many(count);
+}
+
 function decideCommit(turn: Turn<State>): Decision {
-  const { sentence, reasons, ...wording } = text.value.commit;
+  const { sentences, reasons, ...wording } = taskText.value.commit;
   const answer = hasSent(turn, 'Commit') ? 'commit' : 'wait';
-  return { ...wording, sentence: sentence(turn.received.length), answer, reason: reasons[answer] };
+  return {
+    ...wording,
+    sentence: describeCount(sentences, turn.received.length),
+    answer,
+    reason: reasons[answer],
+  };
 }
 
 function decideExecution({ after, received }: Turn<State>): Decision {
-  const { sentence, reasons, ...wording } = text.value.execute;
+  const { sentences, reasons, ...wording } = taskText.value.execute;
   const answer = after.slot?.phase === 'executed' ? 'execute' : 'wait';
-  return { ...wording, sentence: sentence(received.length), answer, reason: reasons[answer] };
+  return { ...wording, sentence: describeCount(sentences, received.length), answer, reason: reasons[answer] };
 }
 
 function deliverCommits(run: ScriptedRun, node: Alias, senders: readonly Alias[]): Promise<Turn> {
@@ -83,7 +95,7 @@ function deliverCommits(run: ScriptedRun, node: Alias, senders: readonly Alias[]
 
 /** Only the first primary prepares pizza, so a view change gives its sequence number to tea. */
 export const threePhases = defineRound({
-  text: () => text.value.round,
+  text: defineRoundText(prose, 'byHand'),
   answer: 'commits',
   verdicts: { committed: 'solved' },
   ...createRoundByHand({
@@ -110,12 +122,16 @@ export const threePhases = defineRound({
         ? undefined
         : { label: `${name}\n1, ${request}`, tone: getValueTone(request) };
     },
+    listRules() {
+      const { propose, prepare, commit, viewChange, newView, execute, explain } = taskText.value;
+      return [propose, prepare, commit, viewChange, newView, execute, explain].map(({ rule }) => rule);
+    },
     steps: {
       propose: {
         play: (run) => run.submit('n1', [getRequest(0)], 'PrePrepare'),
-        story: (nameOf) => text.value.propose.story(nameOf('n1')),
+        story: (nameOf) => taskText.value.propose.story(nameOf('n1')),
         decide: (turn) => ({
-          ...text.value.propose,
+          ...taskText.value.propose,
           answer: hasSent(turn, 'PrePrepare') ? 'propose' : 'execute',
         }),
       },
@@ -126,7 +142,7 @@ export const threePhases = defineRound({
             run.deliver('n1', 'Prepare', ['n2', 'n3'], 'Commit'),
             ...firstBackups.map((node) => run.idle(node)),
           ]),
-        story: () => text.value.stories.commit,
+        story: () => taskText.value.stories.commit,
         decide: decideCommit,
       },
       viewChange: {
@@ -141,19 +157,19 @@ export const threePhases = defineRound({
             ...firstBackups.map((node) => run.fireTimer(node, 'view', 'ViewChange')),
           ]);
         },
-        story: () => text.value.viewChange.story,
+        story: () => taskText.value.viewChange.story,
         decide(turn, nameOf) {
           if (turn.node === 'n1') return decideExecution(turn);
-          const { sentence, ...wording } = text.value.viewChange;
+          const { sentence, ...wording } = taskText.value.viewChange;
           const answer = turn.sent.some(({ info }) => info.entries > 0) ? 'pizza' : 'nothing';
           return { ...wording, sentence: sentence(nameOf('n1')), answer };
         },
       },
       newView: {
         play: (run) => run.deliver('n2', 'ViewChange', ['n3', 'n4'], 'PrePrepare'),
-        story: (nameOf) => text.value.newView.story(nameOf('n2'), nameOf('n1')),
+        story: (nameOf) => taskText.value.newView.story(nameOf('n2'), nameOf('n1')),
         decide: ({ before, after }) => ({
-          ...text.value.newView,
+          ...taskText.value.newView,
           answer: after.slot?.digest === before.slot?.digest ? 'pizza' : 'tea',
         }),
       },
@@ -165,12 +181,12 @@ export const threePhases = defineRound({
               run.deliver(node, { kind: 'Prepare', epoch: 1 }, without(['n3', 'n4'], node), 'Commit'),
             ),
           ),
-        story: () => text.value.stories.commit,
+        story: () => taskText.value.stories.commit,
         decide: decideCommit,
       },
       execute: {
         play: (run) => Promise.all(replicas.map((node) => deliverCommits(run, node, ['n3', 'n4']))),
-        story: () => text.value.stories.execute,
+        story: () => taskText.value.stories.execute,
         decide: decideExecution,
       },
       explain: {
@@ -178,9 +194,9 @@ export const threePhases = defineRound({
           await Promise.all(replicas.map((node) => deliverCommits(run, node, ['n1', 'n2'])));
           return Promise.all(replicas.map((node) => run.idle(node)));
         },
-        story: (nameOf) => text.value.explain.sentence(nameOf('n1')),
+        story: (nameOf) => taskText.value.explain.sentence(nameOf('n1')),
         decide(_, nameOf) {
-          const { sentence, question, reason, ...wording } = text.value.explain;
+          const { sentence, question, reason, ...wording } = taskText.value.explain;
           const name = nameOf('n1');
           return {
             ...wording,

@@ -16,6 +16,11 @@ export function listUnreported({ stage, facts }: RoundContext<SecretFacts>): rea
   return facts.replicas.filter((node) => !reported.includes(node));
 }
 
+/** Returns whether a replica has restarted in this run. A reload erases the trace that it has withheld. */
+export function hasRestarted({ history }: RoundContext<SecretFacts>, node: NodeId): boolean {
+  return history.list('started', node).some(({ recovered }) => recovered);
+}
+
 /** Returns the outcome of an attack once the replicas' traces prove it. */
 export function findVerdict(context: RoundContext<SecretFacts>): GoalResult<SecretFacts> | false {
   const { stage, facts } = context;
@@ -24,9 +29,7 @@ export function findVerdict(context: RoundContext<SecretFacts>): GoalResult<Secr
   if (players.length !== playerCount || listUnreported(context).length > 0) return false;
   const events = stage.events();
   const history = readSlotHistory(events, replicas, getSlot(facts));
-  const hasRestarted = (node: NodeId): boolean =>
-    context.history.list('started', node).some(({ recovered }) => recovered);
-  const unknown = replicas.filter((node, i) => history.executed[i] === null && hasRestarted(node));
+  const unknown = replicas.filter((node, i) => history.executed[i] === null && hasRestarted(context, node));
   const shown = encodeHistory({ ...history, unknown }, players);
   const played = { ...shown, ...recordRoles(history, players, playerCount, facts) };
   if (violatesAgreement(history, players)) return { verdict: 'violated', facts: played };

@@ -11,6 +11,7 @@ import {
   startWithRivalRequests,
 } from '../rival-requests.js';
 import { phaseMs, untilExecuted, viewTimeout } from '../set-up.js';
+import prose from './en.md';
 import { drawEquivocation, drawNewView, drawViewChange } from './figures.js';
 import { text } from './text.js';
 
@@ -19,6 +20,7 @@ const plans = { same: [0, 0, 0], oneTea: [0, 1, 0], twoTeas: [0, 1, 1], oneEach:
 
 /** An equivocating primary cannot get two orders prepared, and a view change replaces it (PBFT, section 4.4). */
 export const byzantinePrimary = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -30,9 +32,17 @@ export const byzantinePrimary = defineLesson({
     requests: { figure: drawRivalRequests },
     predict: { figure: drawRivalRequests, answer: 'neither' },
     prepared: { figure: drawEquivocation },
-    explore: {},
     viewChange: { figure: drawViewChange },
     conclusion: { figure: drawNewView },
+    explore: {},
+  },
+  facts: {
+    requests: { primary: String, pizza: String, tea: String },
+    predict: { primary: String, deceived: String, pizza: String, tea: String },
+    prepared: { primary: String, matching: Array, deceived: String, pizza: String, tea: String },
+    explore: { primary: String },
+    viewChange: { primary: String, matching: Array, deceived: String },
+    conclusion: { successor: String, pizza: String, tea: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -58,7 +68,6 @@ export const byzantinePrimary = defineLesson({
     await stage.until(() => matching.every((node) => findSlot(stage.observe(node), 1)?.commits === 2));
     await stage.runFor(phaseMs);
     yield { step: 'prepared', facts: { primary, matching, deceived, pizza, tea } };
-    yield { step: 'explore', facts: { primary } };
 
     const newView = await stage.hold({ event: 'send', kind: 'NewView' });
     for (const node of matching) await stage.fireTimer(node, viewTimeout.timer);
@@ -72,6 +81,7 @@ export const byzantinePrimary = defineLesson({
     await untilExecuted(stage, backups, 1);
     await stage.runFor(phaseMs);
     yield { step: 'conclusion', facts: { successor, pizza, tea } };
+    yield { step: 'explore', facts: { primary } };
   },
   experiment: {
     control: 'target',

@@ -45,7 +45,7 @@ export function drawRaftCost(run: TracedRun): Figure {
         describe(figure.acknowledge, 'AppendEntriesResponse'),
         { title: reply, width: 36, arrows: exchange.slice(1) },
       ],
-      note: figure.total('Raft', countMessages(run.events)),
+      note: figure.raftTotal(countMessages(run.events)),
     }),
   ];
 }
@@ -79,7 +79,12 @@ export function drawRaftAttack(run: TracedRun): Figure {
       y: 0.15,
       side: 'right' as const,
     },
-    ...followers.map((id, i) => ({ ...run.node(id), x: 0.1 + 0.4 * i, y: 0.82 })),
+    ...followers.map((id, i) => ({
+      ...run.node(id),
+      details: [run.observe(id)?.appliedIndex === 2 && text.value.figure.unchecked],
+      x: 0.15 + 0.35 * i,
+      y: 0.76,
+    })),
   ];
   const request = run
     .getClientExchange(leader)
@@ -108,7 +113,7 @@ export function drawPbftCost(run: TracedRun): Figure {
     phases({
       actors: [run.client(run.voters.at(-1) ?? ''), ...run.voters.map((id) => describeReplica(run, id))],
       columns: [mute(request), ...describePhases(run).map(withCount), mute(reply)],
-      note: text.value.figure.total('PBFT', run.protocol === 'pbft' ? countMessages(run.events) : 0),
+      note: text.value.figure.pbftTotal(run.protocol === 'pbft' ? countMessages(run.events) : 0),
     }),
   ];
 }

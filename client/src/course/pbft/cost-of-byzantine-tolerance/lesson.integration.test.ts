@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { listTracedMessages } from '../../../figure/traced-messages.js';
 import { listExecutedCommands, listViolatedInvariants } from '../queries.js';
 import { costOfByzantineTolerance } from './lesson.js';
 
@@ -21,6 +22,8 @@ testLesson(
     expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
     expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
     expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 no-op', 'no-op']));
+    const messages = listTracedMessages(events, { getTimeMs: () => 0, isRunning: () => true });
+    expect(messages.filter(({ fate }) => fate === 'ready')).toEqual([]);
     expect(at('pbft').labels).toEqual(expect.arrayContaining(['3', '9', '12']));
     expect(at('conclusion').facts).toEqual({ raft: 6, pbft: 24 });
   },

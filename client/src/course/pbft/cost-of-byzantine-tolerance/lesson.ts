@@ -6,6 +6,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { commit, startRaft, untilApplied } from '../../raft/set-up.js';
 import { listViolatedInvariants } from '../queries.js';
 import { finishRequest, startPbft, submitSlowly } from '../set-up.js';
+import prose from './en.md';
 import {
   drawComparison,
   drawPbftCost,
@@ -19,6 +20,7 @@ import { text } from './text.js';
 
 /** One Byzantine leader breaks Raft. PBFT survives it, at a quadratic cost in messages (PBFT, section 4.2). */
 export const costOfByzantineTolerance = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -31,8 +33,15 @@ export const costOfByzantineTolerance = defineLesson({
     predict: { figure: drawRaftAttack, answer: 'all' },
     violated: { figure: drawRaftAttack },
     pbft: { figure: drawPbftCost },
-    explore: {},
     conclusion: { figure: drawComparison },
+    explore: {},
+  },
+  facts: {
+    raft: { leader: String, pizza: String, raft: Number },
+    predict: { leader: String, victim: String, tea: String },
+    violated: { victim: String, tea: String },
+    pbft: { pizza: String, pbft: Number },
+    conclusion: { raft: Number, pbft: Number },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -57,8 +66,8 @@ export const costOfByzantineTolerance = defineLesson({
     await startPbft(stage, 4);
     const pbft = await measurePbft(stage);
     yield { step: 'pbft', facts: { pizza, pbft } };
-    yield { step: 'explore', facts: {} };
     yield { step: 'conclusion', facts: { raft, pbft } };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'slider',

@@ -1,3 +1,4 @@
+import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
 import { expect } from 'vitest';
@@ -21,14 +22,16 @@ testLesson('a request commits in three phases, even if one backup is silent', th
   }
   expect(labels.filter((label) => label === '3')).toHaveLength(6);
   expect(labels).toEqual(expect.arrayContaining(['Client', 'Byzantine', 'tea']));
-  expect(at('conclusion').labels).toContain('3 replies, 2 needed');
+  expect(at('conclusion').labels).toContain('3 matching replies, f + 1 = 2 needed');
+  expect(at('executed').labels.join()).toContain('3 = pre-prepare + own prepare + 1 received');
 });
 
 testExperiment(threePhases, ({ value, result, run }) => {
-  const votes = { nobody: 4, backup: 3, twoBackups: 2, primary: 0 }[value];
-  expect(result).toEqual({ isViolation: false, votes, isExecuted: votes >= 3 });
+  const silent = pickNodes(run.voters, value).length;
+  const votes = hasNode(value, 0) ? 0 : 4 - silent;
+  expect(result).toEqual({ isViolation: false, votes, isTolerated: silent <= 1, isExecuted: votes >= 3 });
   expect(new Set(run.messages('PrePrepare', 'Prepare').map(({ from }) => from)).size).toBe(votes);
-  expect(run.messages('Reply').filter(({ fate }) => fate === 'delivered')).toHaveLength(
-    votes >= 3 ? votes : 0,
-  );
+  // A silent replica still replies to a client in its own tab.
+  const replies = run.messages('Reply').filter(({ from, tracked }) => tracked || !run.node(from).isByzantine);
+  expect(replies.filter(({ fate }) => fate === 'delivered')).toHaveLength(votes >= 3 ? votes : 0);
 });

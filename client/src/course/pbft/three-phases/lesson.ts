@@ -1,14 +1,17 @@
 import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { findSlot, listExecutedCommands } from '../queries.js';
 import { finishRequest, phaseMs, runPrePreparePhase, startPbft, submitSlowly } from '../set-up.js';
-import { drawNormalCase, drawReplies } from './figures.js';
+import prose from './en.md';
+import { drawCommitOverlap, drawNormalCase, drawReplies } from './figures.js';
 import { text } from './text.js';
 
 /** PBFT's three phases each need only a quorum, so a silent backup changes nothing (PBFT, section 4.2). */
 export const threePhases = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -20,10 +23,19 @@ export const threePhases = defineLesson({
     prePrepare: { figure: (run) => drawNormalCase(run, 1, 'pre-prepare') },
     prepare: { figure: (run) => drawNormalCase(run, 1, 'prepare') },
     commit: { figure: (run) => drawNormalCase(run, 1, 'commit') },
+    survives: { figure: drawCommitOverlap },
     predict: { figure: (run) => drawNormalCase(run, 2), answer: 'none' },
     executed: { figure: (run) => drawNormalCase(run, 2, 'prepare') },
-    explore: {},
     conclusion: { figure: drawReplies },
+    explore: {},
+  },
+  facts: {
+    prePrepare: { primary: String, pizza: String },
+    commit: { pizza: String },
+    survives: { pizza: String, silent: String },
+    predict: { primary: String, silent: String, tea: String },
+    executed: { silent: String, tea: String },
+    explore: { pizza: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -44,8 +56,9 @@ export const threePhases = defineLesson({
     await commits.release();
     await stage.resume();
     await finishRequest(stage, replicas, 1);
+    yield { step: 'commit', facts: { pizza } };
     yield {
-      step: 'commit',
+      step: 'survives',
       facts: { pizza, silent },
       task: { action: 'becomeByzantine', strategy: 'silent', nodes: [silent] },
     };
@@ -57,20 +70,19 @@ export const threePhases = defineLesson({
     await stage.resume();
     await finishRequest(stage, without(replicas, silent), 2);
     yield { step: 'executed', facts: { silent, tea } };
-    yield { step: 'explore', facts: { pizza } };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: { pizza } };
   },
   experiment: {
-    control: 'target',
-    values: ['nobody', 'backup', 'twoBackups', 'primary'],
+    control: 'nodes',
+    values: listNodeSets(0, 1, 2, 3),
     nodeCount: 4,
     figure: (run) => drawNormalCase(run, 1),
     async *run(stage, target) {
       const replicas = await startPbft(stage, 4);
-      const [primary, second, third] = replicas;
       yield;
 
-      const silent = { nobody: [], backup: [third], twoBackups: [second, third], primary: [primary] }[target];
+      const silent = pickNodes(replicas, target);
       for (const node of silent)
         await stage.control(({ byzantine }, run) => byzantine.add(node, 'silent', { run }));
       await submitSlowly(stage, exampleValues.value.pizza);
@@ -78,8 +90,11 @@ export const threePhases = defineLesson({
       const correct = without(replicas, ...silent);
       return {
         isViolation: false,
-        votes: Math.max(...correct.map((node) => findSlot(stage.observe(node), 1)?.prepares ?? 0)),
-        isExecuted: correct.every((node) => listExecutedCommands(stage.events(), node).length > 0),
+        votes: Math.max(0, ...correct.map((node) => findSlot(stage.observe(node), 1)?.prepares ?? 0)),
+        isTolerated: silent.length <= 1,
+        isExecuted:
+          correct.length > 0 &&
+          correct.every((node) => listExecutedCommands(stage.events(), node).length > 0),
       };
     },
   },

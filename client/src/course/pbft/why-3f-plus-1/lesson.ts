@@ -10,11 +10,13 @@ import {
   startWithRivalRequests,
 } from '../rival-requests.js';
 import { untilExecuted } from '../set-up.js';
+import prose from './en.md';
 import { drawBound, drawQuorums, drawVotes } from './figures.js';
 import { text } from './text.js';
 
 /** Two quorums share f + 1 replicas, so agreement holds unless more than f are Byzantine (PBFT, section 4.2). */
 export const whyThreeFPlusOne = defineLesson({
+  prose,
   text,
   nodeCount: 4,
   code: {
@@ -26,8 +28,13 @@ export const whyThreeFPlusOne = defineLesson({
     overlap: { figure: drawQuorums },
     predict: { figure: drawRivalRequests, answer: 'tea' },
     violated: { figure: (run, facts) => (facts === undefined ? drawContest(run) : drawVotes(run)) },
-    explore: {},
     conclusion: { figure: drawBound },
+    explore: {},
+  },
+  facts: {
+    overlap: { primary: String, partner: String, pizza: String, tea: String },
+    predict: { primary: String, partner: String, deceived: String, pizza: String, tea: String },
+    violated: { other: String, deceived: String, pizza: String, tea: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -50,8 +57,8 @@ export const whyThreeFPlusOne = defineLesson({
     await untilExecuted(stage, correct, 1);
     await stage.until(() => listViolatedInvariants(stage.cluster.safety()).includes('agreement'));
     yield { step: 'violated', facts: { other, deceived, pizza, tea } };
-    yield { step: 'explore', facts: {} };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'target',

@@ -3,10 +3,13 @@ import type { Decision, NameOf, ScriptStep } from '../../../activities/lab/by-ha
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import type { Alias, ScriptedRun, Turn } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { text } from './by-hand.text.js';
+import prose from './en.md';
+import { taskText } from './task-text.js';
+import { text } from './text.js';
 
 const followers = ['n2', 'n3', 'n4'];
 const lastIndex = 3;
@@ -69,29 +72,30 @@ function isPositive({ sent }: Turn<State>): boolean {
 }
 
 function decideVote(turn: Turn<State>, nameOf: NameOf): Decision {
-  const { sentence, reasons, ...wording } = text.value.vote;
+  const { sentence, reasons, rules, ...wording } = taskText.value.vote;
   const { before } = turn;
   const { from = '', info } = turn.received[0] ?? {};
   const term = info?.epoch ?? 0;
   const hasVoted = term === before.term && before.vote !== null;
-  const refusal = term < before.term ? reasons.stale : hasVoted ? reasons.voted : reasons.behind;
+  const refusal = term < before.term ? 'stale' : hasVoted ? 'voted' : 'behind';
   const isTie = info?.summary['lastLogTerm'] === before.terms.at(-1);
   return {
     ...wording,
     sentence: sentence(nameOf(from), term),
     answer: isPositive(turn) ? 'grant' : 'refuse',
-    reason: isPositive(turn) ? reasons[isTie ? 'sameTerm' : 'laterTerm'](term) : refusal,
+    reason: isPositive(turn) ? reasons[isTie ? 'sameTerm' : 'laterTerm'](term) : reasons[refusal],
+    rule: rules[isPositive(turn) ? 'grant' : refusal],
   };
 }
 
 function decideElection({ after }: Turn<State>): Decision {
-  const { reasons, ...wording } = text.value.count;
+  const { reasons, ...wording } = taskText.value.count;
   const answer = after.role === 'leader' ? 'lead' : 'wait';
   return { ...wording, answer, reason: reasons[answer] };
 }
 
 function decideAppend(turn: Turn<State>, nameOf: NameOf): Decision {
-  const { sentence, reasons, ...wording } = text.value.append;
+  const { sentence, reasons, ...wording } = taskText.value.append;
   const { prevLogIndex, prevLogTerm } = turn.received[0]?.info.summary ?? {};
   const surplus = turn.before.terms.length - Number(prevLogIndex);
   const accepted = surplus > 0 ? reasons.overwritten : reasons.matching;
@@ -106,9 +110,9 @@ function decideAppend(turn: Turn<State>, nameOf: NameOf): Decision {
 function createCommitStep(senders: readonly Alias[]): ScriptStep<State> {
   return {
     play: (run) => run.deliver('n1', 'AppendEntriesResponse', senders),
-    story: (nameOf) => text.value.commit.story(nameOf('n1')),
+    story: (nameOf) => taskText.value.commit.story(nameOf('n1')),
     decide({ after }, nameOf) {
-      const { reasons, first, second, ...wording } = text.value.commit;
+      const { reasons, first, second, ...wording } = taskText.value.commit;
       const answer = after.commitIndex === lastIndex ? 'commit' : 'retry';
       return {
         ...wording,
@@ -129,7 +133,7 @@ function describeEntry({ terms, commitIndex }: State, index: number) {
 
 /** A split vote, an election and a log repair, in which each condition of the voting rule causes a refusal. */
 export const raftByHand = defineRound({
-  text: () => text.value.round,
+  text: defineRoundText(prose, 'byHand'),
   answer: 'term',
   verdicts: { committed: 'solved' },
   ...createRoundByHand({
@@ -180,28 +184,32 @@ export const raftByHand = defineRound({
       await Promise.all([timeOut(run, 'n3'), timeOut(run, 'n4')]);
       return run.nodes;
     },
+    listRules() {
+      const { vote, count, timeout, append, commit } = taskText.value;
+      return [...Object.values(vote.rules), ...[count, timeout, append, commit].map(({ rule }) => rule)];
+    },
     steps: {
       vote: {
         play: (run) =>
           Promise.all(
             ['n1', ...followers].map((node) => requestVote(run, node, node === 'n4' ? 'n3' : 'n4')),
           ),
-        story: (nameOf) => text.value.stories.rivals(nameOf('n3'), nameOf('n4')),
+        story: (nameOf) => taskText.value.stories.rivals(nameOf('n3'), nameOf('n4')),
         decide: decideVote,
       },
       rival: {
         play: (run) =>
           Promise.all([requestVote(run, 'n2', 'n3'), collectVotes(run, 'n4', 3, ['n1', 'n2', 'n3'])]),
-        story: (nameOf) => text.value.stories.rivals(nameOf('n3'), nameOf('n4')),
+        story: (nameOf) => taskText.value.stories.rivals(nameOf('n3'), nameOf('n4')),
         decide: (turn, nameOf) => (turn.node === 'n2' ? decideVote(turn, nameOf) : decideElection(turn)),
       },
       timeout: {
         play: (run) => Promise.all([collectVotes(run, 'n3', 3, ['n2', 'n4']), timeOut(run, 'n1')]),
-        story: (nameOf) => text.value.timeout.story(nameOf('n1')),
+        story: (nameOf) => taskText.value.timeout.story(nameOf('n1')),
         decide: (turn) =>
           turn.node === 'n3'
             ? decideElection(turn)
-            : { ...text.value.timeout, answer: turn.after.term > turn.before.term ? 'next' : 'same' },
+            : { ...taskText.value.timeout, answer: turn.after.term > turn.before.term ? 'next' : 'same' },
       },
       voteAgain: {
         play: (run) =>
@@ -209,7 +217,7 @@ export const raftByHand = defineRound({
             requestVote(run, 'n1', 'n3'),
             ...followers.map((node) => requestVote(run, node, 'n1')),
           ]),
-        story: (nameOf) => text.value.stories.request(nameOf('n1'), 4),
+        story: (nameOf) => taskText.value.stories.request(nameOf('n1'), 4),
         decide: decideVote,
       },
       count: {
@@ -218,12 +226,12 @@ export const raftByHand = defineRound({
           await append(run, 'n1', 4, [lastIndex]);
           return turn;
         },
-        story: (nameOf) => text.value.stories.count(nameOf('n1')),
+        story: (nameOf) => taskText.value.stories.count(nameOf('n1')),
         decide: decideElection,
       },
       append: {
         play: (run) => replicate(run, 'n1', followers, 1),
-        story: () => text.value.stories.append,
+        story: () => taskText.value.stories.append,
         decide: decideAppend,
       },
       retry: createCommitStep(followers),
@@ -232,7 +240,7 @@ export const raftByHand = defineRound({
           Promise.all(
             ['n2', 'n4'].map((node) => run.deliver(node, 'AppendEntries', ['n1'], 'AppendEntriesResponse')),
           ),
-        story: () => text.value.stories.repair,
+        story: () => taskText.value.stories.repair,
         decide: decideAppend,
       },
       commit: createCommitStep(['n2', 'n4']),

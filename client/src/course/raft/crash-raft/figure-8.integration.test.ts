@@ -16,7 +16,7 @@ const solve = (round: Round) => getSolution('crash-raft', getNumber(round));
 async function play(round: Round, verdict: string, script: RoundScript<VirtualPlayers> = solve(round)) {
   const result = await playSoloRound(crashRaft, { round: getNumber(round) }, script);
   expect(result).toMatchObject({ verdict, attempt: 1 });
-  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
   return result.facts;
 }
 

@@ -9,10 +9,13 @@ import {
 import { offerMoves } from '../../../activities/lab/common/moves.js';
 import { findEntryEpoch, listStates } from '../../../activities/lab/common/states.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
+import { sharedValues } from '../../../ui/text/example-values.js';
 import { getTerm, startElection } from '../elections.js';
 import { electRival, startWithUnsentEntry } from '../figure-8/lesson.js';
-import { type Figure8Facts, text } from './figure-8.text.js';
+import prose from './en.md';
+import type { Figure8Facts } from './facts.js';
+import { text } from './text.js';
 
 type Context = RoundContext<Figure8Facts>;
 
@@ -51,11 +54,11 @@ function checkFate(context: Context) {
 
 /** The group plays parts (c) and (d) of the Raft paper's Figure 8 with three voters. Further members are clients. */
 export const figure8 = defineRound<Figure8Facts>({
-  text: () => text.value,
+  text: defineRoundText(prose, 'figure8'),
   answer: 'depends',
   isOptional: true,
   async setUp(stage, players) {
-    const { pizza, tea } = exampleValues.value;
+    const { pizza, tea } = sharedValues.value;
     stage.formerVoters = players;
     const nodes = await startWithUnsentEntry(stage);
     const [first, voter, rival] = nodes;

@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
+import { reserveValueTones } from '../../../figure/value-tone.js';
 import { crashRaft } from './lab.js';
 
 const solve = (round: number) => getSolution('crash-raft', round);
@@ -11,7 +12,7 @@ const solve = (round: number) => getSolution('crash-raft', round);
 async function play(round: number, script: RoundScript<VirtualPlayers> = solve(round)) {
   const result = await playSoloRound(crashRaft, { round, playerCount: 4 }, script);
   expect(result).toMatchObject({ isSolved: true, attempt: 1 });
-  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
   return result.facts;
 }
 
@@ -25,6 +26,12 @@ describe('Crash Raft', () => {
       await solve(2)(group);
     });
     expect(facts['leader']).not.toBe(facts['oldLeader']);
+  });
+
+  it('submits its first command in the language of the room’s buttons, not of the page', async () => {
+    reserveValueTones(() => ['피자', '녹차']);
+    onTestFinished(() => reserveValueTones(() => undefined));
+    expect(await play(2)).toMatchObject({ pizza: '피자' });
   });
 
   it('finds the limit from below', async () => {

@@ -4,18 +4,22 @@ import {
   findLeader,
   haveAllDecided,
   isIsolated,
+  isKnownToBeUp,
   listDown,
   listUp,
 } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
+import { sharedValues } from '../../../ui/text/example-values.js';
+import { defineProse } from '../../../ui/text/prose.js';
 import { startWithLeader, untilCommonLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
 import { raftByHand } from './by-hand.js';
+import prose from './en.md';
+import type { RaftFacts } from './facts.js';
 import { figure8 } from './figure-8.js';
-import { type RaftFacts, text } from './text.js';
 
 type Context = RoundContext<RaftFacts>;
 
@@ -29,7 +33,7 @@ async function setUp(stage: Stage, players: readonly NodeId[]) {
 /** Also commits a first command, and keeps the leader in place until the breakpoints are cleared. */
 async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const facts = await setUp(stage, players);
-  const { pizza } = exampleValues.value;
+  const { pizza } = sharedValues.value;
   await stage.hold(electionTimeout);
   stage.beginSubmit(facts.leader, pizza);
   await stage.until(() => haveAllDecided(stage, pizza));
@@ -44,7 +48,9 @@ const releaseAll = ({ stage }: Context) => clearBreakpoints(stage);
 /** Explains why a follower's crash or isolation causes no election among the others. */
 function remarkOnFollower({ stage, players, facts }: Context) {
   const { leader } = findLeader(stage) ?? {};
-  const connected = listUp(stage).filter((node) => !isIsolated(stage, node));
+  const connected = stage.status.voters.filter(
+    (node) => isKnownToBeUp(stage, node) && !isIsolated(stage, node),
+  );
   if (leader === undefined || !connected.includes(leader) || connected.length < facts.majority) return false;
   const [crashed] = listDown(stage);
   const node = crashed ?? players.find((each) => isIsolated(stage, each));
@@ -54,7 +60,7 @@ function remarkOnFollower({ stage, players, facts }: Context) {
 }
 
 const failover = defineRound<RaftFacts>({
-  text: () => text.value.failover,
+  text: defineRoundText(prose, 'failover'),
   answer: 'timeout',
   setUp: setUpWithCommand,
   goals: {
@@ -92,7 +98,7 @@ function isReconfigured({ stage, facts }: Context): boolean {
 }
 
 const majority = defineRound<RaftFacts>({
-  text: () => text.value.majority,
+  text: defineRoundText(prose, 'majority'),
   answer: 'minority',
   setUp,
   goals: {
@@ -110,7 +116,9 @@ const majority = defineRound<RaftFacts>({
         } = context;
         const lastIndex = Math.max(...history.listEntries().map(({ index }) => index));
         const facts = listCommits(context).find(({ index }) => index === lastIndex);
-        const lost = count - listUp(stage).filter((node) => !isIsolated(stage, node)).length;
+        const lost =
+          count -
+          stage.status.voters.filter((node) => isKnownToBeUp(stage, node) && !isIsolated(stage, node)).length;
         return facts?.down.length === lost && lost < tolerated && { name: 'tooFew', facts };
       },
     },
@@ -148,8 +156,9 @@ function listConflicts({ history }: Context) {
   return entries.flatMap(({ text: command, index, epoch, event }) => {
     const rivals = entries.filter((rival) => rival.index === index && rival.epoch > epoch);
     if (command === null || rivals.length === 0) return [];
+    // An entry that is overwritten at once shares its trace event with its replacement.
     const isOverwritten = rivals.some(
-      (rival) => rival.event.node === event.node && compareEvents(event, rival.event) < 0,
+      (rival) => rival.event.node === event.node && compareEvents(event, rival.event) <= 0,
     );
     return { isOverwritten, facts: { command, index, node: event.node, oldTerm: epoch } };
   });
@@ -160,7 +169,7 @@ function listLeaders(stage: Stage): readonly NodeId[] {
 }
 
 const twoLeaders = defineRound<RaftFacts>({
-  text: () => text.value.twoLeaders,
+  text: defineRoundText(prose, 'twoLeaders'),
   answer: 'overwritten',
   setUp: setUpWithCommand,
   goals: {
@@ -189,7 +198,7 @@ const twoLeaders = defineRound<RaftFacts>({
 });
 
 const outage = defineRound<RaftFacts>({
-  text: () => text.value.outage,
+  text: defineRoundText(prose, 'outage'),
   answer: 'log',
   setUp: setUpWithCommand,
   goals: {
@@ -228,7 +237,8 @@ const outage = defineRound<RaftFacts>({
 
 /** A group finds out which crashes and partitions its Raft cluster survives. */
 export const crashRaft: Lab = {
-  text,
+  text: defineProse(prose),
+  protocol: 'raft',
   minPlayers: 3,
   simulatedPlayers: 5,
   rounds: [raftByHand, failover, majority, twoLeaders, outage, figure8],

@@ -6,11 +6,13 @@ import { createLinkCutFaults } from '../../../cluster/state/faults/partition-fau
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign, hasResponses, startElection } from '../elections.js';
 import { commit, startRaft, untilCommitted } from '../set-up.js';
+import prose from './en.md';
 import { drawElection, drawRepair, drawReplication } from './figures.js';
 import { text } from './text.js';
 
 /** A candidate whose log lacks a committed entry is refused (Raft, section 5.4.1). */
 export const electionRestriction = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -22,8 +24,15 @@ export const electionRestriction = defineLesson({
     missing: { figure: drawReplication },
     predict: { figure: drawElection, answer: 'shorter' },
     refused: { figure: drawElection },
-    explore: {},
     conclusion: { figure: drawRepair },
+    explore: {},
+  },
+  facts: {
+    missing: { leader: String, behind: String, tea: String },
+    predict: { leader: String, behind: String, successor: String, term: Number, tea: String },
+    refused: { behind: String, successor: String },
+    explore: { behind: String, tea: String },
+    conclusion: { successor: String, behind: String, tea: String },
   },
   async *play(stage) {
     const { tea } = exampleValues.value;
@@ -38,13 +47,13 @@ export const electionRestriction = defineLesson({
     await stage.resume();
     await stage.until(() => hasResponses(stage, behind, [successor]));
     yield { step: 'refused', facts: { behind, successor } };
-    yield { step: 'explore', facts: { behind, tea } };
 
     await stage.setSpeed(watchingSpeed);
     await campaign(stage, successor);
     await stage.resume();
     await untilCommitted(stage, successor, [behind]);
     yield { step: 'conclusion', facts: { successor, behind, tea } };
+    yield { step: 'explore', facts: { behind, tea } };
   },
   experiment: {
     control: 'rule',

@@ -4,7 +4,6 @@ import type { Figure } from '../../../figure/figure.js';
 import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../../figure/parts/sequence.js';
-import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
@@ -20,6 +19,14 @@ const indexes = [1, 2];
 
 /** Draws the latest events. It shades the decisive fourth election, and marks the entries that a voter compares. */
 export function drawTerms(run: TracedRun): Figure {
+  return drawEnding(run);
+}
+
+export function drawOtherEnding(run: TracedRun): Figure {
+  return drawEnding(run, labels.value.newRun);
+}
+
+function drawEnding(run: TracedRun, title?: string): Figure {
   const [, voter = ''] = run.voters;
   const nodes = run.voters.map((node) => ({
     ...describeNode(run, node),
@@ -27,7 +34,11 @@ export function drawTerms(run: TracedRun): Figure {
   }));
   const candidacies = listCandidacies(run);
   const rows = candidacies.flatMap((candidacy): Sequence['rows'] => {
-    const crash = { at: candidacy.node, text: figureText.value.crashed, tone: 'fault' } as const;
+    const crash = {
+      at: candidacy.node,
+      text: labels.value.crashed(candidacy.state.epoch),
+      tone: 'fault',
+    } as const;
     const vote = describeVote(run, candidacy, voter);
     return [
       ...(candidacy === candidacies[3] ? [{ rows: vote }] : vote),
@@ -43,7 +54,7 @@ export function drawTerms(run: TracedRun): Figure {
     (node, index) => compared.includes(node) && index === run.observe(node)?.lastIndex,
   );
   return [
-    sequence({ actors: [describeClient(), ...nodes], rows, rowCount: 6 }),
+    sequence({ actors: [describeClient(), ...nodes], rows, rowCount: 6, title }),
     logs({ rows: flagConflicts(marked), columns: indexes.length, hasHistory: true }),
   ];
 }
@@ -65,18 +76,24 @@ function describeVote(run: TracedRun, { node, state }: Candidacy, voter: NodeId)
       .filter(({ from, to, epoch }) => from === sender && to === receiver && epoch === state.epoch)
       .slice(-1);
   const { granted, refused } = raftFigureText.value;
+  const requests = find('RequestVote', node, voter);
+  const lastTerm = Number(requests[0]?.summary['lastLogTerm'] ?? 0);
+  // The voter's first traced state in this term may already include the winner's entries.
+  const ownTerm =
+    run
+      .history(voter)
+      .findLast(({ epoch }) => epoch < state.epoch)
+      ?.logEpochs.at(-1)?.[1] ?? 0;
+  const reason = ownTerm === 0 ? '' : `: t${lastTerm} ${lastTerm < ownTerm ? '<' : '≥'} t${ownTerm}`;
   return [
-    find('RequestVote', node, voter).map((request) => {
-      const lastTerm = Number(request.summary['lastLogTerm']);
-      return {
-        ...request,
-        label: lastTerm === 0 ? request.kind : labels.value.requestVote(lastTerm),
-      };
-    }),
+    requests.map((request) => ({
+      ...request,
+      label: lastTerm === 0 ? request.kind : labels.value.requestVote(lastTerm),
+    })),
     find('RequestVoteResponse', voter, node).map((response) => ({
       ...response,
       tone: 'plain',
-      label: response.answer === 'yes' ? granted : refused,
+      label: (response.answer === 'yes' ? granted : refused) + reason,
     })),
   ];
 }
@@ -99,15 +116,18 @@ function describeReplication(run: TracedRun, { node, state }: Candidacy, voter: 
 }
 
 /** Returns how many nodes store the first leader's last entry, once that is a majority, and whether it has committed it. */
-function describeCount(run: TracedRun, { node, state }: Candidacy): Row {
+function describeCount(run: TracedRun, { node, state, hasCrashed }: Candidacy): Row {
   const followers = Object.values(state.progress ?? {}).filter(
     ({ match }) => match > 0 && match === state.lastIndex,
   );
   if (node !== run.voters[0] || followers.length === 0) return [];
-  const { stored, committed } = labels.value;
-  const format = state.commitIndex === state.lastIndex ? committed : stored;
+  const { stored, committed, committedInOwnTerm, uncommitted } = labels.value;
+  // Before the crash, the reason would answer the lesson's question.
+  const pending = hasCrashed ? uncommitted : stored;
   const term = getEpochAtIndex(state, state.lastIndex);
-  const text = `${formatEntry(run, state.lastIndex, term)}: ${format(followers.length + 1, run.voters.length)}`;
+  const done = term === state.epoch ? committedInOwnTerm : committed;
+  const format = state.commitIndex === state.lastIndex ? done : pending;
+  const text = `${labels.value.term(state.epoch)}: ${formatEntry(run, state.lastIndex, term)} ${format(followers.length + 1, run.voters.length)}`;
   return [{ at: node, text, tone: findValueTone(run.getCommand(state.lastIndex, term)), isBold: true }];
 }
 

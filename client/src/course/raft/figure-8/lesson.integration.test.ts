@@ -19,12 +19,14 @@ testLesson('an old term’s entry is safe only once an entry of the new term is 
   expect(at('overwritten').labels).toEqual(
     expect.arrayContaining([
       'Append t1 pizza',
-      't1 pizza: on 2 of 3',
+      'term 3: t1 pizza on 2 of 3, too old to commit',
+      'vote granted: t2 ≥ t1',
       'RequestVote, last: t2',
       'Append t2 tea',
     ]),
   );
 
+  expect(at('committed').labels).not.toContain('vote granted: t1 ≥ t1');
   expect(listExecutedCommands(at('committed').events, voter)).toEqual(['pizza', 'soup']);
   expect(at('conclusion').notes('vote-refused').at(-1)?.data['reason']).toBe('log-older');
 });

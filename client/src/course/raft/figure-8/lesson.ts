@@ -7,11 +7,13 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign, getTerm, hasResponses } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
 import { commit, startRaft, untilAppended, untilStored } from '../set-up.js';
-import { drawTerms } from './figures.js';
+import prose from './en.md';
+import { drawOtherEnding, drawTerms } from './figures.js';
 import { text } from './text.js';
 
 /** An entry from an old term can be overwritten although a majority stores it (Raft, section 5.4.2). */
 export const figure8 = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -24,9 +26,18 @@ export const figure8 = defineLesson({
     rival: { figure: drawTerms },
     predict: { figure: drawTerms, answer: 'overwritten' },
     overwritten: { figure: drawTerms },
+    committed: { figure: drawOtherEnding },
+    conclusion: { figure: drawOtherEnding },
     explore: {},
-    committed: { figure: drawTerms },
-    conclusion: { figure: drawTerms },
+  },
+  facts: {
+    minority: { first: String, pizza: String },
+    rival: { first: String, voter: String, rival: String, tea: String, term: Number },
+    predict: { first: String, voter: String, rival: String, pizza: String, tea: String, term: Number },
+    overwritten: { first: String, voter: String, rival: String, pizza: String },
+    explore: { first: String, pizza: String },
+    committed: { first: String, pizza: String, soup: String },
+    conclusion: { voter: String, rival: String, pizza: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -43,7 +54,6 @@ export const figure8 = defineLesson({
 
     await replaceLeader(stage, first, rival, voter);
     yield { step: 'overwritten', facts: { first, voter, rival, pizza } };
-    yield { step: 'explore', facts: { first, pizza } };
 
     nodes = await startWithOldEntryOnMajority(stage);
     [first, voter, rival] = nodes;
@@ -54,6 +64,7 @@ export const figure8 = defineLesson({
     await stage.restart(rival);
     await campaign(stage, rival, () => hasResponses(stage, rival, [voter]));
     yield { step: 'conclusion', facts: { voter, rival, pizza } };
+    yield { step: 'explore', facts: { first, pizza } };
   },
   experiment: {
     control: 'rule',

@@ -1,3 +1,4 @@
+import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
@@ -16,7 +17,7 @@ testLesson('the follower that times out first wins with its own vote and one mor
   const [first = 0, second = 0] = listTimesLeft(at('followers').labels).toSorted((a, b) => a - b);
   expect(second - first).toBeGreaterThanOrEqual(slowMotionTransitMs);
   expect(at('candidate').labels).toEqual(
-    expect.arrayContaining(['candidate, term 1', 'RequestVote', '1 of 3']),
+    expect.arrayContaining(['candidate, term 1', 'RequestVote', 'own vote']),
   );
   expect(at('elected').observe(leader)).toMatchObject({ role: 'leader', epoch: 1 });
 
@@ -29,14 +30,24 @@ testLesson('the follower that times out first wins with its own vote and one mor
 
   expect(at('replaced').observe(early)).toMatchObject({ role: 'leader', epoch: 2 });
   expect(at('replaced').labels).toEqual(
-    expect.arrayContaining(['crashed', 'vote granted', 'voted for itself', '2 of 3']),
+    expect.arrayContaining(['crashed', 'vote granted', 'timed out first', 'own + 1']),
   );
   expect(at('conclusion').observe(leader)).toMatchObject({ role: 'follower', epoch: 2, leader: early });
 });
 
 testExperiment(leaderElection, ({ value, result, run }) => {
   const roles = run.voters.flatMap((node) => (run.isUp(node) ? run.observe(node)?.role : [])).toSorted();
-  expect(result.outcome).toBe({ follower: 'unchanged', leader: 'replaced', both: 'leaderless' }[value]);
-  expect(roles).toEqual(value === 'both' ? ['candidate'] : ['follower', 'leader']);
-  expect(run.messages('RequestVote').some(({ epoch }) => epoch > 1)).toBe(value !== 'follower');
+  const outcomes = hasNode(value, 0)
+    ? ['leaderless', 'leaderless', 'replaced']
+    : ['', 'alone', 'unchanged', 'unchanged'];
+  expect(run.voters.filter((node) => !run.isUp(node))).toEqual(pickNodes(run.voters, value));
+  expect(result.outcome).toBe(outcomes[roles.length]);
+  expect(roles).toEqual(
+    result.outcome === 'leaderless'
+      ? roles.map(() => 'candidate')
+      : ['follower', 'follower', 'leader'].slice(-roles.length),
+  );
+  expect(run.messages('RequestVote').some(({ epoch }) => epoch > 1)).toBe(
+    hasNode(value, 0) && roles.length > 0,
+  );
 });

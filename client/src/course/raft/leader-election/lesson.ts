@@ -1,4 +1,5 @@
 import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import {
   countdownSpeed,
   runToHeartbeat,
@@ -9,6 +10,7 @@ import {
 } from '../election-timers.js';
 import { getTerm } from '../elections.js';
 import { startRaft } from '../set-up.js';
+import prose from './en.md';
 import { drawFirstElection, drawNextElection, drawWaiting } from './figures.js';
 import { text } from './text.js';
 
@@ -17,6 +19,7 @@ const trialMs = timeoutRange.maxMs + 100;
 
 /** A follower that times out becomes a candidate, and needs a majority of all voters (Raft, section 5.2). */
 export const leaderElection = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -30,8 +33,15 @@ export const leaderElection = defineLesson({
     elected: { figure: drawFirstElection },
     predict: { figure: drawWaiting, answer: 'early' },
     replaced: { figure: drawNextElection },
-    explore: {},
     conclusion: { figure: drawWaiting },
+    explore: {},
+  },
+  facts: {
+    candidate: { candidate: String, term: Number },
+    elected: { leader: String, term: Number },
+    predict: { leader: String, early: String, late: String },
+    replaced: { leader: String, successor: String, term: Number },
+    conclusion: { leader: String, successor: String, term: Number },
   },
   async *play(stage) {
     const voters = await startWithDifferentTimers(stage);
@@ -55,28 +65,29 @@ export const leaderElection = defineLesson({
     await runToHeartbeat(stage, early);
     const facts = { leader, successor: early, term: nextTerm };
     yield { step: 'replaced', facts, task: { action: 'reopenTab', nodes: [leader] } };
-    yield { step: 'explore', facts: {} };
 
     await stage.resume();
     await stage.untilEach(voters, (node) => stage.observe(node)?.leader === early);
     yield { step: 'conclusion', facts };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
-    control: 'target',
-    values: ['follower', 'leader', 'both'],
+    control: 'nodes',
+    values: listNodeSets(0, 1, 2),
     nodeCount: 3,
     figure: drawNextElection,
     async *run(stage, target) {
       const voters = await startRaft(stage, 3);
-      const [leader, follower] = voters;
+      const [leader] = voters;
       yield;
 
-      await stage.crash(...{ follower: [follower], leader: [leader], both: [leader, follower] }[target]);
+      await stage.crash(...pickNodes(voters, target));
       await stage.setSpeed(countdownSpeed);
       await stage.releaseAll();
       await stage.runFor(trialMs);
       const current = voters.find((node) => stage.isLeader(node));
-      const outcome = current === undefined ? 'leaderless' : current === leader ? 'unchanged' : 'replaced';
+      const survival = pickNodes(voters, target).length > 1 ? 'alone' : 'unchanged';
+      const outcome = current === undefined ? 'leaderless' : current === leader ? survival : 'replaced';
       return { isViolation: false, outcome, term: Math.max(...voters.map((node) => getTerm(stage, node))) };
     },
   },

@@ -6,11 +6,13 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
 import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
+import prose from './en.md';
 import { drawChecks, drawDivergence, drawIsolatedLeader, drawStates } from './figures.js';
 import { text } from './text.js';
 
 /** A leader backs up until the consistency check passes, and replaces what follows (Raft, section 5.3). */
 export const logRepair = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -23,8 +25,16 @@ export const logRepair = defineLesson({
     diverged: { figure: drawDivergence },
     predict: { figure: drawChecks, answer: 'two' },
     repaired: { figure: drawChecks },
-    explore: {},
     conclusion: { figure: drawStates },
+    explore: {},
+  },
+  facts: {
+    isolated: { first: String, tea: String },
+    diverged: { first: String, second: String, soup: String, rice: String },
+    predict: { first: String, third: String },
+    repaired: { first: String, third: String, tea: String },
+    explore: { first: String },
+    conclusion: { second: String },
   },
   async *play(stage) {
     const { tea, soup, rice } = exampleValues.value;
@@ -45,13 +55,13 @@ export const logRepair = defineLesson({
 
     const lastIndex = await repair(stage, nodes);
     yield { step: 'repaired', facts: { first, third, tea } };
-    yield { step: 'explore', facts: { first } };
 
     await stage.restart(second);
     await heartbeats.release();
     await stage.resume();
     await untilApplied(stage, lastIndex, nodes);
     yield { step: 'conclusion', facts: { second } };
+    yield { step: 'explore', facts: { first } };
   },
   experiment: {
     control: 'rule',

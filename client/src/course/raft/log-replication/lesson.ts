@@ -6,11 +6,15 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { countdownSpeed } from '../election-timers.js';
 import { campaign } from '../elections.js';
 import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
+import prose from './en.md';
 import { drawCatchUp, drawCommitNotice, drawTrial, drawWrite, entryIndex } from './figures.js';
 import { text } from './text.js';
 
+const commonFacts = { leader: String, follower: String, lagging: String, pizza: String, tea: String };
+
 /** An entry is committed once a majority stores it. The leader learns that first (Raft, section 5.3). */
 export const logReplication = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -24,8 +28,17 @@ export const logReplication = defineLesson({
     predict: { figure: drawWrite, answer: 'leader' },
     applied: { figure: drawWrite },
     notified: { figure: drawCommitNotice },
-    explore: {},
     conclusion: { figure: drawCatchUp },
+    explore: {},
+  },
+  facts: {
+    log: commonFacts,
+    append: commonFacts,
+    predict: commonFacts,
+    applied: commonFacts,
+    notified: commonFacts,
+    explore: commonFacts,
+    conclusion: commonFacts,
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -60,13 +73,13 @@ export const logReplication = defineLesson({
     await stage.resume();
     await untilApplied(stage, entryIndex, [follower]);
     yield { step: 'notified', facts, task: { action: 'reopenTab', nodes: [lagging] } };
-    yield { step: 'explore', facts };
 
     await stage.setSpeed(watchingSpeed);
     await stage.resume();
     await untilApplied(stage, entryIndex, voters);
     await stage.until(() => stage.observe(leader)?.progress?.[lagging]?.match === entryIndex);
     yield { step: 'conclusion', facts };
+    yield { step: 'explore', facts };
   },
   experiment: {
     control: 'target',

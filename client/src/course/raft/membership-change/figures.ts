@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { majority, type Observation } from '@quorate/shared/core';
-import type { Figure } from '../../../figure/figure.js';
+import { type Figure, withTitle } from '../../../figure/figure.js';
 import type { LogRow } from '../../../figure/parts/logs.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
@@ -58,13 +58,15 @@ export function drawChange(run: TracedRun): Figure {
     const holders = nodes.filter(
       (node) => node === leader || state.progress?.[node]?.match === state.lastIndex,
     );
+    const name = run.nameOf(leader);
+    const owner = state.incoming === undefined ? name : labels.value.needsBoth(name);
     return [state.voters, state.incoming].flatMap((voters) => {
       if (voters === undefined) return [];
       const band = countVoters(
         nodes.filter((node) => voters.includes(node)),
         holders,
       );
-      return { ...band, label: `${run.nameOf(leader)} · ${band.label}` };
+      return { ...band, label: `${owner} · ${band.label}` };
     });
   });
   return drawCluster(run, bands);
@@ -79,11 +81,12 @@ export function drawCommits(run: TracedRun): Figure {
     const band = countVoters(voters, `${commit?.data['holders'] ?? ''}`.split(' '));
     return { ...band, label: `${labels.value.commit(index)} · ${band.label}` };
   };
-  return drawCluster(run, [
+  const [cluster, ...others] = drawCluster(run, [
     describe(changeIndex, nodes),
     describe(changeIndex, newVoters),
     describe(changeIndex + 1, newVoters),
   ]);
+  return [withTitle(cluster, labels.value.newRun), ...others];
 }
 
 function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Network['regions'] = []): Figure {

@@ -14,9 +14,9 @@ testLesson('a joint configuration commits only with both majorities', membership
   expect(observe(leader)).toMatchObject({ role: 'leader', lastIndex: 3, commitIndex: 1 });
   expect(observe(rival)).toMatchObject({ role: 'leader', lastIndex: 2, commitIndex: 2 });
   expect(labels.flatMap((label) => label.split(' · ').slice(1))).toEqual([
-    'old voters: 2 of 5, no majority',
-    'new voters: 2 of 3, a majority',
-    'old voters: 3 of 5, a majority',
+    'old: 2 of 5, no majority',
+    'new: 2 of 3, a majority',
+    'old: 3 of 5, a majority',
   ]);
 
   expect(at('conclusion').observe(leader)).toMatchObject({ voters: newVoters, commitIndex: 3 });

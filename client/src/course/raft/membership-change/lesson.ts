@@ -8,6 +8,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
 import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
+import prose from './en.md';
 import {
   changeIndex,
   drawChange,
@@ -24,6 +25,7 @@ import { text } from './text.js';
  * shrinks, because new servers would first need a phase in which they catch up.
  */
 export const membershipChange = defineLesson({
+  prose,
   text,
   nodeCount: 5,
   code: {
@@ -37,8 +39,16 @@ export const membershipChange = defineLesson({
     joint: { figure: drawChange },
     predict: { figure: drawConfigurations, answer: 'rival' },
     blocked: { figure: drawChange },
-    explore: {},
     conclusion: { figure: drawCommits },
+    explore: {},
+  },
+  facts: {
+    plan: { fourth: String, fifth: String },
+    disjoint: { leader: String, follower: String },
+    joint: { leader: String },
+    predict: { leader: String, follower: String, rival: String },
+    blocked: { leader: String, rival: String },
+    explore: { leader: String },
   },
   async *play(stage) {
     const nodes = await startCluster(stage);
@@ -55,10 +65,10 @@ export const membershipChange = defineLesson({
 
     await submitOnBothSides(stage, nodes);
     yield { step: 'blocked', facts: { leader, rival } };
-    yield { step: 'explore', facts: { leader } };
 
     await changeWithoutPartition(stage);
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: { leader } };
   },
   experiment: {
     control: 'rule',

@@ -28,7 +28,9 @@ export function drawMajority(run: TracedRun): Figure {
 /** Draws the repair of the old leader's log. Its client's retry has just left, and belongs to the next figure. */
 export function drawRepair(run: TracedRun): Figure {
   const [oldLeader = '', newLeader = ''] = run.voters;
-  const appends = describeAppends(run, newLeader).filter(({ to }) => to === oldLeader);
+  const appends = describeAppends(run, newLeader)
+    .filter(({ to }) => to === oldLeader)
+    .map((append) => ({ ...append, label: `${append.label}, ${text.value.figure.newerTerm}` }));
   const request = run.messages('ClientRequests').find(({ to }) => to === oldLeader);
   const label = text.value.figure.unanswered(run.getCommand(1, 1) ?? '');
   return drawPartition(run, [
@@ -39,7 +41,9 @@ export function drawRepair(run: TracedRun): Figure {
 }
 
 export function drawRetry(run: TracedRun): Figure {
-  return drawPartition(run, describeWrite(run, run.voters[0] ?? '', run.getCommand(1, 1)));
+  const [request, ...reply] = describeWrite(run, run.voters[0] ?? '', run.getCommand(1, 1));
+  const label = text.value.figure.retry(request?.label ?? '');
+  return drawPartition(run, request === undefined ? [] : [{ ...request, label }, ...reply]);
 }
 
 /** Draws the cut links and each client's request. */
@@ -95,7 +99,10 @@ function drawCluster(
   const describe = (id: NodeId) => {
     const node = describeNode(run, id);
     // There is no space for a candidate's vote count.
-    return { ...node, details: node.details?.slice(0, 1) ?? [] };
+    const side = run.voters.filter((other) => !run.isCut(id, other)).length;
+    const isSplit = node.isLeader && side < run.voters.length;
+    const name = isSplit ? text.value.figure.reaches(node.name, side, run.voters.length) : node.name;
+    return { ...node, name, details: node.details?.slice(0, 1) ?? [] };
   };
   const actors = [
     { ...describe(first), x: 0.14, y: 0.18 },

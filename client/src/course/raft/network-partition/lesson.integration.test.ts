@@ -1,3 +1,4 @@
+import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
 import { expect } from 'vitest';
@@ -33,6 +34,7 @@ testExperiment(networkPartition, ({ value, result, run }) => {
   const answered = ['tea', 'soup'].filter(
     (_, i) => run.getClientExchange(run.voters[i] ?? '')[1]?.fate === 'delivered',
   );
-  expect(answered).toEqual(value === 'all' ? [] : [['soup'], ['tea'], ['tea', 'soup']][value]);
+  const hasMajority = pickNodes(run.voters, value).length < 2;
+  expect(answered).toEqual(['tea', 'soup'].filter((_, i) => hasMajority && !hasNode(value, i)));
   expect(result.committed).toEqual(answered);
 });

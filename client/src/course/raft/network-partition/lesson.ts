@@ -1,4 +1,5 @@
 import { defineLesson } from '../../../activities/lesson/lesson.js';
+import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
@@ -6,6 +7,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { countdownSpeed, timeoutRange } from '../election-timers.js';
 import { campaign } from '../elections.js';
 import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
+import prose from './en.md';
 import { drawElection, drawMajority, drawMinority, drawRepair, drawRetry, drawTrial } from './figures.js';
 import { text } from './text.js';
 
@@ -14,8 +16,11 @@ const writeMs = 130;
 /** Cluster time for the longest timeout and one round of votes. */
 const electionMs = timeoutRange.maxMs + 50;
 
+const commonFacts = { oldLeader: String, newLeader: String, tea: String, soup: String };
+
 /** A leader in a minority commits nothing, and the next leader overwrites its entry (Raft, section 5.3). */
 export const networkPartition = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -29,8 +34,17 @@ export const networkPartition = defineLesson({
     twoLeaders: { figure: drawElection },
     predict: { figure: drawMajority, answer: 'newer' },
     overwritten: { figure: drawRepair },
-    explore: {},
     conclusion: { figure: drawRetry },
+    explore: {},
+  },
+  facts: {
+    partition: commonFacts,
+    minority: commonFacts,
+    twoLeaders: { oldLeader: String, newLeader: String, term: Number },
+    predict: commonFacts,
+    overwritten: commonFacts,
+    explore: { tea: String, soup: String },
+    conclusion: commonFacts,
   },
   async *play(stage) {
     const { tea, soup } = exampleValues.value;
@@ -59,16 +73,16 @@ export const networkPartition = defineLesson({
     await toOldLeader.release();
     await stage.runTo({ event: 'commit' }, [oldLeader]);
     yield { step: 'overwritten', facts };
-    yield { step: 'explore', facts: { tea, soup } };
 
     await stage.setSpeed(watchingSpeed);
     await stage.resume();
     await untilApplied(stage, 2, voters);
     yield { step: 'conclusion', facts };
+    yield { step: 'explore', facts: { tea, soup } };
   },
   experiment: {
-    control: 'target',
-    values: [0, 1, 2, 'all'],
+    control: 'nodes',
+    values: listNodeSets(0, 1, 2),
     nodeCount: 3,
     figure: drawTrial,
     async *run(stage, target) {
@@ -76,7 +90,7 @@ export const networkPartition = defineLesson({
       const voters = await startRaft(stage, 3);
       yield;
 
-      for (const node of voters.filter((_, i) => target === 'all' || target === i))
+      for (const node of pickNodes(voters, target))
         await stage.addFaults(createLinkCutFaults([node], without(voters, node)));
       await stage.setSpeed(countdownSpeed);
       await stage.releaseAll();

@@ -7,6 +7,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
 import { listExecutedCommands } from '../executed-commands.js';
 import { commit, startRaft, untilAppended, untilApplied } from '../set-up.js';
+import prose from './en.md';
 import { drawRecovery, drawRetry, drawStorage } from './figures.js';
 import { text } from './text.js';
 
@@ -18,6 +19,7 @@ const orderCount = 2;
  * (Raft, sections 5.5 and 8).
  */
 export const recoveryAndDuplicates = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -31,8 +33,16 @@ export const recoveryAndDuplicates = defineLesson({
     recovered: { figure: drawRecovery },
     predict: { figure: drawRetry, answer: 'skipped' },
     skipped: { figure: drawRetry },
-    explore: {},
     conclusion: { figure: drawStorage },
+    explore: {},
+  },
+  facts: {
+    disk: { follower: String },
+    missed: { follower: String },
+    recovered: { leader: String, follower: String },
+    predict: { leader: String, follower: String },
+    skipped: { follower: String },
+    conclusion: { leader: String },
   },
   async *play(stage) {
     const nodes = await startWithOrder(stage);
@@ -55,12 +65,12 @@ export const recoveryAndDuplicates = defineLesson({
 
     await retryAtNextLeader(stage, nodes);
     yield { step: 'skipped', facts: { follower } };
-    yield { step: 'explore', facts: {} };
 
     await stage.restart(leader);
     await stage.resume();
     await untilApplied(stage, orderCount + 1, nodes);
     yield { step: 'conclusion', facts: { leader } };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'rule',

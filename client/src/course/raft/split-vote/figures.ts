@@ -1,27 +1,36 @@
-import type { Figure, Panel } from '../../../figure/figure.js';
+import { type Figure, type Panel, withTitle } from '../../../figure/figure.js';
 import { type BarRow, bars } from '../../../figure/parts/bars.js';
 import { logs } from '../../../figure/parts/logs.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { drawVotes, findVote } from '../election-panels.js';
+import { timeoutRange } from '../election-timers.js';
 import { sampleSize } from './sample-elections.js';
 import { type Sample, text } from './text.js';
 
 /** The terms after the first leader's. */
 const terms = [2, 3, 4];
 
-export function drawElections(run: TracedRun): Figure {
-  return [drawVotes(run, 1), drawVoteTable(run)];
+export function drawElections(run: TracedRun, maxMs: number): Figure {
+  return [drawCluster(run, maxMs), drawVoteTable(run)];
 }
 
 /** Draws one run, and a histogram of the split votes in many. */
-export function drawTrial(run: TracedRun, _maxMs: number, sample: Sample | undefined): Figure {
+export function drawTrial(run: TracedRun, maxMs: number, sample: Sample | undefined): Figure {
   const labels = text.value.figure;
   const rows = labels.splitVotes.map((label, splitVotes): BarRow => {
     const count = sample?.splitVotes.filter((each) => each === splitVotes).length ?? 0;
     const tone = splitVotes === 0 ? 'plain' : 'muted';
     return { label, value: sample && labels.runs(count, sampleSize), spans: [{ from: 0, to: count, tone }] };
   });
-  return [drawVotes(run, 1), bars({ range: [0, sampleSize], rows })];
+  return [drawCluster(run, maxMs), bars({ range: [0, sampleSize], rows })];
+}
+
+/** Draws the latest election, with the range of its timeouts in the corner. */
+function drawCluster(run: TracedRun, maxMs: number): Panel {
+  const { minMs } = timeoutRange;
+  const { fixed, random } = text.value.figure;
+  const lines = maxMs === minMs ? fixed(minMs) : random(minMs, maxMs);
+  return withTitle(drawVotes(run, 1), lines);
 }
 
 /** Draws each follower's vote in each term, and the winner once the result is known. */

@@ -11,10 +11,14 @@ testLesson('equal timeouts split every vote, and randomized timeouts elect a lea
       .notes('vote-refused')
       .map(({ data }) => [data['term'], data['reason']]);
   expect(listRefusals('predict')).toEqual([]);
-  expect(at('split').labels.filter((label) => label === '1 of 3')).toHaveLength(2);
-  expect(at('split').labels).toEqual(expect.arrayContaining(['timeout: 150 ms', 'vote refused', 'nobody']));
+  expect(at('split').labels.filter((label) => label === 'own vote')).toHaveLength(2);
+  expect(at('split').labels).toEqual(
+    expect.arrayContaining(['timeout: 150 ms', 'no: already voted', 'nobody']),
+  );
   expect(listRefusals('repeated')).toEqual([2, 2, 3, 3, 4, 4].map((term) => [term, 'already-voted']));
 
+  expect(at('repeated').labels).toContain('Fixed timeouts');
+  expect(at('randomized').labels).toContain('Random timeouts');
   const { facts, observe } = at('conclusion');
   expect(listRefusals('conclusion')).toEqual([]);
   expect(observe(facts.early)).toMatchObject({ role: 'leader', epoch: 2 });

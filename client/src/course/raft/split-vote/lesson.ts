@@ -11,6 +11,7 @@ import {
 } from '../election-timers.js';
 import { getTerm, hasResponses } from '../elections.js';
 import { startRaft } from '../set-up.js';
+import prose from './en.md';
 import { drawElections, drawTrial } from './figures.js';
 import { maxSplitVotes, sampleSize, sampleSplitVotes } from './sample-elections.js';
 import { text } from './text.js';
@@ -21,6 +22,7 @@ const heartbeatRoundMs = 75;
 
 /** Equal election timeouts cause split votes, and randomized ones make them rare (Raft, section 5.2). */
 export const splitVote = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   code: {
@@ -29,12 +31,20 @@ export const splitVote = defineLesson({
     load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
   },
   steps: {
-    predict: { figure: drawElections, answer: 'one' },
-    split: { figure: drawElections },
-    repeated: { figure: drawElections },
+    predict: { figure: (run) => drawElections(run, minMs), answer: 'one' },
+    split: { figure: (run) => drawElections(run, minMs) },
+    repeated: { figure: (run) => drawElections(run, minMs) },
+    randomized: { figure: (run) => drawElections(run, maxMs) },
+    conclusion: { figure: (run) => drawElections(run, maxMs) },
     explore: {},
-    randomized: { figure: drawElections },
-    conclusion: { figure: drawElections },
+  },
+  facts: {
+    predict: { leader: String, first: String, second: String, minMs: Number },
+    split: { first: String, second: String, term: Number },
+    repeated: { term: Number },
+    explore: { sampleSize: Number },
+    randomized: { leader: String, minMs: Number, maxMs: Number },
+    conclusion: { early: String, late: String },
   },
   async *play(stage) {
     const [leader, first, second] = await startRaft(stage, 3, { electionTimeoutMaxMs: minMs });
@@ -48,7 +58,6 @@ export const splitVote = defineLesson({
 
     await runElection(stage, [first, second]);
     yield { step: 'repeated', facts: { term: await runElection(stage, [first, second]) } };
-    yield { step: 'explore', facts: { sampleSize } };
 
     const [newLeader, ...followers] = await startRaft(stage, 3);
     const [early, late] = await runUntilTimersDiffer(stage, newLeader, followers);
@@ -61,6 +70,7 @@ export const splitVote = defineLesson({
     await runToTimeout(stage, early);
     await runToHeartbeat(stage, early);
     yield { step: 'conclusion', facts: { early, late } };
+    yield { step: 'explore', facts: { sampleSize } };
   },
   experiment: {
     control: 'slider',

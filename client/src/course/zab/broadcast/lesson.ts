@@ -11,11 +11,13 @@ import {
   startZab,
   untilApplied,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawCatchUp, drawFirstWrite, drawPipeline, drawQuorum, drawTrees } from './figures.js';
 import { text } from './text.js';
 
 /** The leader pipelines its proposals, and commits them in zxid order with a quorum (Zab, phase 3). */
 export const zabBroadcast = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   rankVoters,
@@ -29,9 +31,16 @@ export const zabBroadcast = defineLesson({
     tree: { figure: drawTrees },
     predict: { figure: drawPipeline, answer: 'both' },
     quorum: { figure: drawPipeline },
-    explore: {},
     fifo: { figure: drawCatchUp },
     conclusion: { figure: drawTrees },
+    explore: {},
+  },
+  facts: {
+    write: { leader: String, pizza: String, epoch: Number },
+    tree: { pizza: String },
+    predict: { leader: String, fast: String, slow: String, tea: String, soup: String },
+    quorum: { leader: String, fast: String, slow: String },
+    fifo: { slow: String, tea: String, soup: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -53,19 +62,21 @@ export const zabBroadcast = defineLesson({
     await stage.resume();
     await untilApplied(stage, [leader, fast], last);
     yield { step: 'quorum', facts: { leader, fast, slow } };
-    yield { step: 'explore', facts: {} };
 
     await slowLink.release();
     await stage.resume();
     await untilApplied(stage, nodes, last);
     yield { step: 'fifo', facts: { slow, tea, soup } };
     yield { step: 'conclusion', facts: {} };
+    yield { step: 'explore', facts: {} };
   },
   experiment: {
     control: 'slider',
     values: [0, 1, 2, 3, 4],
     nodeCount: 5,
     figure: drawQuorum,
+    click: (position, slowCount) =>
+      position === 0 ? undefined : 5 - position - Number(position >= 5 - slowCount),
     async *run(stage, slowCount) {
       const { tea } = exampleValues.value;
       const nodes = await startZab(stage, 5);

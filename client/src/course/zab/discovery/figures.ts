@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Figure } from '../../../figure/figure.js';
 import { disk } from '../../../figure/parts/details.js';
-import { markDepartures, type Row, type Sequence } from '../../../figure/parts/sequence.js';
+import { overlap } from '../../../figure/parts/overlap.js';
+import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import {
   countAcks,
@@ -33,13 +34,24 @@ export function drawProposal(run: TracedRun): Figure {
       return [{ at: to, text: text.value.figure.notFollower }];
     return [{ at: to, text: text.value.figure.rejected(late.epoch, state.epoch), isBold: true }];
   });
+  const newEpoch = describeNewEpoch(run);
+  const isOvertaken = newEpoch.length > 0;
   const label = `PROPOSAL ${late.zxid} ${late.command}`;
   const isArrived = outcomes.length > 0;
   const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
   return drawRows(run, [
     request,
-    markDepartures(proposals),
-    describeNewEpoch(run),
+    isOvertaken
+      ? [
+          {
+            at: former,
+            text: text.value.figure.delayed,
+            tone: proposals[0]?.tone ?? 'muted',
+            paint: 'dashed',
+          },
+          ...newEpoch,
+        ]
+      : [],
     describePromises(run),
     { rows: [proposals.map((arrow) => ({ ...arrow, label })), outcomes] },
     acks,
@@ -51,18 +63,20 @@ export function drawProposal(run: TracedRun): Figure {
 
 /** Draws discovery, from the election to the comparison of the two histories. */
 export function drawDiscovery(run: TracedRun): Figure {
-  const { former, elected } = getRoles(run);
+  const { former, elected, follower } = getRoles(run);
   const labels = { ...zabFigureText.value, ...text.value.figure };
   const listReceived = (kind: string) =>
     run.messages(kind).filter(({ to, fate }) => to === elected && fate !== 'held');
   const reports = listReceived('AckEpoch');
   const report = reports.find(({ fate }) => fate === 'delivered')?.summary;
   const own = run.history(elected).find(({ role }) => role === 'prospective-leader')?.detail;
+  const [reporter, leader] = [run.nameOf(follower), run.nameOf(elected)];
   const comparisons =
     own && report
       ? [
           labels.currentEpochs(`${report['currentEpoch']}`, `${own['currentEpoch']}`),
-          labels.lastZxids(`${report['last']}`, `${own['lastZxid']}`),
+          labels.lastZxids(`${reporter} ${report['last']}`, `${leader} ${own['lastZxid']}`),
+          labels.adopted(leader),
         ]
       : [];
   return drawRows(run, [
@@ -82,30 +96,21 @@ export function drawDiscovery(run: TracedRun): Figure {
   ]);
 }
 
-/** Draws the late ACK that makes the old leader offer its epoch to a follower that has accepted a higher one. */
-export function drawLowerEpoch(run: TracedRun): Figure {
+/** Draws the quorum that has accepted the new epoch, and one that the old leader could ask for ACKs. */
+export function drawQuorums(run: TracedRun): Figure {
   const { former, elected, follower } = getRoles(run);
-  const promisedAt = run.notes('epoch-promised', follower).at(-1)?.clock ?? 0;
-  const offers = run
-    .messages('LeaderInfo')
-    .filter(({ from, to, clock }) => from === former && to === follower && clock > promisedAt);
-  const lateAcks = listTransactions(run)
-    .slice(0, 1)
-    .flatMap((first) => describeMessages(run, 'Ack', first))
-    .filter(({ from, fate }) => from === follower && fate !== 'held');
-  const refusals = run.notes('epoch-refused', follower).map(({ data }) => ({
-    at: follower,
-    text: text.value.figure.rejected(Number(data['epoch']), Number(data['accepted'])),
-    isBold: true,
-  }));
-  return drawRows(run, [
-    markDepartures(lateAcks),
-    describeNewEpoch(run),
-    describePromises(run),
-    run.isCut(elected, follower) ? [{ at: elected, text: zabFigureText.value.isolated, tone: 'fault' }] : [],
-    lateAcks,
-    { rows: [labelMessages(offers, ({ epoch }) => `NEWEPOCH ${epoch}`), refusals.slice(0, 1)] },
-  ]);
+  const { figure } = text.value;
+  const [oldEpoch = 0, epoch = 0] = [former, follower].map((node) => run.observe(node)?.epoch);
+  return [
+    overlap({
+      actors: listNodes(run).map((id) => run.node(id)),
+      sets: [
+        { label: figure.needed(oldEpoch), tone: 'muted', ids: [former, follower], isQuorum: false },
+        { label: figure.promised(epoch), tone: 'muted', ids: [follower, elected], isQuorum: true },
+      ],
+      sharedLabel: figure.rejected(oldEpoch, epoch),
+    }),
+  ];
 }
 
 function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', NodeId> {

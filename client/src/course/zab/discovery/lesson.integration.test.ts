@@ -9,7 +9,12 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
   const nodes = [former, elected, follower];
   expect(nodes.map((node) => at('newEpoch').observe(node)?.epoch)).toEqual([1, 2, 2]);
   expect(at('report').labels).toEqual(
-    expect.arrayContaining(['CEPOCH 1', 'ACK-E 1, (1, 1)', 'first, current epoch: 1 vs 1']),
+    expect.arrayContaining([
+      'CEPOCH 1',
+      'ACK-E 1, (0, 0)',
+      'first, current epoch: 1 vs 1',
+      expect.stringMatching(/^then, last zxid: .+ \(0, 0\) vs .+ \(1, 1\)$/),
+    ]),
   );
   expect(at('report').labels).not.toContain('epoch 2');
 
@@ -23,14 +28,10 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 of 3']),
   );
 
-  const { observe, notes, labels } = at('conclusion');
-  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 1]);
+  const { observe, labels } = at('conclusion');
+  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 0]);
   expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
-  expect(notes('epoch-refused')[0]).toMatchObject({
-    node: follower,
-    data: { from: former, epoch: 1, accepted: 2 },
-  });
-  expect(labels).toEqual(expect.arrayContaining(['ACK pizza', 'NEWEPOCH 1', '1 < 2: reject']));
+  expect(labels).toEqual(expect.arrayContaining(['Quorum that accepted epoch 2', '1 < 2: reject']));
 });
 
 testExperiment(zabDiscovery, ({ value, result, run }) => {

@@ -14,7 +14,8 @@ import {
   startZab,
   untilPhase,
 } from '../set-up.js';
-import { drawDiscovery, drawLowerEpoch, drawProposal } from './figures.js';
+import prose from './en.md';
+import { drawDiscovery, drawProposal, drawQuorums } from './figures.js';
 import { text } from './text.js';
 
 /** The experiment's timeouts. A follower abandons a leader that is silent for `syncLimit` ticks. */
@@ -22,6 +23,7 @@ const shortTimeouts = { tickMs: 50, syncLimit: 4 };
 
 /** A node that has accepted a new epoch rejects the proposals of earlier ones (Zab, phase 1). */
 export const zabDiscovery = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   rankVoters,
@@ -36,16 +38,28 @@ export const zabDiscovery = defineLesson({
     report: { figure: drawDiscovery },
     predict: { figure: drawProposal, answer: 'neither' },
     rejected: { figure: drawProposal },
+    conclusion: { figure: drawQuorums },
     explore: {},
-    conclusion: { figure: drawLowerEpoch },
+  },
+  facts: {
+    delayed: { former: String, follower: String, oldEpoch: Number, tea: String },
+    newEpoch: { elected: String, follower: String, epoch: Number },
+    report: { elected: String, follower: String },
+    predict: { former: String, elected: String, follower: String, tea: String },
+    rejected: { former: String, oldEpoch: Number, epoch: Number, tea: String },
+    explore: { tea: String },
+    conclusion: { former: String, elected: String, follower: String, oldEpoch: Number },
   },
   async *play(stage) {
     const { tea } = exampleValues.value;
-    const { nodes, proposals, lateAck } = await startWithDelayedProposal(stage);
-    const [former, elected, follower] = nodes;
+    const [former, elected, follower] = await startZab(stage, 3);
+    const backlog = [];
+    for (const kind of ['Propose', 'Commit'])
+      backlog.push(await stage.hold({ event: 'send', kind, to: [follower] }, [former]));
+    const { proposals, index } = await delayProposal(stage, former, [elected]);
     const others = [elected, follower];
     const oldEpoch = getEpoch(stage, former);
-    yield { step: 'delayed', facts: { former, oldEpoch, tea } };
+    yield { step: 'delayed', facts: { former, follower, oldEpoch, tea } };
 
     const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
     await stage.setFaults(createLinkCutFaults([former], others));
@@ -63,24 +77,12 @@ export const zabDiscovery = defineLesson({
     await stage.setFaults([]);
     yield { step: 'predict', facts: { former, elected, follower, tea } };
 
-    const releasedAt = stage.status.traceCursor;
-    await proposals.release();
+    for (const hold of [...backlog, proposals]) await hold.release();
     await stage.resume();
-    await untilProposalReceived(stage, others, releasedAt);
+    await untilProposalReceived(stage, others, index);
     yield { step: 'rejected', facts: { former, oldEpoch, epoch, tea } };
-    yield { step: 'explore', facts: { tea } };
-
-    // The follower's CEPOCH would make the old leader step down. Its late ACK makes it offer its epoch again.
-    const request = await stage.hold({ event: 'send', kind: 'FollowerInfo' }, [follower]);
-    await stage.setSpeed(watchingSpeed);
-    await stage.setFaults(createLinkCutFaults([elected], [former, follower]));
-    await stage.resume();
-    await stage.until(request.hasMatched);
-    await lateAck.release();
-    await stage.until(() =>
-      stage.events(releasedAt).some((event) => event.type === 'note' && event.code === 'epoch-refused'),
-    );
     yield { step: 'conclusion', facts: { former, elected, follower, oldEpoch } };
+    yield { step: 'explore', facts: { tea } };
   },
   experiment: {
     control: 'rule',
@@ -89,12 +91,8 @@ export const zabDiscovery = defineLesson({
     figure: drawProposal,
     async *run(stage, rule) {
       const unsafeDisabledRules = rule === 'off' ? ['reject-older-epochs'] : [];
-      const { nodes, proposals, lateAck, index } = await startWithDelayedProposal(stage, {
-        ...shortTimeouts,
-        unsafeDisabledRules,
-      });
-      const [former, elected, follower] = nodes;
-      await lateAck.release();
+      const [former, elected, follower] = await startZab(stage, 3, { ...shortTimeouts, unsafeDisabledRules });
+      const { proposals, index } = await delayProposal(stage, former, [elected, follower]);
       await replaceSilentLeader(stage, former, elected, follower);
       yield;
 
@@ -115,20 +113,17 @@ export const zabDiscovery = defineLesson({
 });
 
 /**
- * Commits one transaction, and holds the proposals of a second. Also holds the last node's ACK of the first,
- * and keeps any later leader from completing synchronization.
+ * Commits one transaction at the leader and these followers, and holds the proposals of a second.
+ * Also keeps any later leader from completing synchronization.
  */
-async function startWithDelayedProposal(stage: Stage, options = {}) {
+async function delayProposal(stage: Stage, leader: NodeId, followers: readonly NodeId[]) {
   const { pizza, tea } = exampleValues.value;
-  const nodes = await startZab(stage, 3, options);
-  const [leader, , follower] = nodes;
-  const lateAck = await stage.hold({ event: 'send', kind: 'Ack' }, [follower]);
-  await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
+  await commit(stage, leader, createExamplePutCommand('lunch', pizza), [leader, ...followers]);
   for (const kind of ['Diff', 'NewLeader']) await stage.hold({ event: 'send', kind });
   const proposals = await stage.hold({ event: 'send', kind: 'Propose' }, [leader]);
   await stage.setSpeed(watchingSpeed);
   const index = await propose(stage, leader, createExamplePutCommand('drink', tea), [leader]);
-  return { nodes, proposals, lateAck, index };
+  return { proposals, index };
 }
 
 /** Makes the followers time out and complete discovery. No link breaks, so the old leader still counts their ACKs. */
@@ -151,10 +146,16 @@ async function replaceSilentLeader(
   await untilPhase(stage, [elected], 'synchronization');
 }
 
-function untilProposalReceived(stage: Stage, nodes: readonly NodeId[], since: number): Promise<void> {
+function untilProposalReceived(stage: Stage, nodes: readonly NodeId[], index: number): Promise<void> {
   return stage.untilEach(nodes, (node) =>
     stage
-      .events(since)
-      .some((event) => event.node === node && event.type === 'delivered' && event.info.kind === 'Propose'),
+      .events()
+      .some(
+        (event) =>
+          event.node === node &&
+          event.type === 'delivered' &&
+          event.info.kind === 'Propose' &&
+          event.info.summary['index'] === index,
+      ),
   );
 }

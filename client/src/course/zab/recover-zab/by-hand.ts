@@ -9,6 +9,7 @@ import {
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { clearBreakpoints } from '../../../activities/lab/common/cluster.js';
 import { defineRound } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import { setUpSpeed } from '../../../activities/stage/start.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
@@ -22,8 +23,10 @@ import {
   untilElected,
   untilEstablished,
 } from '../set-up.js';
-import { text } from './by-hand.text.js';
+import prose from './en.md';
 import { electionSpeed } from './rounds.js';
+import { taskText } from './task-text.js';
+import { text } from './text.js';
 
 /* n1 is the prospective leader, n2 and n3 follow it, and n4 is the old leader. */
 
@@ -65,15 +68,16 @@ function deliverToFollowers(run: ScriptedRun, kind: string, sender: Alias, answe
 }
 
 function decideEpoch(turn: Turn<State>): Decision {
-  const { epoch } = text.value;
+  const { epoch } = taskText.value;
   const { promised } = turn.before;
   const answer = hasSent(turn, 'LeaderInfo') ? 'next' : 'wait';
-  const choices = { wait: text.value.wait, same: epoch.propose(promised), next: epoch.propose(promised + 1) };
+  const { wait, propose: describe } = epoch.choices;
+  const choices = { wait, same: describe(promised), next: describe(promised + 1) };
   return { ...epoch, ...epoch[answer], choices, answer };
 }
 
 function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf): Decision {
-  const { proposal } = text.value;
+  const { proposal } = taskText.value;
   const answer = after.lastIndex > before.lastIndex ? 'store' : 'ignore';
   const { sentence, reason } = proposal[answer];
   return { ...proposal, sentence: sentence(nameOf(received[0]?.from ?? '')), answer, reason };
@@ -81,7 +85,7 @@ function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf
 
 /** A quorum promises a new epoch, and then ignores a proposal from the old leader that it accepts from the new one. */
 export const discoveryByHand = defineRound({
-  text: () => text.value.round,
+  text: defineRoundText(prose, 'byHand'),
   answer: 'promise',
   verdicts: { discovered: 'solved' },
   ...createRoundByHand({
@@ -113,48 +117,52 @@ export const discoveryByHand = defineRound({
       return label ? { label, tone: 'plain' } : undefined;
     },
     prepare,
+    listRules() {
+      const { epoch, commit, promise, proposal, history, outcome } = taskText.value;
+      return [epoch, commit, promise, proposal, history, outcome].map(({ rule }) => rule);
+    },
     steps: {
       count: {
         play: (run) => Promise.all([run.deliver('n1', 'FollowerInfo', ['n2']), run.idle('n4')]),
-        story: (nameOf) => text.value.stories.elected(nameOf('n1'), nameOf('n4')),
+        story: (nameOf) => taskText.value.stories.elected(nameOf('n1'), nameOf('n4')),
         decide: (turn) =>
           turn.node === 'n1'
             ? decideEpoch(turn)
-            : { ...text.value.commit, answer: turn.after.commitIndex > 1 ? 'commit' : 'wait' },
+            : { ...taskText.value.commit, answer: turn.after.commitIndex > 1 ? 'commit' : 'wait' },
       },
       newEpoch: {
         play: (run) => run.deliver('n1', 'FollowerInfo', ['n3'], 'LeaderInfo'),
-        story: (nameOf) => text.value.stories.elected(nameOf('n1'), nameOf('n4')),
+        story: (nameOf) => taskText.value.stories.elected(nameOf('n1'), nameOf('n4')),
         decide: decideEpoch,
       },
       promise: {
         play: (run) => deliverToFollowers(run, 'LeaderInfo', 'n1', 'AckEpoch'),
-        story: (nameOf) => text.value.stories.promise(nameOf('n1')),
+        story: (nameOf) => taskText.value.stories.promise(nameOf('n1')),
         decide: (turn, nameOf) => ({
-          ...text.value.promise,
-          sentence: text.value.promise.sentence(nameOf('n1'), turn.after.promised),
+          ...taskText.value.promise,
+          sentence: taskText.value.promise.sentence(nameOf('n1'), turn.after.promised),
           answer: hasSent(turn, 'AckEpoch') ? 'report' : 'refuse',
         }),
       },
       late: {
         play: (run) => deliverToFollowers(run, 'Propose', 'n4'),
-        story: (nameOf) => text.value.stories.late(nameOf('n4')),
+        story: (nameOf) => taskText.value.stories.late(nameOf('n4')),
         decide: decideProposal,
       },
       history: {
         play: (run) => Promise.all([run.deliver('n1', 'AckEpoch', followers, 'Propose'), run.idle('n4')]),
-        story: (nameOf) => text.value.stories.history(nameOf('n1')),
+        story: (nameOf) => taskText.value.stories.history(nameOf('n1')),
         decide: (turn) =>
           turn.node === 'n1'
-            ? { ...text.value.history, answer: hasSent(turn, 'Propose') ? 'newest' : 'common' }
-            : { ...text.value.outcome, answer: 'unknown' },
+            ? { ...taskText.value.history, answer: hasSent(turn, 'Propose') ? 'newest' : 'common' }
+            : { ...taskText.value.outcome, answer: 'unknown' },
       },
       synchronize: {
         async play(run) {
           await deliverToFollowers(run, 'Diff', 'n1', 'Ack');
           return deliverToFollowers(run, 'Propose', 'n1', 'Ack');
         },
-        story: (nameOf) => text.value.stories.synchronize(nameOf('n1')),
+        story: (nameOf) => taskText.value.stories.synchronize(nameOf('n1')),
         decide: decideProposal,
       },
     },

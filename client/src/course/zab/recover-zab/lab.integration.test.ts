@@ -14,19 +14,19 @@ const solve = (round: Round) => getSolution('recover-zab', getNumber(round));
 async function play(round: Round, verdict: string, script: RoundScript<VirtualPlayers> = solve(round)) {
   const result = await playSoloRound(recoverZab, { round: getNumber(round) }, script);
   expect(result).toMatchObject({ verdict, attempt: 1 });
-  expect(result.explanation).not.toMatch(/undefined|NaN/);
+  expect(result.explanation).not.toMatch(/undefined|NaN|\{/);
   return result.facts;
 }
 
 describe('Recover ZAB', () => {
-  it('counts only writes to the znode', async () => {
+  it('needs writes from two nodes', async () => {
     const facts = await play(writeToTree, 'ordered', async (group) => {
       const [first = '', second = ''] = (await group.untilGoal('write')).players;
       await group.submit(first, 'pizza');
       await group.untilGoal('overwrite');
-      await group.submit(second, 'tea');
-      await group.untilRemark('otherZnode');
-      await group.press(second, 'overwrite');
+      await group.submit(first, 'tea');
+      await group.untilRemark('sameNode');
+      await group.submit(second, 'soup');
     });
     expect(facts).toMatchObject({ firstValue: 'pizza', value: 'soup' });
   });

@@ -4,11 +4,14 @@ import { isHeld, releaseHeld } from '../../../activities/lab/common/holds.js';
 import { offerAlternatives } from '../../../activities/lab/common/moves.js';
 import { findEntryEpoch, listStates, type ReportedState } from '../../../activities/lab/common/states.js';
 import { defineRound, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
+import { sharedValues } from '../../../ui/text/example-values.js';
 import { createExamplePutCommand, getEpoch, propose, untilEstablished } from '../set-up.js';
-import { text, type ZabFacts } from './text.js';
+import prose from './en.md';
+import type { ZabFacts } from './facts.js';
+import { text } from './text.js';
 
 type Context = RoundContext<ZabFacts>;
 
@@ -41,8 +44,9 @@ function listWrites({ history }: Context) {
 }
 
 export const writeToTree = defineRound<ZabFacts>({
-  text: () => text.value.write,
+  text: defineRoundText(prose, 'write'),
   answer: 'zxid',
+  writePath: '/lunch',
   async setUp(stage, players) {
     await start(stage, players, 250);
     return {};
@@ -57,22 +61,13 @@ export const writeToTree = defineRound<ZabFacts>({
       },
     },
     overwrite: {
-      moves: ({ stage, players, facts: { first, firstValue, path } }) => {
-        const { soup, rice } = exampleValues.value;
-        const value = firstValue === soup ? rice : soup;
-        return offerAlternatives(
-          stage,
-          without(players, first).map((node) => ({
-            name: 'overwrite',
-            node,
-            label: text.value.writeValue(value),
-            play: () => stage.beginSubmit(node, { op: 'put', path, value }),
-          })),
-        );
-      },
       remark: (context) => {
-        const latest = listWrites(context).at(-1);
-        return latest !== undefined && latest.path !== context.facts.path && { name: 'otherZnode' };
+        const { first, index } = context.facts;
+        return (
+          listWrites(context).some((write) => write.author === first && write.index > index) && {
+            name: 'sameNode',
+          }
+        );
       },
       check: (context) => {
         const { facts } = context;
@@ -90,7 +85,7 @@ export const writeToTree = defineRound<ZabFacts>({
 
 /** Makes the leader store a proposal whose copies wait. It cannot be committed until the breakpoints are cleared. */
 async function setUpProposal(stage: Stage, players: readonly NodeId[]) {
-  const { pizza } = exampleValues.value;
+  const { pizza } = sharedValues.value;
   // A client's retry would propose the write again.
   const oldLeader = await start(stage, players, 5_000);
   const followers = without(players, oldLeader);
@@ -141,7 +136,7 @@ const crash: Goal<ZabFacts> = {
 const releaseAll = ({ stage }: Context) => clearBreakpoints(stage);
 
 export const keepProposal = defineRound<ZabFacts>({
-  text: () => text.value.keep,
+  text: defineRoundText(prose, 'keep'),
   answer: 'commits',
   setUp: setUpProposal,
   goals: {
@@ -173,7 +168,7 @@ export const keepProposal = defineRound<ZabFacts>({
 });
 
 export const discardProposal = defineRound<ZabFacts>({
-  text: () => text.value.discard,
+  text: defineRoundText(prose, 'discard'),
   answer: 'deleted',
   setUp: setUpProposal,
   goals: {

@@ -38,7 +38,7 @@ export function drawElection(run: TracedRun): Figure {
   const leader = run.notes('prospective-leader-elected').find(({ node }) => node !== former)?.node;
   if (leader === undefined) return drawDivergence(run);
   return drawRows(run, [
-    [{ at: leader, text: zabFigureText.value.elected }],
+    [{ at: leader, text: text.value.figure.elected[leader === ahead ? 'byHistory' : 'byId'] }],
     ...describeRepair(run, leader, leader === ahead ? behind : ahead),
   ]);
 }

@@ -16,6 +16,7 @@ import {
   untilEstablished,
   untilStored,
 } from '../set-up.js';
+import prose from './en.md';
 import { drawDivergence, drawElection, drawNewLeader, drawRejoin, drawSnapshot } from './figures.js';
 import { text } from './text.js';
 
@@ -24,6 +25,7 @@ const earlySnapshot = { snapshotEveryTransactions: 3, snapshotTrailingTransactio
 
 /** A new leader makes every follower's history equal to its own, with DIFF or TRUNC (Zab, phase 2). */
 export const zabSynchronization = defineLesson({
+  prose,
   text,
   nodeCount: 3,
   rankVoters,
@@ -38,8 +40,17 @@ export const zabSynchronization = defineLesson({
     established: { figure: drawNewLeader },
     predict: { figure: drawRejoin, answer: 'newer' },
     trunc: { figure: drawRejoin },
-    explore: {},
     conclusion: { figure: drawSnapshot },
+    explore: {},
+  },
+  facts: {
+    crash: { former: String, behind: String, pizza: String, tea: String },
+    diff: { leader: String, behind: String, pizza: String },
+    established: { leader: String, former: String, soup: String },
+    predict: { leader: String, former: String, epoch: Number, tea: String, soup: String },
+    trunc: { leader: String, former: String, tea: String, soup: String },
+    explore: { pizza: String },
+    conclusion: { leader: String, behind: String, kimbap: String },
   },
   async *play(stage) {
     const { pizza, tea, soup, kimbap } = exampleValues.value;
@@ -81,11 +92,11 @@ export const zabSynchronization = defineLesson({
     await stage.resume();
     await stage.until(() => stage.observe(leader)?.progress?.[former]?.match === 2);
     yield { step: 'trunc', facts: { leader, former, tea, soup } };
-    yield { step: 'explore', facts: { pizza } };
 
     await stage.setSpeed(watchingSpeed);
     await missSnapshot(stage, leader, former, behind);
     yield { step: 'conclusion', facts: { leader, behind, kimbap } };
+    yield { step: 'explore', facts: { pizza } };
   },
   experiment: {
     control: 'rule',

@@ -14,6 +14,8 @@ import { logText } from './text.js';
 export type LogText<Step extends string> = ConsensusText & {
   /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
   readonly electedWhy: (node: string, epoch: number, votes: number, of: number) => string;
+  /** Replaces that explanation if the new leader has appended a no-op. */
+  readonly noOpWhy?: (node: string, epoch: number) => string;
   /** Explains how the next leader will be found. */
   readonly noLeaderWhy: string;
   readonly leaderChanges: {
@@ -41,9 +43,15 @@ export function describeHeadline<Step extends string>(
   switch (headline.kind) {
     case 'elected': {
       const leader = name(headline.node);
+      const hasNoOp = [...run.state.narration.internalEntries].some(
+        ([index, kinds]) => index > 1 && kinds.get(headline.epoch) === 'no-op',
+      );
       return {
         text: headline.node === run.self ? events.own.elected(wording.leader) : wording.elected(leader),
-        why: own.electedWhy(leader, headline.epoch, headline.votes, of),
+        why:
+          hasNoOp && own.noOpWhy
+            ? own.noOpWhy(leader, headline.epoch)
+            : own.electedWhy(leader, headline.epoch, headline.votes, of),
       };
     }
     case 'two-leaders':

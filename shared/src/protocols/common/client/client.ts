@@ -41,7 +41,7 @@ import {
   restoreKnownServers,
 } from './servers.js';
 import { completeRequest, onWatchEventsAvailable, openSessionIfEager, renewSessionIfDue } from './session.js';
-import { createEmptySessionResources } from './session-resources.js';
+import { createEmptySessionResources, rescaleSessionRenewal } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 /** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
@@ -117,6 +117,9 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       break;
     case 'timeout':
       onRetryTimeout(step);
+      break;
+    case 'timeoutsScaled':
+      rescaleSessionRenewal(step, event.scale);
       break;
     case 'peerUp':
       onPeerUp(step, event.peer);

@@ -21,6 +21,8 @@ export type SessionResources = {
   lastEventSeen: number;
   /** True if a server has signalled new events that the client has not polled for yet. */
   hasPendingEvents: boolean;
+  /** How many times slower than cluster time the client's clock runs. Absent unless the network has been slow. */
+  timeoutScale?: number;
 };
 
 export function createEmptySessionResources(): SessionResources {
@@ -100,7 +102,13 @@ export const maxSessionRenewalsInFlight = 2;
  * response.
  */
 export function scheduleSessionRenewal(ownership: SessionResources, now: number): void {
-  ownership.renewAt = now + Math.floor(ownership.sessionMs / 3);
+  ownership.renewAt = now + Math.floor(ownership.sessionMs / 3 / (ownership.timeoutScale ?? 1));
+}
+
+/** Keeps the interval between renewals constant in cluster time when the client's clock changes speed. */
+export function rescaleSessionRenewal({ state: { ownership }, now }: Step, scale: number): void {
+  ownership.renewAt = now + ((ownership.renewAt - now) * (ownership.timeoutScale ?? 1)) / scale;
+  ownership.timeoutScale = scale;
 }
 
 /**
@@ -110,6 +118,6 @@ export function scheduleSessionRenewal(ownership: SessionResources, now: number)
 export function dropSessionResources({ state, effects }: Step): boolean {
   const hasLost = state.ownership.sessionMs > 0;
   if (hasLost) effects.push({ type: 'notify', notice: { kind: 'session-expired' } });
-  state.ownership = createEmptySessionResources();
+  state.ownership = { ...state.ownership, ...createEmptySessionResources() };
   return hasLost;
 }

@@ -58,7 +58,7 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> extend
   }
 
   /**
-   * Tells the invariant checker that the broadcasts in this message were really sent. Otherwise it would
+   * Notifies the invariant checker that the broadcasts in this message were really sent. Otherwise it would
    * report their delivery as an integrity violation.
    */
   #registerRemoteBroadcasts(message: GossipMessage): void {

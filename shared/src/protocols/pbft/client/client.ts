@@ -7,7 +7,7 @@ import {
   type RequestId,
 } from '../../../core/index.js';
 import { getImplicitSessionId, isSessionExpiryClaim } from '../../../store/index.js';
-import { updateSessionRenewalForCommand } from '../../common/client/index.js';
+import { rescaleSessionRenewal, updateSessionRenewalForCommand } from '../../common/client/index.js';
 import type { PbftMessage } from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import { getPrimaryForView } from '../replica-group.js';
@@ -61,6 +61,9 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
       break;
     case 'timeout':
       onRetryTimeout(step);
+      break;
+    case 'timeoutsScaled':
+      rescaleSessionRenewal(step, event.scale);
       break;
     case 'peerUp':
       if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);

@@ -83,7 +83,7 @@ export function createStatusMessage(state: PbftState): StatusMessage {
   if (isActive) {
     const last = getSortedSlots(state).at(-1)?.sequence ?? 0;
     for (let sequence = open; sequence <= last; sequence++)
-      phases.push(getSlotPhase(state, state.slots[sequence]));
+      phases.push(getReportedPhase(state, state.slots[sequence]));
   }
   const known = Object.values(viewChanges).filter(({ latest }) => latest.body.view === view);
   const missing = new Set([...getMissingLearnedDigests(state), ...getMissingBatchDigests(state)]);
@@ -101,13 +101,25 @@ export function createStatusMessage(state: PbftState): StatusMessage {
 }
 
 /**
+ * Returns the slot's phase, or 3 if votes are of no use any more: the replica has learned what committed, and has either
+ * prepared or accepted another batch in this view. A misled backup would otherwise ask for them until the next checkpoint.
+ */
+function getReportedPhase(state: PbftState, slot: SequenceSlot | undefined): number {
+  const phase = getSlotPhase(state, slot);
+  if (phase === 0 || !slot?.learned) return phase;
+  return phase === 2 || slot.learned.proposal.digest !== slot.accepted?.body.digest ? 3 : phase;
+}
+
+/**
  * Summarises the replica's progress as a string. If the string is the same at two ticks, the replica has
  * stalled.
  */
 function progressOf(state: PbftState): string {
   const { view, isActive, stable, executed } = state;
   const open = firstOpen(state);
-  return [view, isActive, stable.sequence, executed, open, getSlotPhase(state, state.slots[open])].join(' ');
+  return [view, isActive, stable.sequence, executed, open, getReportedPhase(state, state.slots[open])].join(
+    ' ',
+  );
 }
 
 /**
@@ -116,7 +128,7 @@ function progressOf(state: PbftState): string {
  */
 function firstOpen(state: PbftState): SequenceNumber {
   let open = state.stable.sequence + 1;
-  while (getSlotPhase(state, state.slots[open]) === 3) open += 1;
+  while (getReportedPhase(state, state.slots[open]) === 3) open += 1;
   return open;
 }
 
@@ -125,7 +137,7 @@ function firstOpen(state: PbftState): SequenceNumber {
  * committed.
  */
 function isInProgress(state: PbftState, slot: SequenceSlot): boolean {
-  if (getSlotPhase(state, slot) === 3) return false;
+  if (getReportedPhase(state, slot) === 3) return false;
   const votes = [...Object.values(slot.prepares).map(({ body }) => body), ...Object.values(slot.commits)];
   return hasAcceptedPrePrepare(state, slot) || votes.some(({ view }) => view >= state.view);
 }

@@ -33,6 +33,26 @@ function sendToR3(group: PbftCluster, message: PbftMessage, ...senders: readonly
 const countStores = (group: PbftCluster, ids = group.ids): number =>
   new Set(ids.map((id) => group.node(id).store.digest())).size;
 
+it.each(['was sent another batch', 'misses the commits'])(
+  'a backup that %s stops asking for votes once it has caught up',
+  (fault) => {
+    const group = new PbftCluster(4, noCheckpoints);
+    const isMisled = fault === 'was sent another batch';
+    if (isMisled) group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r3');
+    const sent = new Set<string>();
+    const record = ({ to, message: { type } }: InFlightPbftMessage): boolean => {
+      sent.add(type);
+      return to !== 'r3' || type !== (isMisled ? 'prePrepare' : 'commit');
+    };
+    group.orderRequests(1, 'r0', record);
+    group.advanceTime(2_000, record);
+    expect(group.executed()).toEqual([1, 1, 1, 1]);
+    sent.clear();
+    group.advanceTime(2_000, record);
+    expect([...sent]).toEqual(['status']);
+  },
+);
+
 describe('a replica that has started a view change alone', () => {
   it('executes what the others commit during and after its partition, without voting', () => {
     const group = withLoneViewChange();

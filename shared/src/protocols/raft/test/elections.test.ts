@@ -118,6 +118,17 @@ describe('starting an election (5.2)', () => {
     expect(server.state).toMatchObject({ currentTerm: 2, votedFor: null, role: { name: 'pre-candidate' } });
   });
 
+  it.each([
+    ['0', 1, 'follower'],
+    ['0', 0, 'pre-candidate'],
+    ['b', 1, 'pre-candidate'],
+  ])('after a PreVote request from %s with %d entries, the pre-candidate a is a %s', (from, last, role) => {
+    const server = createServer({ currentTerm: 1, terms: [1], voters: ['0', 'a', 'b'] });
+    server.fire('election');
+    server.deliver(from, { type: 'requestPreVote', term: 1, lastLogIndex: last, lastLogTerm: last });
+    expect(server.state.role.name).toBe(role);
+  });
+
   it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
     const server = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
     const message = makeVoteRequest(3, 2, 2);

@@ -91,7 +91,7 @@ export function electAsLeader(server: TestServer): TestServer {
 }
 
 /**
- * Filters out the effects that most tests ignore: diagnostic events, and notifications that tell the local
+ * Filters out the effects that most tests ignore: diagnostic events, and notifications that inform the local
  * client who the leader is.
  */
 export function getNonDiagnosticEffects(effects: readonly RaftEffect[]): RaftEffect[] {

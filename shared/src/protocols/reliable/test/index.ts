@@ -12,7 +12,7 @@ export function createTestServer(options: object = {}, voters?: readonly string[
 }
 
 /**
- * Tells the server that each of these nodes has no messages yet, by delivering an empty digest. The server
+ * Notifies the server that each of these nodes has no messages yet, by delivering an empty digest. The server
  * sends nothing to a peer before its digest arrives.
  */
 export function deliverEmptyDigests(server: TestServer, ...nodes: readonly string[]): void {

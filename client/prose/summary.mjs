@@ -1,0 +1,41 @@
+import MarkdownIt from 'markdown-it';
+import { ProseError } from './markdown.mjs';
+
+/** @typedef {{ tag: string, children: (Element | string)[], lesson?: string, step?: number }} Element */
+
+const parser = new MarkdownIt('commonmark').enable('table');
+
+/**
+ * Returns a summary as a list of `SummaryNode`s. The image `![Caption](lesson#step)` becomes that step's figure.
+ * @param {string} source
+ * @param {(lesson: string) => readonly string[]} listSteps returns the steps of a lesson that have a figure
+ */
+export function compileSummary(source, listSteps) {
+  /** @type {Element} */
+  const root = { tag: '', children: [] };
+  const open = [root];
+  const tokens = parser.parse(source, {}).flatMap((token) => token.children ?? token);
+  let line = 1;
+  for (const token of tokens) {
+    const { type, tag, content, nesting, map, hidden } = token;
+    const parent = open.at(-1) ?? root;
+    if (map !== null) line = map[0] + 1;
+    if (hidden) continue;
+    if (nesting === 1 && tag !== 'a') open.push({ tag, children: [] });
+    else if (nesting === -1) {
+      open.pop();
+      open.at(-1)?.children.push(parent);
+    } else if (type === 'text' || type === 'code_inline') parent.children.push(content);
+    else if (type.endsWith('break')) {
+      parent.children.push(' ');
+      line++;
+    } else if (type === 'image') {
+      const [lesson = '', name = ''] = String(token.attrGet('src')).split('#');
+      const step = listSteps(lesson).indexOf(name) + 1;
+      if (step === 0) throw new ProseError({ line }, `This unit has no figure "${lesson}#${name}".`);
+      parent.tag = 'figures';
+      parent.children.push({ tag, lesson, step, children: [content] });
+    } else throw new ProseError({ line }, 'Use no HTML, links or code blocks here.');
+  }
+  return root.children;
+}

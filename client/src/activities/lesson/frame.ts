@@ -1,0 +1,54 @@
+import { signal } from '@preact/signals';
+import type { NodeId } from '@quorate/shared/core';
+import { hasCrashed } from '../../api/availability.js';
+import { type Cluster, withoutControl } from '../../cluster/cluster.js';
+import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
+import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';
+import { TracedRun, type TracedScene } from '../../figure/traced-run.js';
+import { getProtocolView } from '../../protocols/registry.js';
+
+/** Real time between two frames of a recording. */
+export const frameIntervalMs = 60;
+
+/** One instant of a simulated cluster. Most frames are never displayed, so the trace is reduced only on demand. */
+export class Frame {
+  readonly #cluster: Cluster;
+  readonly #previous: Frame | undefined;
+  #view: ViewState | undefined;
+
+  /** `previous` is an earlier frame of the same cluster, whose reduced trace this one reuses. */
+  constructor(cluster: Cluster, previous?: Frame) {
+    const [events, nowMs] = [cluster.trace(), cluster.nowMs()];
+    this.#previous = previous;
+    this.#cluster = {
+      ...withoutControl(cluster),
+      nodes: signal(cluster.nodes.peek()),
+      status: signal(cluster.status.peek()),
+      faults: signal(cluster.faults.peek()),
+      byzantineNodes: signal(cluster.byzantineNodes.peek()),
+      trace: () => events,
+      nowMs: () => nowMs,
+    };
+  }
+
+  toRun(nameOf: (node: NodeId) => string, scene?: TracedScene): TracedRun {
+    this.#view ??= this.#reduce();
+    return new TracedRun(this.#cluster, this.#view, nameOf, scene);
+  }
+
+  #reduce(): ViewState {
+    const cluster = this.#cluster;
+    const { run, protocol } = cluster.status.peek();
+    let base = this.#previous;
+    while (base !== undefined && base.#view?.run !== run) base = base.#previous;
+    const view = (base === undefined ? undefined : base.#view) ?? emptyViewState(run);
+    if (protocol === null) return view;
+    return applyEventsToViewState(getProtocolView(protocol).trace, view, {
+      run,
+      events: cluster.trace().slice(base === undefined ? 0 : base.#cluster.trace().length),
+      nowMs: cluster.nowMs(),
+      down: cluster.nodes.peek().flatMap((node) => (hasCrashed(node) ? node.id : [])),
+      hasSharedClock: true,
+    });
+  }
+}

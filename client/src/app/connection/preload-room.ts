@@ -1,0 +1,11 @@
+import { language } from '../../ui/text/language.js';
+
+/**
+ * Starts to download what a tab needs right after joining, from the lists that the build has put into the page. Call
+ * it only once the server has responded, because a browser never retries a module that has failed to load.
+ */
+export function preloadRoom(): void {
+  const lists = language.peek() === 'en' ? '#room-files' : '#room-files, #translation-files';
+  for (const list of document.querySelectorAll<HTMLTemplateElement>(lists))
+    document.head.append(list.content);
+}

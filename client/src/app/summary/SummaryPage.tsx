@@ -1,0 +1,94 @@
+import { type ComponentChild, h } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { keepFormulasTogether } from '../../activities/glossary/terms.js';
+import { LessonSession } from '../../activities/lesson/lesson-session.js';
+import type { ShownFigure } from '../../activities/lesson/use-snapshot.js';
+import { markCompleted } from '../../activities/progress.js';
+import { findLesson } from '../../course/curriculum.js';
+import { findSummary, type SummaryFigure, type SummaryNode } from '../../course/summaries.js';
+import { FigureView } from '../../figure/FigureView.js';
+import { minCanvases } from '../../figure/figure.js';
+import { Button } from '../../ui/Button.js';
+import { formatRoute } from '../../ui/platform/routes.js';
+import { language } from '../../ui/text/language.js';
+import { applyTheme, theme } from '../../ui/theme.js';
+import { PageHeader } from '../../workbench/frame/PageHeader.js';
+import { topBarText } from '../../workbench/frame/text.js';
+import { NextLink } from '../contents/NextLink.js';
+import { contentsText } from '../contents/text.js';
+import './summary.css';
+
+/** The printable summary of a unit, or the comparison of the protocols. Opening it marks it as completed. */
+export function SummaryPage({ name }: { readonly name: string }) {
+  useEffect(() => markCompleted(`summary:${name}`), [name]);
+  useEffect(printInLightTheme, []);
+  return (
+    <>
+      <PageHeader>
+        <a class="button quiet" href={`${formatRoute('contents', {})}#${name}`}>
+          <span aria-hidden="true">←</span> {topBarText.value.allLessons}
+        </a>
+      </PageHeader>
+      {/* The figures must be simulated again, because their example values depend on the language. */}
+      <main key={language.value} class="summary-page">
+        {findSummary(name)?.map(renderNode)}
+        <div class="buttons summary-controls">
+          <Button onClick={() => print()}>{contentsText.value.print}</Button>
+          <NextLink after={`summary:${name}`} />
+        </div>
+      </main>
+    </>
+  );
+}
+
+function renderNode(node: SummaryNode): ComponentChild {
+  if (typeof node === 'string') return keepFormulasTogether(node);
+  if ('lesson' in node) return <StepFigure {...node} />;
+  const children = node.children.map(renderNode);
+  if (node.tag === 'figures') return <div class="summary-figures">{children}</div>;
+  // A table scrolls sideways on a phone, so it must be able to take the focus.
+  return h(node.tag, node.tag === 'table' ? { tabindex: 0 } : null, children);
+}
+
+/** Simulates a lesson up to a step, and shows that step's figure with a caption that links to it. */
+function StepFigure({ lesson, step, children }: SummaryFigure) {
+  const [figure, setFigure] = useState<ShownFigure | null>(null);
+  useEffect(() => {
+    simulateFigure(lesson, step).then(setFigure, reportError);
+  }, [lesson, step]);
+  return (
+    <div>
+      <div
+        class="summary-figure"
+        style={{ aspectRatio: `${minCanvases.tall.width} / ${minCanvases.tall.height}` }}
+        aria-busy={figure === null}
+      >
+        <FigureView
+          getFigure={() => figure?.draw(figure.run) ?? null}
+          label={children.join('')}
+          playback={figure?.run.nowMs}
+        />
+      </div>
+      <a href={formatRoute('lesson', { lesson, step })}>{children}</a>
+    </div>
+  );
+}
+
+async function simulateFigure(lesson: string, step: number): Promise<ShownFigure | null> {
+  const entry = findLesson(lesson);
+  if (entry === undefined) throw new Error(`The course has no lesson "${lesson}".`);
+  const session = new LessonSession(entry);
+  await session.replayTo({ step, choices: {} });
+  return session.getFigure();
+}
+
+/** Applies the light theme whenever the page is being printed. Returns an unsubscribe function. */
+function printInLightTheme(): () => void {
+  const onBeforePrint = (): void => {
+    const shown = theme.peek();
+    applyTheme('light');
+    addEventListener('afterprint', () => applyTheme(shown), { once: true });
+  };
+  addEventListener('beforeprint', onBeforePrint);
+  return () => removeEventListener('beforeprint', onBeforePrint);
+}

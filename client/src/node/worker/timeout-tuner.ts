@@ -1,0 +1,210 @@
+import { byzantineQuorumSize, KeyedTokenBuckets, majority, type NodeId } from '@quorate/shared/core';
+import type { Clock, Network, Run } from '@quorate/shared/runtime';
+
+/** The first byte of a probe and of its echo. The second byte is a token. No other frame is that short. */
+const tags = { probe: 0xfe, echo: 0xff } as const;
+/** Added to the token by a node that has recently seen loss itself. */
+const lossFlag = 0x80;
+/** The interval between probes of a server at full speed, and of any other node, in real ms. */
+const probeEveryMs = { active: 1_000, idle: 4_000 } as const;
+/** In slower motion, the timeouts outlast a retransmission. */
+const minActiveSpeed = 1 / 4;
+const probeTimeoutMs = 4_000;
+const maxProbedPeers = 6;
+const maxSamples = 16;
+/** The number of consecutive slow samples that outweigh the median. Fewer may be due to an outage or a busy moment. */
+const trendSamples = 4;
+/** Round trips below this are too short to matter to any protocol's default timeouts. */
+const negligibleMs = 30;
+/** A page's longer round trips are usually due to retransmissions. */
+const maxSeedMs = 400;
+const maxTimeoutMs = 3_000;
+/** The shortest timeout on a lossy network. SCTP retransmits after about 400 ms, however short the round trip is. */
+const lossyTimeoutMs = 500;
+/** How long a node remembers loss that it has seen, which copies then hide, and a peer's report of loss. */
+const lossMemoryMs = { seen: 60_000, reported: 10_000 } as const;
+/**
+ * The ratio by which the timeout may shrink per probe interval. Nodes decide independently, and a follower must not
+ * get far ahead of its leader's heartbeats. Smaller changes are ignored, because each change ends a lease.
+ */
+const stepRatio = 1.15;
+
+/**
+ * Returns the shortest timeout that suits a round-trip time. etcd's tuning guide advises ten round trips, but that
+ * margin is mainly for retransmissions, which copies make rare.
+ */
+function computeMinTimeoutMs(roundTripMs: number): number {
+  return Math.min(5 * roundTripMs, 300 + 2 * roundTripMs, maxTimeoutMs);
+}
+
+type Peer = {
+  samples: readonly number[];
+  pending: { readonly token: number; readonly sentAtMs: number } | null;
+};
+
+/** Prefers the median to a higher quantile, because elections fail if the nodes' timeouts differ much. */
+function estimateRoundTripMs({ samples }: Peer): number | undefined {
+  if (samples.length < 2) return undefined;
+  const medianMs = [...samples].sort((a, b) => a - b)[(samples.length - 1) >> 1] ?? 0;
+  const recentMs = Math.min(...samples.slice(-trendSamples));
+  // A busy device still echoes some probes at once, whereas a slow network delays all of them.
+  return recentMs > 2 * medianMs || recentMs < negligibleMs / 2 ? recentMs : medianMs;
+}
+
+type TimeoutTunerDependencies = {
+  readonly self: NodeId;
+  readonly clock: Clock;
+  readonly network: Pick<Network, 'send'> & { readonly peers: ReadonlySet<NodeId> };
+  readonly getRun: () => Pick<Run, 'spec' | 'leader' | 'setMinTimeout'> | undefined;
+  readonly getServers: () => readonly NodeId[];
+  readonly getSpeed: () => number;
+  /** Returns whether a peer's messages often have to be retransmitted. */
+  readonly isLossy: (peer: NodeId) => boolean;
+};
+
+/**
+ * Measures the round-trip time to a quorum of servers, and keeps the run's timeouts long enough for it. Probes take
+ * the same path as protocol messages, but bypass injected faults. See "Timeouts" in `../README.md`.
+ */
+export class TimeoutTuner {
+  readonly #context: TimeoutTunerDependencies;
+  readonly #echoes = new KeyedTokenBuckets({ burst: 16, perSecond: 4 });
+  readonly #repeats = new KeyedTokenBuckets({ burst: 100, perSecond: 100 });
+  #peers = new Map<NodeId, Peer>();
+  #lastToken = 0;
+  #seedMs = 0;
+  #minTimeoutMs = 0;
+  readonly #lossAtMs = { seen: Number.NEGATIVE_INFINITY, reported: Number.NEGATIVE_INFINITY };
+
+  #cancelTick: (() => void) | undefined;
+
+  constructor(context: TimeoutTunerDependencies) {
+    this.#context = context;
+  }
+
+  get #isActive(): boolean {
+    const { self, getSpeed, getServers } = this.#context;
+    return getSpeed() >= minActiveSpeed && getServers().includes(self);
+  }
+
+  #hasLoss(kind: keyof typeof lossMemoryMs): boolean {
+    return this.#context.clock.nowMs() - this.#lossAtMs[kind] < lossMemoryMs[kind];
+  }
+
+  /** All servers must react to loss together, or a follower would time out between its leader's slower heartbeats. */
+  get #isNetworkLossy(): boolean {
+    return this.#hasLoss('seen') || this.#hasLoss('reported');
+  }
+
+  /** Uses a round-trip time that the page has measured until the first probes return. */
+  seed(id: NodeId, roundTripMs: number): void {
+    if (!this.#peers.has(id) || this.#minTimeoutMs > 0) return;
+    this.#seedMs = Math.min(Math.max(this.#seedMs, roundTripMs), maxSeedMs);
+    this.#tune(false);
+  }
+
+  /** Probes now, and then periodically until the run ends. */
+  start(): void {
+    const { clock, network, getRun, getServers, isLossy } = this.#context;
+    this.#cancelTick?.();
+    if (getRun()?.spec.protocol.criticalTimeoutMs === undefined) return;
+    const servers = getServers();
+    const leader = getRun()?.leader;
+    const linked = [...network.peers]
+      .filter((id) => servers.includes(id))
+      .sort((a, b) => Number(b === leader) - Number(a === leader))
+      .slice(0, maxProbedPeers);
+    if (linked.some(isLossy)) this.#lossAtMs.seen = clock.nowMs();
+    this.#peers = new Map(linked.map((id) => [id, this.#peers.get(id) ?? { samples: [], pending: null }]));
+    for (const [id, peer] of this.#peers) {
+      if (peer.pending !== null) {
+        if (clock.nowMs() - peer.pending.sentAtMs < probeTimeoutMs) continue;
+        peer.samples = [];
+      }
+      this.#probe(id, peer);
+    }
+    this.#tune(true);
+    this.#cancelTick = clock.schedule(probeEveryMs[this.#isActive ? 'active' : 'idle'], () => this.start());
+  }
+
+  /** Handles a probe or an echo. Returns false for any other frame. */
+  receive(from: NodeId, frame: Uint8Array): boolean {
+    const [tag, flaggedToken = 0] = frame;
+    if (frame.length !== 2 || (tag !== tags.probe && tag !== tags.echo)) return false;
+    const { clock, getServers } = this.#context;
+    if (flaggedToken >= lossFlag && getServers().includes(from)) {
+      const isNews = !this.#isNetworkLossy;
+      this.#lossAtMs.reported = clock.nowMs();
+      if (isNews) this.#tune(false);
+    }
+    const token = flaggedToken % lossFlag;
+    if (tag === tags.echo) this.#onEcho(from, token);
+    else if (this.#echoes.tryConsume(from, clock.nowMs())) this.#send(from, tags.echo, token);
+    return true;
+  }
+
+  /**
+   * Returns whether to send a message twice. On a slow or lossy link, a retransmission can take longer than an
+   * election timeout. The rate is limited, because long round trips can also be due to load.
+   */
+  shouldRepeat(to: NodeId): boolean {
+    const { self, clock } = this.#context;
+    const recent = this.#peers.get(to)?.samples.slice(-maxSamples / 2) ?? [];
+    const isSlow = recent.length > trendSamples && recent.every((ms) => ms > negligibleMs);
+    const isNeeded = isSlow || (this.#peers.has(to) && this.#isNetworkLossy);
+
+    return isNeeded && this.#isActive && this.#repeats.tryConsume(self, clock.nowMs());
+  }
+
+  #send(to: NodeId, tag: number, token: number): void {
+    this.#context.network.send(
+      to,
+      Uint8Array.of(tag, token + (this.#hasLoss('seen') ? lossFlag : 0)),
+      'protocol',
+    );
+  }
+
+  #probe(id: NodeId, peer: Peer): void {
+    this.#lastToken = (this.#lastToken + 1) % lossFlag;
+    peer.pending = { token: this.#lastToken, sentAtMs: this.#context.clock.nowMs() };
+    this.#send(id, tags.probe, this.#lastToken);
+  }
+
+  #onEcho(id: NodeId, token: number): void {
+    const peer = this.#peers.get(id);
+    if (peer?.pending?.token !== token) return;
+    const sampleMs = this.#context.clock.nowMs() - peer.pending.sentAtMs;
+    peer.pending = null;
+    peer.samples = [...peer.samples, sampleMs].slice(-maxSamples);
+    const estimateMs = estimateRoundTripMs(peer) ?? 0;
+    const isUncertain = peer.samples.length < maxSamples / 2 || sampleMs > 2 * estimateMs;
+    if (peer.samples.length === 1 || (isUncertain && sampleMs > negligibleMs)) this.#probe(id, peer);
+    this.#tune(false);
+  }
+
+  #tune(mayShrink: boolean): void {
+    const { getRun, getServers } = this.#context;
+    const run = getRun();
+    if (run === undefined) return;
+    const isByzantine = run.spec.protocol.faultModel.maxByzantineNodes !== undefined;
+    const size = Math.min(getServers().length, maxProbedPeers + 1);
+    const neededPeers = Math.max(1, (isByzantine ? byzantineQuorumSize : majority)(size) - 1);
+    const roundTripsMs = [...this.#peers.values()]
+      .flatMap((peer) => estimateRoundTripMs(peer) ?? [])
+      .sort((a, b) => a - b);
+    const quorumMs = roundTripsMs.slice(0, neededPeers).at(-1);
+    // A slow leader lengthens its own heartbeat interval. A Byzantine one must not be able to postpone its replacement.
+    const leader = isByzantine ? undefined : this.#peers.get(run.leader ?? '');
+    if (quorumMs !== undefined) {
+      this.#seedMs = 0;
+      const roundTripMs = Math.max(quorumMs, (leader && estimateRoundTripMs(leader)) ?? 0);
+      const targetMs = Math.max(computeMinTimeoutMs(roundTripMs), this.#isNetworkLossy ? lossyTimeoutMs : 0);
+      // A worker echoes slowly while it starts, which must not delay a failover for the next ten seconds.
+      const isStarting = [...this.#peers.values()].some(({ samples }) => samples.length < maxSamples);
+      if (isStarting && roundTripMs < negligibleMs) this.#minTimeoutMs = targetMs;
+      else if (targetMs > this.#minTimeoutMs * stepRatio) this.#minTimeoutMs = targetMs;
+      else if (mayShrink && targetMs < this.#minTimeoutMs / stepRatio) this.#minTimeoutMs /= stepRatio;
+    }
+    run.setMinTimeout(Math.max(this.#minTimeoutMs, computeMinTimeoutMs(this.#seedMs)));
+  }
+}

@@ -1,0 +1,66 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { maxCommandTextLength, maxRecentCommands } from '@quorate/shared/trace';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { maxPictureLength } from '../../../api/limits.js';
+import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import type { GroupReport } from '../../../api/types.js';
+import { RunEntrySchema } from '../document.js';
+import { GroupLessonSchema, NodesSchema } from '../lesson.js';
+import { GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
+import { AnswerTalliesSchema } from './group-work.js';
+import { LabProgressSchema } from './lab.js';
+
+export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
+  members: v.pipe(
+    v.array(v.object({ id: NodeIdSchema, availability: v.picklist(['up', 'crashed', 'closed', 'silent']) })),
+    v.maxLength(maxGroupMembers),
+  ),
+  run: v.nullable(
+    v.object({
+      ...v.pick(RunEntrySchema, ['id', 'protocol', 'voters', 'speed', 'paused', 'isAgreementViolated'])
+        .entries,
+      leader: v.nullable(NodeIdSchema),
+      epoch: CounterSchema,
+      isElecting: v.boolean(),
+      hasFaults: v.boolean(),
+      hasEquivocation: v.boolean(),
+      byzantineNodes: NodesSchema,
+      decided: v.pipe(
+        v.array(v.pipe(v.string(), v.maxLength(maxCommandTextLength))),
+        v.maxLength(maxRecentCommands),
+      ),
+    }),
+  ),
+  lab: v.nullable(LabProgressSchema),
+  lesson: v.nullable(GroupLessonSchema),
+  picture: v.nullable(v.pipe(v.string(), v.maxLength(maxPictureLength))),
+  answers: AnswerTalliesSchema,
+  durationsMs: v.object({
+    noQuorum: v.nullable(CounterSchema),
+    noLeader: v.nullable(CounterSchema),
+    pendingRequest: v.nullable(CounterSchema),
+    noRun: v.nullable(CounterSchema),
+    call: v.nullable(CounterSchema),
+  }),
+});
+
+/** What a tab stores about groups: its own group's document and, for a teacher, each group's latest report. */
+export const StoredGroupsSchema = v.object({
+  document: v.nullable(SignedGroupDocumentSchema),
+  reports: v.pipe(
+    v.array(
+      v.object({
+        key: GroupKeySchema,
+        report: GroupReportSchema,
+        /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
+        lostAtMs: v.nullable(v.number()),
+      }),
+    ),
+    v.maxLength(maxGroups),
+  ),
+});
+export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
+export type StoredGroupDocument = Omit<StoredGroups, 'reports'>;
+
+export const emptyStoredGroups: StoredGroups = { document: null, reports: [] };

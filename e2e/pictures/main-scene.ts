@@ -1,0 +1,157 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Browser, expect as baseExpect, type Locator, type Page } from '@playwright/test';
+import UPNG from 'upng-js';
+import { findNodeName, getActionBar, getLog, getNodeRows } from '../support/screens/cluster-view.js';
+import { getItemOrThrow, waitForJoin } from '../support/tabs.js';
+
+const names = ['Ada', 'Jun', 'Minji', 'Lea'];
+const phone = { width: 340, height: 600 };
+const picture = { width: 1420, height: 728 };
+/** Minimum real time between two frames. */
+const captureMs = 200;
+/** Duration of a frame in the animation. Messages need time to be read, but a timeout does not. */
+const playbackMs = { messages: 250, waiting: 70 };
+const paletteSize = 128;
+const expect = baseExpect.configure({ timeout: 60_000 });
+
+/** A closed tab has no screenshot. */
+type Frame = { readonly caption: string; readonly screens: (Buffer | null)[]; readonly durationMs: number };
+
+const getButton = (scope: Page | Locator, name: string | RegExp) =>
+  scope.getByRole('button', { name, exact: true });
+
+class Recorder {
+  readonly frames: Frame[] = [];
+  caption = '';
+  readonly #pages: readonly Page[];
+
+  constructor(pages: readonly Page[]) {
+    this.#pages = pages;
+  }
+
+  async addFrame(durationMs: number): Promise<void> {
+    const screens = await Promise.all(
+      this.#pages.map((page) => (page.isClosed() ? null : page.screenshot())),
+    );
+    this.frames.push({ caption: this.caption, screens, durationMs });
+  }
+
+  /** Outlines a button for one frame, and presses it. */
+  async press(button: Locator): Promise<void> {
+    await button.evaluate(({ style }) => style.setProperty('box-shadow', 'inset 0 0 0 5px #1d232b'));
+    await this.addFrame(700);
+    await button.evaluate(({ style }) => style.removeProperty('box-shadow'));
+    await button.click();
+  }
+
+  /** Adds frames until every open tab passes the check. */
+  async recordUntil(check: (page: Page) => Promise<void>, durationMs = playbackMs.waiting): Promise<void> {
+    const passed = Promise.all(this.#pages.filter((page) => !page.isClosed()).map(check));
+    for (;;) {
+      const next = Promise.race([passed.then(() => true), sleep(captureMs, false)]);
+      const [hasPassed] = await Promise.all([next, this.addFrame(durationMs)]);
+      if (hasPassed) return;
+    }
+  }
+}
+
+async function playScene(browser: Browser, url: string): Promise<Frame[]> {
+  const pages: Page[] = [];
+  for (const _ of names) {
+    const context = await browser.newContext({ viewport: phone, colorScheme: 'light', locale: 'en-US' });
+    pages.push(await context.newPage());
+  }
+  const tabOf = (name: string) => getItemOrThrow(pages, names.indexOf(name));
+  await tabOf('Ada').goto(url);
+  await getButton(tabOf('Ada'), 'Start a cluster').click();
+  const code = await (await waitForJoin(tabOf('Ada'))).code();
+  const join = async (name: string) => {
+    await tabOf(name).goto(`${url}/?room=${code}&name=${name}`);
+    await expect(getLog(tabOf(name), name)).toBeAttached();
+  };
+  for (const name of names.slice(1)) await join(name);
+  for (const page of pages) {
+    await expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names);
+    await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
+    await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(3);
+  }
+
+  const recorder = new Recorder(pages);
+  const commit = async (client: string, value: string, replicas: string[]) => {
+    await recorder.press(getButton(getActionBar(tabOf(client)), new RegExp(value)));
+    await recorder.recordUntil(async (page) => {
+      for (const name of replicas) await expect(getLog(page, name)).toHaveText(new RegExp(`${value}(;|$)`));
+    }, playbackMs.messages);
+  };
+  const leader = await findNodeName(tabOf('Ada'), 'leader');
+  recorder.caption = 'Four tabs run Raft and commit a command.';
+  await commit(leader, 'pizza', names);
+  await recorder.addFrame(1_000);
+
+  recorder.caption = `${leader}, the leader, closes the tab. The others elect a new leader.`;
+  await tabOf(leader).close({ runBeforeUnload: true });
+  await expect.poll(() => tabOf(leader).isClosed()).toBe(true);
+  await recorder.recordUntil((page) =>
+    expect(page.locator('tr[data-look=leader] th').filter({ hasNotText: leader })).toHaveCount(1),
+  );
+  await recorder.addFrame(2_000);
+
+  pages[names.indexOf(leader)] = await tabOf(leader).context().newPage();
+  await join(leader);
+  await expect(getNodeRows(tabOf('Ada')).filter({ hasText: 'follower' })).toHaveCount(3);
+  for (const name of names) await expect(getLog(tabOf('Ada'), name)).toContainText('pizza');
+  await tabOf('Ada').getByLabel('Protocol: Raft').click();
+  await getButton(tabOf('Ada'), 'PBFT').click();
+  await getButton(tabOf('Ada'), 'Erase and start PBFT').click();
+  for (const page of pages) await expect(getNodeRows(page).filter({ hasText: 'backup' })).toHaveCount(3);
+  for (const page of pages) await expect(getButton(page, 'Close')).toBeHidden();
+
+  const backup = leader === 'Minji' ? 'Jun' : 'Minji';
+  recorder.caption = `${leader} returns. They switch to PBFT, and ${backup} turns Byzantine.`;
+  const bar = getActionBar(tabOf(backup));
+  await recorder.addFrame(1_000);
+  await recorder.press(bar.locator('summary', { hasText: 'Byzantine' }));
+  await recorder.press(getButton(bar, /^Equivocate/));
+  await recorder.recordUntil((page) =>
+    expect(getNodeRows(page).filter({ hasText: 'Byzantine' })).toHaveCount(1),
+  );
+  await recorder.addFrame(1_000);
+  recorder.caption = `${backup} sends conflicting votes. The other three still agree.`;
+  await commit(
+    'Ada',
+    'tea',
+    names.filter((name) => name !== backup),
+  );
+  await recorder.addFrame(3_000);
+  for (const page of pages) await page.context().close();
+  return recorder.frames;
+}
+
+function renderFrame({ caption, screens }: Frame): string {
+  const phones = screens.map((png, index) => {
+    const screen =
+      png === null ? 'Tab closed' : `<img src="data:image/png;base64,${png.toString('base64')}">`;
+    return `<div><p>${screen}</p>${names[index]}</div>`;
+  });
+  return `<!doctype html><style>
+    body { display: flex; flex-wrap: wrap; justify-content: space-evenly; margin: 0; background: #1d232b;
+      color: white; font: 26px/50px sans-serif; text-align: center }
+    h1 { width: 100%; margin: 0; font-size: 34px; line-height: 78px }
+    p { display: grid; place-items: center; width: ${phone.width}px; height: ${phone.height}px; margin: 0;
+      overflow: hidden; border-radius: 12px; background: black }
+  </style><h1>${caption}</h1>${phones.join('')}`;
+}
+
+/** Records four tabs of a live cluster side by side, and returns an animated PNG. `url` is a signaling server's. */
+export async function recordMainScene(browser: Browser, url: string): Promise<Uint8Array> {
+  const frames = await playScene(browser, url);
+  const page = await browser.newPage({ viewport: picture });
+  const pixels: ArrayBuffer[] = [];
+  for (const frame of frames) {
+    await page.setContent(renderFrame(frame));
+    pixels.push(...UPNG.toRGBA8(UPNG.decode(new Uint8Array(await page.screenshot()).buffer)));
+  }
+  await page.close();
+  const durations = frames.map(({ durationMs }) => durationMs);
+  return new Uint8Array(UPNG.encode(pixels, picture.width, picture.height, paletteSize, durations));
+}
