@@ -225,6 +225,22 @@ export class Reachability {
     return isTrusted && listed.every(({ nodeId }) => this.peers.has(nodeId));
   }
 
+  /**
+   * Returns whether a tab has evidently closed, although a locked phone's old record may still report a link to it.
+   * At least half of its responding neighbours must have dropped it, because the ends of a link report at different times.
+   */
+  #isDroppedByNeighbours(node: NodeId): boolean {
+    const { self, roster } = this.#context;
+    if (!this.hasMemberList && !this.#closed.has(node)) return false;
+    const witnesses = roster
+      .linksOf(node)
+      .filter((id) => this.isConfirmed(id) && !this.hasFailedLink(id))
+      .flatMap((id) => roster.get(id) ?? [])
+      .filter((record) => !this.#silentRecords.has(record));
+    const dropped = witnesses.filter(({ id, links }) => id === self || !links.includes(node));
+    return dropped.length * 2 >= Math.max(1, witnesses.length);
+  }
+
   #isTracked(node: NodeId): boolean {
     return !this.#context.document.isRemoved(node) && this.isInScope(node);
   }
@@ -235,7 +251,7 @@ export class Reachability {
     const present = new Set<NodeId>([...nodes].filter((node) => this.#isTracked(node)));
     // A tab can list any id, so the server or the other end's own record must support the report.
     const isCredible = (node: NodeId, next: NodeId): boolean =>
-      roster.linksOf(next).includes(node) || this.isConfirmed(next);
+      this.isConfirmed(next) || (roster.linksOf(next).includes(node) && !this.#isDroppedByNeighbours(next));
     for (const node of present) {
       // Skip this tab's own record, which is older than its actual links.
       if (usesReports && node !== self)
