@@ -116,6 +116,11 @@ export interface FaultsApi {
   add(fault: Fault, run?: string): Promise<string>;
   /** Removes the network or clock fault with this id, whichever run it belongs to. */
   remove(id: string): Promise<void>;
+  /**
+   * Removes network and clock faults by id and adds others, atomically. Ignores ids that are no longer active.
+   * Resolves to the ids of the added faults.
+   */
+  replace(ids: readonly string[], faults: readonly Fault[], run?: string): Promise<readonly string[]>;
   clear(run?: string): Promise<void>;
 }
 

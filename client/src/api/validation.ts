@@ -52,6 +52,13 @@ export function parseFaultOrThrow(fault: unknown): Fault {
   return mapError('bad-fault', FaultError, () => parseFault(fault));
 }
 
+/** Validates the arguments of `faults.replace`, and returns the faults to add. */
+export function parseFaultReplacement(ids: unknown, faults: unknown): Fault[] {
+  if (!Array.isArray(ids) || !Array.isArray(faults))
+    throw new QuorateError('bad-fault', 'Pass a list of fault ids and a list of faults.');
+  return faults.map(parseFaultOrThrow);
+}
+
 export function parseByzantineFaultOrThrow(fault: unknown): ByzantineFault {
   return mapError('bad-fault', FaultError, () => parseByzantineFault(fault));
 }

@@ -214,7 +214,7 @@ export function makeWrongMove(table: Table, { tab, driver }: Page): void {
   const strategy = table.pick(byzantineStrategies);
   const moves = driver.listMoves().filter((move) => table.room.findOwner(move.node) === tab);
   const addFaults = (kind: 'cut' | 'drop' | 'delay', peer: string) =>
-    Promise.all(createBidirectionalFaults(kind, node, peer).map((fault) => control.faults.add(fault)));
+    control.faults.replace([], createBidirectionalFaults(kind, node, peer));
   const common = {
     crash: () => control.crash(node),
     restart: () => control.restart(node),

@@ -58,6 +58,7 @@ export function sampleArguments(api: QuorateApi, method: string, choose: Choose)
     'speed.set': [choose([1, 0.001])],
     'byzantine.add': [node, choose(byzantineStrategies)],
     'faults.add': [fault],
+    'faults.replace': [[], [fault]],
     'faults.set': [[fault]],
     'breakpoints.add': [{ action: 'hold', on: { event: 'send' } }],
     'breakpoints.clear': [],

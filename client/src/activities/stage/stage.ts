@@ -361,8 +361,8 @@ export class Stage {
       active.some((other) =>
         Object.entries(fault).every(([key, value]) => Reflect.get(other, key) === value),
       );
-    for (const fault of faults)
-      if (!isActive(fault)) await this.control((control, run) => control.faults.add(fault, run));
+    const missing = faults.filter((fault) => !isActive(fault));
+    if (missing.length > 0) await this.control((control, run) => control.faults.replace([], missing, run));
   }
 
   /** Returns the faults that cut every link between these nodes and all others. */

@@ -271,6 +271,15 @@ test('a student can cut and restore their own links, but is offered nothing for 
   }
 });
 
+test('both directions of a link change together, so a quick second tap cannot leave one of them cut', async () => {
+  const stores = await openScreen('raft', 3, 'student');
+  const { sim } = connectionOf(stores);
+  const counts = new Set<number | undefined>();
+  sim.host.room.onChange(() => counts.add(sim.host.room.run?.faults.length));
+  for (let tap = 0; tap < 2; tap += 1) await press(stores, cutOrRestoreLinks(getMember(stores)));
+  expect(counts).toEqual(new Set([0, 2]));
+});
+
 test('the host changes the protocol, and the nodes keep their places', async () => {
   const stores = await openScreen('raft', 4);
   const { sim, quorate } = connectionOf(stores);

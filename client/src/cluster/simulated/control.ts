@@ -24,6 +24,7 @@ import {
   parseByzantineFaultOrThrow,
   parseDeal,
   parseFaultOrThrow,
+  parseFaultReplacement,
   parseManualChoice,
   parseSpeed,
   validateStepInput,
@@ -136,14 +137,21 @@ function createMembershipMethods(
 }
 
 function createFaultsApi(simulation: Simulation, byzantine: ByzantineApi): FaultsApi {
-  const inject = (type: 'addFaults' | 'setFaults', given: readonly Fault[], run?: string) => {
+  const inject = (
+    type: 'addFaults' | 'setFaults',
+    given: readonly Fault[],
+    run?: string,
+    replaced: readonly string[] = [],
+  ) => {
     const { cluster } = simulation.requireActive(run);
-    checkFaultCount(given.length + (type === 'addFaults' ? cluster.faults.length : 0));
+    const ids = cluster.faults.map(({ id }) => id).filter((id) => replaced.includes(id));
+    checkFaultCount(given.length + (type === 'addFaults' ? cluster.faults.length - ids.length : 0));
     for (const node of given.flatMap(listFaultNodes)) simulation.requireNode(node);
     const faults = given.map(
       (fault, i): FaultWithId => ({ id: `${simulation.createId('fault')}-${i}`, fault }),
     );
-    simulation.perform({ type, faults });
+    if (ids.length > 0) simulation.perform({ type: 'removeFaults', ids });
+    if (faults.length > 0 || type === 'setFaults') simulation.perform({ type, faults });
     return faults.map(({ id }) => id);
   };
   const add: FaultsApi['add'] = async (fault, run) => {
@@ -164,6 +172,7 @@ function createFaultsApi(simulation: Simulation, byzantine: ByzantineApi): Fault
         throw new QuorateError('bad-fault', `There is no fault ${id}.`);
       simulation.perform({ type: 'removeFaults', ids: [id] });
     },
+    replace: async (ids, given, run) => inject('addFaults', parseFaultReplacement(ids, given), run, ids),
     clear: async (run) => void inject('setFaults', [], run),
   };
 }

@@ -6,6 +6,7 @@ import {
   isByzantineFault,
   listFaultNodes,
   parseFaultOrThrow,
+  parseFaultReplacement,
 } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
@@ -32,7 +33,7 @@ export class RoomFaultsApi implements FaultsApi {
     const given: readonly FaultInput[] = faults;
     const links = given.filter((fault) => !isByzantineFault(fault)).map((fault) => parseFaultOrThrow(fault));
     const byzantine = given.filter(isByzantineFault);
-    const ids = links.length > 0 || byzantine.length === 0 ? await this.#replace(links, runId) : [];
+    const ids = links.length > 0 || byzantine.length === 0 ? await this.#replaceAll(links, runId) : [];
     for (const byzantineFault of byzantine) await this.add(byzantineFault, runId);
     return [...ids, ...byzantine.map(({ node }) => node)];
   }
@@ -43,12 +44,22 @@ export class RoomFaultsApi implements FaultsApi {
       await this.#byzantine.add(node, strategy, { plan, run: runId });
       return node;
     }
-    const fault = parseFaultOrThrow(given);
-    // The permission depends on the fault, so it is checked with the change.
+    return (await this.replace([], [given], runId)).join();
+  }
+
+  async replace(
+    ids: readonly string[],
+    given: readonly FaultInput[],
+    runId?: string,
+  ): Promise<readonly string[]> {
+    const faults = parseFaultReplacement(ids, given);
+    // The permission depends on the faults, so it is checked with the change.
     const { room, run } = this.#preconditions.requireRun(runId);
-    const add = this.#entries(room, [fault]);
-    await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [], add });
-    return add[0]?.id ?? '';
+    const end = run.faults.map(({ id }) => id).filter((id) => ids.includes(id));
+    const add = this.#entries(room, faults);
+    if (end.length + add.length > 0)
+      await changeRoomDocument(room, { kind: 'faults', run: run.id, end, add });
+    return add.map(({ id }) => id);
   }
 
   async remove(id: string): Promise<void> {
@@ -59,10 +70,10 @@ export class RoomFaultsApi implements FaultsApi {
   }
 
   async clear(runId?: string): Promise<void> {
-    await this.#replace([], runId);
+    await this.#replaceAll([], runId);
   }
 
-  async #replace(faults: readonly Fault[], runId: string | undefined): Promise<readonly string[]> {
+  async #replaceAll(faults: readonly Fault[], runId: string | undefined): Promise<readonly string[]> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
     const add = this.#entries(room, faults);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add });

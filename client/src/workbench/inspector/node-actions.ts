@@ -156,10 +156,8 @@ function toggleFaults(
   return {
     isPressed: (stores) => findActive(stores).length > 0,
     perform: controlRun(({ faults }, run, stores) => {
-      const active = findActive(stores);
-      return active.length > 0
-        ? Promise.all(active.map(({ id }) => faults.remove(id)))
-        : Promise.all(create(stores).map((fault) => faults.add(fault, run)));
+      const active = findActive(stores).map(({ id }) => id);
+      return faults.replace(active, active.length > 0 ? [] : create(stores), run);
     }),
   };
 }
@@ -169,7 +167,7 @@ export function removeFaults(ids: readonly string[]): Action {
     label: () => commonText.value.remove,
     kind: () => 'quiet',
     disabledReason: ({ commands }) => commands.controlsDisabledReason(),
-    perform: controlRun(({ faults }) => Promise.all(ids.map((id) => faults.remove(id)))),
+    perform: controlRun(({ faults }, run) => faults.replace(ids, [], run)),
   };
 }
 
