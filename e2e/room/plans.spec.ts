@@ -33,7 +33,8 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await expect(teacher.getByRole('alert')).toContainText(
     `Line ${line}: This step has no {candidat}. Did you mean {candidate}?`,
   );
-  await openPlan(teacher, saved.replace(/Step 2: .*/, 'Step 2: Vote for {candidate}!'));
+  const korean = '장면 2: {candidate}에게 투표!\n- 임기마다 한 표\n- 과반수면 당선\n';
+  await openPlan(teacher, saved.replace(/Step 2: .*/, `${korean}\n### Step 2: Vote for {candidate}!`));
   await expect(teacher.getByText('1 step reworded')).toBeVisible();
   const headline = { name: /^Vote for \w+ ?!$/ };
 
@@ -64,6 +65,12 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await press(teacher, 'Close');
   for (const page of [student, projector])
     await expect(page.locator('.scene-title')).toHaveText(headline.name);
+  const { page: inKorean } = getItemOrThrow(tabs, 2);
+  await inKorean.keyboard.press('l');
+  await expect(inKorean.locator('.scene-title')).toContainText('에게 투표!');
+  await expect(inKorean.locator('.step-body')).toContainText('과반수면 당선');
+  await inKorean.keyboard.press('l');
+  await expect(inKorean.locator('.scene-title')).toHaveText(headline.name);
   await teacher.locator('.lesson-buttons summary').click();
   await press(teacher, 'Export figure…');
   await expect(teacher.getByRole('img', { name: 'Leader election' })).toBeVisible(stepTimeout);
@@ -79,6 +86,7 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await expect(teacher.getByText('1 of 3 answered')).toBeVisible();
   teacher.on('dialog', (dialog) => dialog.accept());
   await teacher.reload();
+  await expect(teacher.getByText(/^1 of \d answered/)).toBeVisible(stepTimeout);
   expect(await student.evaluate(() => window.quorate.room().poll?.correctChoice)).toBeNull();
   await expect(projector.getByText('A Raft cluster has five nodes.')).toBeVisible();
   await press(teacher, 'Close and reveal');

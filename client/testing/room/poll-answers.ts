@@ -4,6 +4,7 @@ import type { Poll } from '../../src/room/document/poll.js';
 import { emptyByzantineRecords } from '../../src/room/remote-commands/byzantine-records.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/remote-commands/poll-answers.js';
 import { emptyStoredAnswers } from '../../src/room/remote-commands/stored-answers.js';
+import type { DoneCallback } from '../../src/room/tools/done.js';
 import { createSigner, createTabRecord, openTestRoom } from './fixtures.js';
 
 /** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */
@@ -11,6 +12,7 @@ export function createPollAnswers(
   self: NodeId,
   poll: Poll,
   commands: PollAnswersDependencies['commands'],
+  write = (done: DoneCallback): void => done(null),
 ): PollAnswers {
   const first = openTestRoom(createSigner());
   let secrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
@@ -28,7 +30,7 @@ export function createPollAnswers(
       },
       saveSecrets: (changed, done) => {
         secrets = { ...secrets, ...changed };
-        done(null);
+        write(done);
       },
     },
   });

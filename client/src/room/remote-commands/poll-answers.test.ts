@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createPollAnswers } from '../../../testing/room/poll-answers.js';
 import type { Poll } from '../document/poll.js';
 import { maxTabs } from '../tabs/roster.js';
+import type { DoneCallback } from '../tools/done.js';
 
 const poll: Poll = {
   run: null,
@@ -14,11 +15,21 @@ const poll: Poll = {
   outcome: null,
 };
 
+const noCommands = { change: () => expect.unreachable(), answer: () => expect.unreachable() };
+
+test('counts an answer at once, but acknowledges it and its duplicate only when it is on disk', () => {
+  const writes: DoneCallback[] = [];
+  const answers = createPollAnswers('host', poll, noCommands, (done) => writes.push(done));
+  const acknowledge = vi.fn();
+  for (let copy = 0; copy < 2; copy += 1) answers.receiveAnswer('ada', { serial: 1, choice: 1 }, acknowledge);
+  expect(answers.counts()?.last).toEqual([0, 1]);
+  expect(acknowledge).not.toHaveBeenCalled();
+  for (const finish of writes) finish(null);
+  expect(acknowledge.mock.calls).toEqual([[null], [null]]);
+});
+
 test('a full poll rejects a new participant with `room-full`, but lets the others repeat or change their answers', () => {
-  const answers = createPollAnswers('host', poll, {
-    change: () => expect.unreachable(),
-    answer: () => expect.unreachable(),
-  });
+  const answers = createPollAnswers('host', poll, noCommands);
   const outcomes: string[] = [];
   const answer = (from: string, choice: number): void =>
     answers.receiveAnswer(from, { serial: 1, choice }, (error) => outcomes.push(error?.code ?? 'ok'));

@@ -206,8 +206,13 @@ export class PollAnswers {
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     if (findSpare(this.#context.document.version?.document, from))
       return done(new QuorateError('not-allowed', 'A spare node cannot answer.'));
-    const isRecorded = this.#put(from, answer.choice);
-    done(isRecorded ? null : new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
+    if (!this.#put(from, answer.choice))
+      return done(new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
+    // The sender stops resending once it is acknowledged, so a reload must not lose the answer after that.
+    this.#context.saver.saveSecrets({}, (error) => {
+      reportSaveError(error);
+      done(null);
+    });
   }
 
   /**
@@ -267,10 +272,7 @@ export class PollAnswers {
     };
   }
 
-  /**
-   * Records a poll answer without waiting for the disk write. Waiting would let one tab that keeps changing
-   * its answer delay all the others. Returns false if the poll is full.
-   */
+  /** Records a poll answer without waiting for the disk write. Returns false if the poll is full. */
   #put(node: NodeId, choice: number): boolean {
     const stored = this.#current() ?? this.#empty();
     const before = stored.choices.find((answer) => answer.node === node);
