@@ -155,3 +155,16 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
     await page.keyboard.press('l');
   }
 });
+
+test('a notice covers neither the question nor the choices of a poll', async ({ page }) => {
+  await open(page, 'host=0&tabs=9&fixture=poll');
+  await page.locator('body[data-fixture=ready] .poll-page').waitFor();
+  await page.evaluate(() => window.dev.sim.host.quorate.stopSignaling());
+  await expect(page.locator('.notices > *')).toBeVisible();
+  const [notices, choices] = await Promise.all(
+    ['.notices', '.answer-list'].map((selector) =>
+      page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON()),
+    ),
+  );
+  expect(notices.top).toBeGreaterThan(choices.bottom);
+});

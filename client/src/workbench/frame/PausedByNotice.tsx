@@ -1,3 +1,4 @@
+import { canControl } from '../../cluster/cluster.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -9,7 +10,7 @@ import { getAssignment, getRoomInfo } from '../stores/room.js';
 const noticeMs = 8_000;
 const briefPauseMs = 500;
 
-/** Names the other member who has just paused the run. */
+/** Names the other member who has just paused the run. Students without control know that it was the teacher. */
 export function PausedByNotice() {
   const { cluster, room, roster, navigation } = useStores();
   const by = getRoomInfo(room)?.pausedBy ?? null;
@@ -21,6 +22,7 @@ export function PausedByNotice() {
     !isPaused ||
     !isDue ||
     isOld ||
+    !canControl(cluster) ||
     by === roster.self?.id ||
     navigation.isProjector ||
     getAssignment(room)?.paused
