@@ -240,6 +240,23 @@ describe.each(having('control'))('controlling a $name', ({ open }) => {
     await advanceUntil(fixture, () => cluster.faults.value.length === 0);
   });
 
+  test('replaces some faults with others, and changes nothing if one is invalid', async () => {
+    const fixture = await open();
+    const { cluster } = fixture;
+    const { faults } = requireControl(cluster);
+    const cut = { kind: 'cut', from: '*', to: findOtherFollower(cluster) } as const;
+    const [old = '', kept = ''] = await waitFor(
+      fixture,
+      faults.replace([], [cut, { ...cut, kind: 'delay', ms: 5 }]),
+    );
+    await expect(waitFor(fixture, faults.replace([kept], [{ ...cut, to: 'nobody' }]))).rejects.toMatchObject({
+      code: 'unknown-node',
+    });
+    const [added] = await waitFor(fixture, faults.replace([old, 'already-removed'], [cut]));
+    await advanceUntil(fixture, () => cluster.faults.value.some(({ id }) => id === added));
+    expect(cluster.faults.value.map(({ id }) => id)).toEqual([kept, added]);
+  });
+
   test('keeps a Byzantine node secret until it is revealed', async () => {
     const fixture = await open();
     const { cluster } = fixture;
