@@ -116,8 +116,7 @@ test('pause() stops all clocks and messages, and resume() continues them', async
     );
   for (const tab of tabs) {
     const id = await tab.id();
-    await expect.poll(() => lastSpeedEvent(id)).toMatchObject({ paused: true });
-    expect((await lastSpeedEvent(id))?.atMs).toBe(await pausedAtMs(tab));
+    await expect.poll(() => lastSpeedEvent(id)).toMatchObject({ paused: true, atMs: await pausedAtMs(tab) });
   }
   expect(answered).toBe(false);
   await guest.close();

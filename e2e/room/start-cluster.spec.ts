@@ -177,10 +177,11 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await startCluster(ada, server.url);
   const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
   const { page: jun } = await openTab(context, `${link}&name=Jun`);
-  await expect(getNodeRows(ada).getByRole('rowheader')).toContainText(
-    ['Ada', 'Jun', 'Iris', 'Kofi'],
-    patiently,
-  );
+  for (const page of [ada, jun])
+    await expect(getNodeRows(page).getByRole('rowheader')).toContainText(
+      ['Ada', 'Jun', 'Iris', 'Kofi'],
+      patiently,
+    );
   await jun.waitForFunction(() => window.quorate.room().coHost);
   await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();

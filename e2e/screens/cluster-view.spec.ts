@@ -191,8 +191,14 @@ test('a message’s menu pauses the run until it is dismissed, and offers to dro
   // A moving message could arrive before the pause.
   await page.evaluate(() => window.quorate.pause());
   await chooseFromNodeMenu(page, 'Ada', 'Clock', 'Fire the heartbeat');
-  await message.press('Enter');
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Drop/ })).toBeVisible();
+  // Until the new heartbeat is drawn, the label belongs to the previous one, which may have arrived.
+  await expect(async () => {
+    await page.keyboard.press('Escape');
+    await message.press('Enter');
+    await expect(page.getByRole('dialog').getByRole('button', { name: /^Drop/ })).toBeVisible({
+      timeout: 3_000,
+    });
+  }).toPass({ timeout: 30_000 });
 });
 
 test('a node’s menu works by keyboard, and returns the focus', async ({ page }) => {

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { repositoryRoot } from '../support/root.js';
+import { stepTimeout } from '../support/screens/lessons.js';
 
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
@@ -32,15 +33,15 @@ test('a learner switches a rule off and tries again', async ({ page }) => {
   await page.getByRole('switch', { checked: true }).click();
   await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
   expect(await figure.boundingBox()).toEqual(box);
-  await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea');
+  await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea', stepTimeout);
   await expect(next).toHaveClass(/main/);
   expect(await figure.ariaSnapshot()).toContain('leader, term 2');
 
   await page.getByRole('switch', { checked: false }).click();
-  await expect(page.locator('.trial-list li')).toHaveText([
-    'on vote refused',
-    'off (unsafe) committed entry lost',
-  ]);
+  await expect(page.locator('.trial-list li')).toHaveText(
+    ['on vote refused', 'off (unsafe) committed entry lost'],
+    stepTimeout,
+  );
 });
 
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {
