@@ -29,7 +29,7 @@ await runToolMain(async () => {
   logToStderr(`sweep with --seed ${seed}`);
   requireSupportedNodeVersion();
   await ensureDependencies();
-  await compileTypeScript('shared');
+  await compileTypeScript('shared', 'signaling-server');
   // Each running process adds signal listeners.
   process.setMaxListeners(process.getMaxListeners() + workers);
   const searches = [];

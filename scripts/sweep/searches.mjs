@@ -3,7 +3,7 @@
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { bundleClient, compileTypeScript } from '../build.mjs';
+import { bundleClient } from '../build.mjs';
 import {
   logToStderr,
   readJsonIfValid,
@@ -139,7 +139,6 @@ function createVitestTarget(name, filters) {
  */
 async function listBrowserTargets(seed) {
   await ensureBrowser();
-  await compileTypeScript('shared', 'signaling-server');
   await bundleClient();
   const list = path.join(logFolder, 'browser.json');
   /** @type {(args: readonly string[], options: RunOptions) => Promise<number>} */
