@@ -1,4 +1,5 @@
 import type { TabInfo } from '../../src/api/types.js';
+import { isRemovedFromRoom } from '../../src/room/document/permissions.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -88,6 +89,11 @@ export class RoomInvariantChecker {
       return { invariant: 'unique-nodes', reason: `${name} lists a node twice` };
     if (endReason === null && tabs.filter(({ self }) => self).length !== 1)
       return { invariant: 'unique-nodes', reason: `${name} does not list itself exactly once` };
+    if (
+      endReason === null &&
+      [...room.reachability.present].some((node) => isRemovedFromRoom(tab.version, node))
+    )
+      return { invariant: 'roster-converges', reason: `${name} counts a removed tab as present` };
     const nowMs = this.#sim.clock.now();
     // A frozen tab processes its messages only after it thaws.
     if (tab.isFrozen) this.#awakeSinceMs.delete(id);
@@ -144,11 +150,12 @@ export function findUnconvergedState(
   isFullMesh: boolean,
 ): RoomViolation | null {
   const present = sim.openTabs.filter(({ endReason }) => endReason !== 'removed');
-  // A paused or slowed run stays that way if no host or co-host is left, so its requests may never complete.
-  const isStuck = ({ room }: VirtualTab): boolean =>
+  // Nobody can resume a paused or slowed run if no host or co-host is left, or at a tab that ignores its removal.
+  const isStuck = ({ room, endReason, ignoresRemoval }: VirtualTab): boolean =>
     room.run !== null &&
     (room.run.paused || room.run.speed < 1) &&
-    present.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
+    ((endReason === 'removed' && ignoresRemoval) ||
+      present.every((tab) => !tab.room.isHost && !tab.room.info().coHost));
   const waiting = actionHistory.waiting.find(({ tab }) => !isStuck(tab));
   if (waiting !== undefined)
     return {

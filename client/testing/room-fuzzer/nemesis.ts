@@ -62,7 +62,7 @@ export class RoomNemesis {
           tab.setClockOffset(nextInt(this.#random, -24, 24) * hourMs),
         ),
     ],
-    [2, 'is cut off from another tab', () => this.#cut()],
+    [2, 'is cut off from another tab', () => this.cut()],
     [3, 'cuts are healed', () => this.healCuts()],
     [3, 'has its links broken', () => this.#breakLinks()],
     [1, 'server stops', () => this.#setServerUp(false)],
@@ -190,8 +190,11 @@ export class RoomNemesis {
     else tab.close();
   }
 
-  #cut(): void {
-    const [one, other] = [pickRandom(this.#random, this.#sim.tabs), pickRandom(this.#random, this.#sim.tabs)];
+  /** Blocks the connection between two tabs. */
+  cut(
+    one = pickRandom(this.#random, this.#sim.tabs),
+    other = pickRandom(this.#random, this.#sim.tabs),
+  ): void {
     if (one === other) return;
     this.#cuts.add(pairOf(one.id, other.id));
     for (const connection of this.#sim.network.live) {

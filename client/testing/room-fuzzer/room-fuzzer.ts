@@ -9,7 +9,10 @@ import { findLostRename, findVerifiablePuts } from './durability-checks.js';
 import { findUnconvergedState, RoomInvariantChecker, type RoomViolation } from './invariants.js';
 import { RoomNemesis } from './nemesis.js';
 import {
+  createCrashOwnNodeAction,
   createDismissCoHostAction,
+  createPermitAction,
+  createRemoveAction,
   createRenameAction,
   createRestartAction,
   createStartRunAction,
@@ -136,7 +139,7 @@ export class RoomFuzzer {
       const violation = this.#checker.check();
       if (violation !== null) return violation;
     }
-    return (await this.#settle()) ?? this.#runDirectedTest();
+    return (await this.#settle()) ?? (await this.#runDirectedTest()) ?? this.#runDirectedStudentTest();
   }
 
   /** Opens all tabs within a few seconds, as at the start of a class. */
@@ -304,6 +307,50 @@ export class RoomFuzzer {
         this.#forgeTabRecord(host, other);
         await this.sim.advanceWithPromises(1_000);
         other.open();
+    }
+    return this.#waitForConvergence();
+  }
+
+  /** Like `#runDirectedTest`, for the sequences that need a student. */
+  async #runDirectedStudentTest(): Promise<RoomViolation | null> {
+    const { host, openTabs } = this.sim;
+    const student = openTabs.findLast(({ endReason, room }) => endReason === null && !room.isSigner);
+    if (!host.isOpen || !host.room.isHost || host.endReason !== null || student === undefined) return null;
+    const test = pickRandom(this.#random, [
+      'crash without permission',
+      'reload with an earlier clock',
+      'remove',
+    ] as const);
+    this.#nemesis.end();
+    this.#logEvent(`all faults are repaired for the directed test "${test}"`);
+    switch (test) {
+      case 'crash without permission':
+        this.#perform(host, createPermitAction('nothing'));
+        await this.sim.advanceWithPromises(1_000);
+        this.#perform(student, createCrashOwnNodeAction({ tab: student }));
+        break;
+      case 'reload with an earlier clock':
+        student.setClockOffset(7 * 24 * 3_600_000);
+        student.setHidden(true);
+        await this.sim.advanceWithPromises(1_000);
+        this.actionHistory.onPageClosed(student);
+        student.close();
+        student.loseStoredRoster();
+        student.setClockOffset(0);
+        student.setHidden(false);
+        student.open();
+        // Over a direct link, the first record is accepted whatever its stamp.
+        this.#nemesis.cut(student, host);
+        if (!this.#nemesis.isConnected) this.#nemesis.healCuts();
+        break;
+      case 'remove':
+        this.#perform(host, createRemoveAction(student.id));
+        // The server lists a removed tab only for a moment.
+        for (let ms = 0; ms < 20; ms += 1) {
+          await this.sim.advanceWithPromises(1);
+          const violation = this.#checker.check();
+          if (violation !== null) return violation;
+        }
     }
     return this.#waitForConvergence();
   }

@@ -35,6 +35,22 @@ export type UserAction = {
   readonly puts?: { readonly path: string; readonly value: number };
 };
 
+export function createPermitAction(students: Parameters<QuorateApi['setStudentPermissions']>[0]): UserAction {
+  return {
+    text: `permit ${students}`,
+    needs: 'co-host',
+    call: (quorate) => quorate.setStudentPermissions(students),
+  };
+}
+
+export function createRemoveAction(node: string): UserAction {
+  return { text: 'remove a tab', needs: 'co-host', call: ({ members }) => members.remove(node) };
+}
+
+export function createCrashOwnNodeAction({ tab }: Pick<SimulatedUser, 'tab'>): UserAction {
+  return { text: 'crash own node', needs: 'own-node', crashes: tab.id, call: (quorate) => quorate.crash() };
+}
+
 /** Returns an action that gives a random tab a unique name. */
 export function createRenameAction(actor: SimulatedUser, what: string): UserAction {
   const node = randomTab(actor).id;
@@ -198,17 +214,7 @@ const weightedActions: readonly WeightedAction[] = [
       return { text: `speed ${speed}`, needs: 'control', call: (quorate) => quorate.speed.set(speed) };
     },
   ],
-  [
-    4,
-    ({ random }) => {
-      const students = pickRandom(random, ['nothing', 'own-node', 'everything'] as const);
-      return {
-        text: `permit ${students}`,
-        needs: 'co-host',
-        call: (quorate) => quorate.setStudentPermissions(students),
-      };
-    },
-  ],
+  [4, ({ random }) => createPermitAction(pickRandom(random, ['nothing', 'own-node', 'everything'] as const))],
   [5, (actor) => createRenameAction(actor, 'name')],
   [
     2,
@@ -216,7 +222,7 @@ const weightedActions: readonly WeightedAction[] = [
       // Neither the host nor a co-host can be removed.
       const students = actor.tab.room.info().tabs.filter(({ host, coHost }) => !host && !coHost);
       const node = (students.length === 0 ? randomTab(actor) : pickRandom(actor.random, students)).id;
-      return { text: 'remove a tab', needs: 'co-host', call: ({ members }) => members.remove(node) };
+      return createRemoveAction(node);
     },
   ],
   [
@@ -243,15 +249,7 @@ const weightedActions: readonly WeightedAction[] = [
     }),
   ],
   [2, (actor) => createDismissCoHostAction(randomTab(actor).id)],
-  [
-    4,
-    ({ tab }) => ({
-      text: 'crash own node',
-      needs: 'own-node',
-      crashes: tab.id,
-      call: (quorate) => quorate.crash(),
-    }),
-  ],
+  [4, createCrashOwnNodeAction],
   [4, () => ({ text: 'restart own node', needs: 'own-node', call: (quorate) => quorate.restart() })],
   [
     3,

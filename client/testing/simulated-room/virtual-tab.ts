@@ -287,6 +287,11 @@ export class VirtualTab {
     for (const connection of page.connections) connection.destroy();
   }
 
+  /** Discards the stored tab records, as if the page had closed before it could save them. */
+  loseStoredRoster(): void {
+    this.#tabs = [];
+  }
+
   /** Simulates a sudden loss of the tab's machine. Peers and the server are not notified. */
   kill(): void {
     for (const spare of this.#openSpares) spare.kill();
