@@ -264,7 +264,12 @@ export class Room {
 
   /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
   change(change: DocumentChange, done: DoneCallback): void {
-    this.#components.commands.change(change, done);
+    const { commands, saver } = this.#components;
+    commands.change(change, (error) => {
+      if (error !== null || this.reachability.peers.size > 0) return done(error);
+      // No other tab has a copy, so the change is durable only once it is on disk. `#adopt` reports a failed write.
+      saver.save(() => done(null));
+    });
   }
 
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */

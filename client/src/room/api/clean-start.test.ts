@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { waitForAgreement, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { NodeWorker } from '../../node/worker/node-worker.js';
+import { RoomSaver } from '../room-saver.js';
 
 /** Delays commands from pages to their workers. Returns a function that delivers them. */
 function holdWorkerCommands(): () => void {
@@ -137,3 +138,16 @@ test.each(['request', 'reply'])(
     );
   },
 );
+
+test('a lone tab confirms a new run only once it is on disk', async () => {
+  const sim = createSimulatedRoom(1, 1);
+  const save = vi.spyOn(RoomSaver.prototype, 'save').mockReturnValue();
+  const confirm = vi.fn();
+  const starting = sim.host.quorate.start({ protocol: 'raft' }).then(confirm);
+  await sim.advanceWithPromises(1_000);
+  const writes = [...save.mock.calls];
+  save.mockRestore();
+  expect(confirm).not.toHaveBeenCalled();
+  for (const [done] of writes) done?.(null);
+  await sim.waitFor(starting);
+});
