@@ -5,6 +5,7 @@ import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/l
 import { getSolution } from '../../../testing/labs/solutions.js';
 import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { LabDriver } from './driver.js';
 import { completeGoal } from './progress.js';
 
 const solve = (round: number) => getSolution('crash-raft', round);
@@ -80,6 +81,27 @@ describe('a lab in a group', () => {
         players: [...players.slice(1), players[0]],
       });
     }));
+
+  it.each([
+    ['restart', (driver: LabDriver) => driver.restart(), { round: 2, attempt: 2 }],
+    ['skip', (driver: LabDriver) => driver.open(3), { round: 3, phase: 'predict' }],
+  ])('keeps a %s that is concurrent with another page’s steps', (_, interrupt, expected) =>
+    withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      await group.driverOf().start();
+      await group.until(() => group.progress.phase === 'play');
+      await group.sleep(1_000);
+      const [one, other] = group.progress.players.map((node) => group.driverOf(node));
+      assert(one !== undefined && other !== undefined, 'there are too few players');
+      const { progress } = other;
+      await Promise.all([
+        ...[1, 2].map((step) => other.store.record({ ...progress, revision: progress.revision + step })),
+        interrupt(one),
+      ]);
+      await group.sleep(20_000);
+      for (const driver of [one, other]) expect(driver.progress).toMatchObject(expected);
+    }),
+  );
 
   it('continues after every tab has been closed', () =>
     withGroup(3, async (group) => {

@@ -55,6 +55,8 @@ export type LabScheduler = Pick<Scheduler, 'now' | 'after'>;
 /** Resolves to the progress to record, or to null if that is unchanged. */
 type Task = (stage: Stage) => Promise<LabProgress | null>;
 
+type Transition = (progress: LabProgress) => LabProgress;
+
 export const tickMs = 250;
 /** Number of consecutive changes to which a page reacts at once. It limits the work that a modified tab can cause. */
 const reactionBurst = 8;
@@ -63,12 +65,15 @@ const standbyMs = 3_000;
 /** How long a set-up waits for an absent player, who may only be reloading. */
 const returnMs = 12_000;
 const retryMs = 2_000;
+/** How long a page repeats a restart or a skip that has lost a conflict. A later repeat would surprise the group. */
+const interruptionMs = 10_000;
 /** The `question` of the members' answers during an attempt. Their choice is `ATTEMPT_ID/CHOICE`. */
 const attemptQuestion = 'attempt';
 
 /**
  * Runs a lab on one page. The progress is in the store, so any page can record a goal for which it has the evidence.
- * The actions take the progress that the user saw, and do nothing if it has changed since.
+ * The actions take the progress that the user saw, and do nothing if it has changed since. A restart or a skip
+ * applies to the whole attempt.
  */
 export class LabDriver {
   readonly lab: Lab;
@@ -84,6 +89,8 @@ export class LabDriver {
   #observer: Pick<RoundContext, 'stage' | 'history'> | null = null;
   /** The stage of the task in progress. */
   #task: Stage | null = null;
+  /** This page's latest restart or skip. */
+  #interruption: { seen: LabProgress; readonly apply: Transition; readonly untilMs: number } | null = null;
   #revision = -1;
   /** How long this revision, a player's absence and a due task have lasted while this page was running. */
   #waitedMs = { revision: 0, absence: 0, task: 0 };
@@ -220,7 +227,7 @@ export class LabDriver {
 
   /** Starts the round again. If a player is absent, the group first decides whether to wait. */
   restart(seen = this.progress): Promise<void> {
-    return this.#record(this.#getRestarted(seen));
+    return this.#interrupt(seen, (progress) => this.#getRestarted(progress));
   }
 
   confirmCrash(node: NodeId, seen = this.progress): Promise<void> {
@@ -246,7 +253,23 @@ export class LabDriver {
 
   /** Opens a round. The number after the last round finishes the lab. */
   open(round: number, seen = this.progress): Promise<void> {
-    return this.#record(openRound(this.lab, seen, round));
+    return this.#interrupt(seen, (progress) => openRound(this.lab, progress, round));
+  }
+
+  #interrupt(seen: LabProgress, apply: Transition): Promise<void> {
+    this.#interruption = { seen, apply, untilMs: this.#scheduler.now() + interruptionMs };
+    return this.#record(apply(seen));
+  }
+
+  /** Repeats a restart or a skip if a concurrent step of the same attempt has taken its revision. */
+  #repeatInterruption(progress: LabProgress): void {
+    if (this.#interruption === null || this.#scheduler.now() > this.#interruption.untilMs) return;
+    const { seen, apply } = this.#interruption;
+    const isSameAttempt = progress.attemptId === seen.attemptId && ['setUp', 'play'].includes(progress.phase);
+    if (!isSameAttempt || progress.revision <= seen.revision) return;
+    const { intervention } = seen;
+    this.#interruption.seen = { ...progress, ...(intervention && { intervention }) };
+    this.#record(apply(this.#interruption.seen)).catch((error: unknown) => this.#fail(error));
   }
 
   /* Tasks */
@@ -265,6 +288,7 @@ export class LabDriver {
       this.#cancelTask();
     }
     if (rank === null) return;
+    this.#repeatInterruption(progress);
     const waitedMs = this.#waitedMs;
     waitedMs.revision = isPausedByTeacher ? 0 : waitedMs.revision + elapsedMs;
     waitedMs.absence = this.#listAbsent(progress).length > 0 ? waitedMs.absence + elapsedMs : 0;
