@@ -170,7 +170,9 @@ test('the projector shows a run’s final picture after the group has moved on @
   await expect(teacher.locator('.hand-figure')).toContainText('RequestVote', { timeout: 60_000 });
   await press(teacher, '← All groups');
   await press(teacher, 'Compare results');
-  await press(group.pageOf(), 'Grant my vote');
+  // The order of the seats varies, and only the first player has to refuse because of the candidate's log.
+  const { players } = await group.untilGoal('vote');
+  await press(group.pageOf(getItemOrThrow(players, 0)), 'Grant my vote');
   await expect(teacher.getByText('1 broke this rule: Refuse a candidate whose log is behind')).toBeVisible();
   await expect(projector.getByText('broke this rule')).toBeHidden();
   await press(teacher, '← All groups');
