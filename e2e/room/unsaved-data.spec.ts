@@ -9,6 +9,12 @@ test('the teacher is asked before leaving with unsaved poll results', async ({ c
     await window.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['fig', 'kiwi'] });
     await window.quorate.polls.reveal(0);
   });
+  // The page may still show the open poll, and records its result only after painting it.
+  await expect(page.getByRole('button', { name: 'Done', exact: true })).toBeVisible();
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => setTimeout(resolve));
+  });
   // A browser asks only after the user has interacted with the page.
   await page.getByText('Lunch?').first().click();
 
