@@ -266,7 +266,11 @@ export class Room {
   change(change: DocumentChange, done: DoneCallback): void {
     const { commands, saver } = this.#components;
     commands.change(change, (error) => {
-      if (error !== null || this.reachability.peers.size > 0) return done(error);
+      // This tab's own spares close with it.
+      const isShared = [...this.reachability.peers].some(
+        (id) => findSpare(this.document, id)?.holder !== this.self,
+      );
+      if (error !== null || isShared) return done(error);
       // No other tab has a copy, so the change is durable only once it is on disk. `#adopt` reports a failed write.
       saver.save(() => done(null));
     });
