@@ -158,13 +158,11 @@ test('four friends change the protocol and admit a fifth without the founder, an
   await press(lea, 'Resume');
 
   const minji = await join('Minji');
-  await press(minji, 'I am new here');
   await press(minji, 'Start over with everyone');
   await expectVoters(minji, ['Jun', 'Kim', 'Lea', 'Minji']);
   await commit(minji, 'soup', 'Jun');
   for (const page of [jun, kim, lea]) await page.close();
   const sam = await join('Sam');
-  await press(sam, 'I am new here');
   await press(sam, 'Start over with everyone');
   await expectVoters(sam, ['Minji', 'Sam', 'Iris', 'Kofi']);
 });
@@ -190,7 +188,6 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await commit(jun, 'pizza', 'Iris');
 
   const { page: minji } = await openTab(context, `${link}&name=Minji`);
-  await press(minji, 'I am new here');
   await press(minji, 'Start over with everyone');
   await expect(getNodeRows(jun).getByRole('rowheader')).toContainText(['Jun', 'Minji'], patiently);
   await press(minji, 'Labs');

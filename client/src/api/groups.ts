@@ -167,7 +167,7 @@ export interface GroupsApi {
    * choice, but cannot change it once the groups have started. The host and co-hosts can move anyone.
    */
   join(group: number, node?: string): Promise<void>;
-  /** Asks for an absent member's seat, or with null for a new one. Only for a tab that has no seat. */
+  /** Asks for an absent member's seat, or with null for a new one. If this tab has a seat, null changes nothing. */
   claimSeat(seat: string | null): Promise<void>;
   /**
    * Confirms or declines one of `GroupWork.claims`. The seat's tablemates may do so unless the room is locked.

@@ -14,6 +14,20 @@ export function findGroupOf(groups: readonly Group[], node: string): Group | und
   return groups.find(({ members }) => members.includes(node));
 }
 
+/** Returns whether the room is one group that includes the host, as "Start a cluster" creates it. */
+export function formsStudyGroup(work: GroupWork | null | undefined): boolean {
+  return work?.includesHost === true && work.groups.length <= 1;
+}
+
+/** Adds nodes to a study group until it is full. A second group would separate friends who share a table. */
+export function addToStudyGroup(groups: readonly Group[], nodes: readonly string[]): readonly Group[] {
+  const { number = 1, members = [] } = groups[0] ?? {};
+  return nodes
+    .filter((node) => !members.includes(node))
+    .slice(0, maxGroupMembers - members.length)
+    .reduce((seated, node) => moveToGroup(seated, node, number), groups);
+}
+
 /** Returns the number of members beyond which nobody is dealt to a group. */
 export function getGroupCapacity(size: number): number {
   return Math.max(size, usualSize.max);

@@ -2,13 +2,13 @@ import { getOwn } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { JoinForm } from '../classroom/home/JoinForm.js';
+import { JoiningPage } from '../classroom/home/JoiningPage.js';
 import { errorPageText, joiningText } from '../classroom/home/text.js';
 import { canControl } from '../cluster/cluster.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { Notice } from '../ui/Notice.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { formatRoute, parseRoute } from '../ui/platform/routes.js';
-import { commonText } from '../ui/text/common.text.js';
 import { formatDateTime } from '../ui/text/format-time.js';
 import { followStoredLanguage, language } from '../ui/text/language.js';
 import type { Action } from '../workbench/actions/action.js';
@@ -21,7 +21,7 @@ import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
 import { useConnection, useStores } from '../workbench/stores/index.js';
-import { isSpectator, showsLessonOrLab } from '../workbench/stores/room.js';
+import { isAwaitingDocument, isSpectator, isStudyGroup, showsLessonOrLab } from '../workbench/stores/room.js';
 import { errorsText, noticesText } from '../workbench/stores/text.js';
 import { loadRunScreens } from './load-run-screens.js';
 
@@ -121,7 +121,7 @@ function Page({ customPage, home }: Pick<RootProps, 'customPage' | 'home'>) {
     case 'home':
       return <>{home}</>;
     case 'joining':
-      return <Joining />;
+      return <JoiningPage />;
     case 'error':
       return <ProblemPage />;
     case 'room':
@@ -139,6 +139,7 @@ function Page({ customPage, home }: Pick<RootProps, 'customPage' | 'home'>) {
  */
 function LoadingPage() {
   const { cluster, room } = useStores();
+  if ((isAwaitingDocument(room) || isStudyGroup(room)) && !didFeaturesFail.value) return <JoiningPage />;
   const isStudent = room !== null && !canControl(cluster) && !isSpectator(room);
   return (
     <main class="home">
@@ -148,30 +149,6 @@ function LoadingPage() {
         <div>
           <ActionButton action={leaveRoom} />
         </div>
-      )}
-    </main>
-  );
-}
-
-function Joining() {
-  const { obstacle, progress } = requireConnection(useConnection());
-  const text = joiningText.value;
-  const route = parseRoute();
-  const waiting = obstacle.value && text.obstacles[obstacle.value];
-  return (
-    <main class="home">
-      <h1>{waiting?.title ?? text.title}</h1>
-      <p class="intro" role="status">
-        {waiting?.text ?? progress.value ?? commonText.value.working}
-      </p>
-      <div>
-        <ActionButton action={leaveRoom}>{text.leave}</ActionButton>
-      </div>
-      {obstacle.value === 'host-away' && 'name' in route && (
-        <p class="muted">
-          {text.lostHostKey}{' '}
-          <a href={formatRoute('host', { name: route.name })}>{errorPageText.value.openNew}</a>
-        </p>
       )}
     </main>
   );

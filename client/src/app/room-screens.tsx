@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { RoomCodeDialog } from '../classroom/lobby/invite/InvitePanel.js';
+import { LinkingPage } from '../classroom/lobby/LinkingPage.js';
 import { Lobby } from '../classroom/lobby/Lobby.js';
 import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { NetworkDialog, SettingsDialog } from '../classroom/lobby/settings/SettingsDialog.js';
@@ -18,7 +19,13 @@ import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
 import { TabTitle } from '../workbench/frame/TabTitle.js';
 import { Panels } from '../workbench/panels/Panels.js';
 import { useStores } from '../workbench/stores/index.js';
-import { canManageRoom, getGroupLabId, isSpectator, isTeacher } from '../workbench/stores/room.js';
+import {
+  canManageRoom,
+  getGroupLabId,
+  isAwaitingDocument,
+  isSpectator,
+  isTeacher,
+} from '../workbench/stores/room.js';
 import { TopBar } from './TopBar.js';
 
 const dialogs: { readonly [name: string]: () => JSX.Element } = {
@@ -64,6 +71,7 @@ export const runScreensFeature: Feature = {
 function SelectedScreen() {
   const { room, navigation } = useStores();
   if (navigation.isProjector) return <ProjectorView />;
+  if (isAwaitingDocument(room)) return <LinkingPage />;
   switch (navigation.view.value) {
     case 'lobby':
       if (room === null) return <Slot name="standaloneSetup" />;

@@ -13,6 +13,8 @@ import {
   type IdentityClaim,
   listStoredIdentities,
   type NodeFailure,
+  resolveAlias,
+  saveAlias,
   type UnclaimedIdentity,
 } from '../../node/index.js';
 import { createSigner } from '../../room/browser/signatures.js';
@@ -34,6 +36,7 @@ import type {
   RoomError,
   StoredIdentity,
 } from '../../workbench/stores/connection.js';
+import { isAwaitingDocument } from '../../workbench/stores/room.js';
 import { errorsText } from '../../workbench/stores/text.js';
 import { createBrowserRoom, getIdentityScope, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
@@ -87,6 +90,17 @@ export class BrowserConnection implements RoomConnection {
       if (this.room.info.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
         this.reopened.value = null;
     });
+    const ownName = computed(() => {
+      const self = this.room.info.value?.tabs.find((tab) => tab.self && !tab.holder);
+      return isAwaitingDocument(this.room) ? undefined : (self?.chosenName ?? self?.name);
+    });
+    ownName.subscribe((alias) => {
+      const identity = this.#claimed?.identity;
+      if (identity === undefined || alias === undefined) return;
+      saveAlias(identity.room, identity.name, alias).catch((cause: unknown) =>
+        console.warn('This tab’s new name was not stored:', cause),
+      );
+    });
   }
 
   async storedIdentities(): Promise<readonly StoredIdentity[]> {
@@ -120,7 +134,8 @@ export class BrowserConnection implements RoomConnection {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
       this.#signaling.preconnect();
-      const claim = await this.#claim(getIdentityScope(room, holder), checkDisplayName(name));
+      const scope = getIdentityScope(room, holder);
+      const claim = await this.#claim(scope, await resolveAlias(scope, checkDisplayName(name)));
       const member = memberFromClaim(claim, room);
       const stored = await this.#load(member, hostKey);
       await this.#enterRoom(member, stored, await this.#joinServer(member, hostKey, stored), hostKey);

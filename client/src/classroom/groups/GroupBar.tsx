@@ -2,16 +2,18 @@ import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { ActionButton } from '../../workbench/actions/action.js';
-import { useRoom, useStores } from '../../workbench/stores/index.js';
+import { useStores } from '../../workbench/stores/index.js';
 import {
   canChooseActivity,
   canManageRoom,
   getGroups,
   getHostName,
   getRoomInfo,
+  isHost,
   isStudyGroup,
 } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
+import { LinkingPage } from '../lobby/LinkingPage.js';
 import {
   confirmEnd,
   openLabs,
@@ -107,8 +109,12 @@ const firstRunMs = 15_000;
 
 /** The screen of a group that is experimenting freely and has no run. */
 export function StoppedCluster() {
-  const isFirstRun = getRoomInfo(useRoom())?.lastProtocol === null;
+  const { room, viewStore } = useStores();
+  const isFirstRun = getRoomInfo(room)?.lastProtocol === null;
   const isOverdue = useSustainedCondition(isFirstRun, firstRunMs);
+  // A friend who has just been seated has not received the group's document yet.
+  const isArriving = isStudyGroup(room) && !isHost(room) && viewStore.now.value.run === null;
+  if (isFirstRun && !isOverdue && isArriving) return <LinkingPage />;
   if (isFirstRun && !isOverdue)
     return (
       <main class="home">

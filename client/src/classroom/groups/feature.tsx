@@ -29,6 +29,7 @@ import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
 import { ClaimPrompt, EmptyDiskNotice, NamesakePrompt } from './seats/SeatNotices.js';
 import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
+import { SeatWait } from './seats/SeatWait.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */
 export const groups: Feature = {
@@ -103,7 +104,8 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (isSeatInQuestion(stores, work)) return <SeatQuestion work={work} />;
   if (assignment === null) return !navigation.isProjector && <GroupLobby work={work} />;
   if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
-  if (!isSupervising(stores)) return <GroupLobby work={work} />;
+  if (!isSupervising(stores))
+    return isStudyGroup(room) ? <SeatWait work={work} /> : <GroupLobby work={work} />;
   const page = navigation.groupPage.value;
   if (page?.name === 'picture')
     return <FinalPicturePage activity={assignment.activity} round={page.number} picture={page.picture} />;

@@ -5,7 +5,7 @@ import { useStores } from '../../workbench/stores/index.js';
 import { enterRoom } from './enter-room.js';
 import { JoinForm } from './JoinForm.js';
 import { RejoinButtons } from './RejoinButtons.js';
-import { loadHostName, loadParticipantName } from './saved-names.js';
+import { loadHostName, loadParticipantName, placeholderName } from './saved-names.js';
 import { homeText } from './text.js';
 import './home.css';
 
@@ -43,7 +43,8 @@ function RoomEntry() {
   const stores = useStores();
   const text = homeText.value;
   const hostName = loadHostName();
-  const start = (): void => enterRoom(stores, { host: loadParticipantName() || 'Ada', start: 'cluster' });
+  const start = (): void =>
+    enterRoom(stores, { host: loadParticipantName() || placeholderName, start: 'cluster' });
   return (
     <>
       <div class="landing-actions">

@@ -64,7 +64,7 @@ export function JoinForm({ initialCode }: { readonly initialCode?: string }) {
   );
 }
 
-function NameField(props: {
+export function NameField(props: {
   readonly field: RefObject<HTMLInputElement | null>;
   readonly name: string;
   readonly setName: (name: string) => void;

@@ -31,12 +31,12 @@ export function RejoinButtons() {
       <h2>{text.rejoinTitle}</h2>
       <p class="hint">{text.rejoinText}</p>
       <div class="buttons">
-        {identities.map(({ room, name }) => (
+        {identities.map(({ room, name, alias = name }) => (
           <Button
             key={`${room} ${name}`}
-            onClick={() => enterRoom(stores, { room, key: invitedTo?.key ?? null, name })}
+            onClick={() => enterRoom(stores, { room, key: invitedTo?.key ?? null, name: alias })}
           >
-            {text.rejoinButton(name, room)}
+            {text.rejoinButton(alias, room)}
           </Button>
         ))}
       </div>

@@ -4,6 +4,9 @@ import { homeText } from './text.js';
 const hostNameKey = 'quorate.host-name';
 const participantNameKey = 'quorate.participant-name';
 
+/** The name under which a visitor without a saved name starts a cluster. They choose their own on first inviting. */
+export const placeholderName = 'Ada';
+
 /** Returns the name that the user last chose as a host, or a default in the current language. */
 export function loadHostName(): string {
   return loadPreference(hostNameKey) ?? homeText.value.defaultHostName;

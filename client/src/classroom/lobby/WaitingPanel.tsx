@@ -1,12 +1,11 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { leaveRoom } from '../../workbench/actions/page-actions.js';
 import { runControlsText } from '../../workbench/controls.text.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { useRoom } from '../../workbench/stores/index.js';
-import { getHostName, getTabs } from '../../workbench/stores/room.js';
+import { getHostName } from '../../workbench/stores/room.js';
 import { joiningText } from '../home/text.js';
 import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
@@ -15,13 +14,11 @@ import './start-card.css';
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {
   const room = useRoom();
-  // Until its first link is up, this tab does not know whether anything is running.
-  const isLinked = getTabs(room).length > 1;
   const { joined } = joiningText.value;
   return (
     <section class="panel start-card" aria-label={joined}>
       <h2>{joined}</h2>
-      <p>{isLinked ? lobbyText.value.willStart(getHostName(room)) : commonText.value.working}</p>
+      <p>{lobbyText.value.willStart(getHostName(room))}</p>
       <KeepScreenOnHint />
       <div class="buttons">
         <SettingsButton />

@@ -1,6 +1,12 @@
 import { Throttle } from '@quorate/shared/core';
 import { listIssuers } from '@quorate/shared/wire';
-import { dealToGroups, findGroupOf, getGroupCapacity } from '../../api/seating.js';
+import {
+  addToStudyGroup,
+  dealToGroups,
+  findGroupOf,
+  formsStudyGroup,
+  getGroupCapacity,
+} from '../../api/seating.js';
 import type { DocumentChange } from '../document/changes.js';
 import { checkDocumentChangePermission } from '../document/permissions.js';
 import { maxCoHosts } from '../document/signed.js';
@@ -67,13 +73,15 @@ function seatArrivals(room: Room): DocumentChange | null {
     (node) =>
       findGroupOf(work.groups, node) === undefined && listPossibleSeats(work, tabs, node).length === 0,
   );
-  if (arrivals.length === 0) return null;
   const size = work.assignment === null ? work.size : getGroupCapacity(work.size);
-  const groups = dealToGroups({ size, groups: work.groups }, arrivals, (member) => present.includes(member));
-  return {
-    kind: 'seat',
-    seats: arrivals.map((node) => ({ node, group: findGroupOf(groups, node)?.number ?? null })),
-  };
+  const groups = formsStudyGroup(work)
+    ? addToStudyGroup(work.groups, arrivals)
+    : dealToGroups({ size, groups: work.groups }, arrivals, (member) => present.includes(member));
+  const seats = arrivals.flatMap((node) => {
+    const group = findGroupOf(groups, node)?.number;
+    return group === undefined ? [] : { node, group };
+  });
+  return seats.length === 0 ? null : { kind: 'seat', seats };
 }
 
 /** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */

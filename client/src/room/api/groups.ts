@@ -2,7 +2,13 @@ import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
-import { completeSeating, findGroupOf, moveToGroup } from '../../api/seating.js';
+import {
+  addToStudyGroup,
+  completeSeating,
+  findGroupOf,
+  formsStudyGroup,
+  moveToGroup,
+} from '../../api/seating.js';
 import type {
   GroupActivity,
   GroupInfo,
@@ -65,8 +71,10 @@ export class RoomGroupsApi implements GroupsApi {
     await (room.isSigner ? this.#change('seat', { seats: [seat] }) : this.#change('join', seat));
   }
 
-  claimSeat(seat: string | null): Promise<void> {
-    return this.#change('claimSeat', { node: this.#preconditions.room?.self, seat });
+  async claimSeat(seat: string | null): Promise<void> {
+    const { self: node, document } = this.#preconditions.requireRoom();
+    if (seat === null && findGroupOf(document?.groupWork?.groups ?? [], node)) return;
+    await this.#change('claimSeat', { node, seat });
   }
 
   async answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void> {
@@ -87,7 +95,9 @@ export class RoomGroupsApi implements GroupsApi {
       .filter(({ presence }) => presence === 'left')
       .reduce((seated, { id }) => moveToGroup(seated, id, null), work.groups);
     const students = listStudents(room, work).filter((node) => !seemsToHaveSeat(work, tabs, node));
-    const groups = completeSeating({ size: work.size, groups: staying }, students);
+    const groups = formsStudyGroup(work)
+      ? addToStudyGroup(staying, students)
+      : completeSeating({ size: work.size, groups: staying }, students);
     if (groups.length === 0) throw new QuorateError('no-group', 'No student has joined yet.');
     // Two teachers can start at once, so the serial number cannot come from the document's version.
     const serial = Math.floor(room.page.random() * 2 ** 32);

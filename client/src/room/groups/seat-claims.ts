@@ -1,5 +1,5 @@
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
-import { findGroupOf } from '../../api/seating.js';
+import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type { TabInfo } from '../../api/types.js';
 import { normalizeNameForComparison } from '../tabs/unique-names.js';
 
@@ -32,11 +32,16 @@ function listNamesakes({ groups }: GroupWork, tabs: readonly TabInfo[], node: st
   );
 }
 
-/** Returns the seats that may belong to the student at an unseated tab: those with their name, then the absent ones. */
+/**
+ * Returns the seats that may belong to the student at an unseated tab: those with their name, then the absent ones.
+ * A study group offers only the former, because its friends join while others are closing their tabs on purpose.
+ */
 export function listPossibleSeats(work: GroupWork, tabs: readonly TabInfo[], node: string): TabInfo[] {
   if (findGroupOf(work.groups, node) || findClaim(work, node)?.seat === null) return [];
+  const namesakes = listNamesakes(work, tabs, node);
+  if (formsStudyGroup(work)) return namesakes;
   const absent = tabs.filter(({ id, presence }) => presence === 'crashed' && findGroupOf(work.groups, id));
-  return [...new Set([...listNamesakes(work, tabs, node), ...absent])];
+  return [...new Set([...namesakes, ...absent])];
 }
 
 /** Returns whether an unseated tab has claimed a seat, or has a seated student's name and has not said that it is new. */

@@ -39,7 +39,6 @@ async function startCluster(people: number): Promise<SimulatedRoom> {
 async function joinLate(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
   tab.open();
   await sim.advanceWithPromises(3_000);
-  await sim.waitFor(tab.quorate.groups.claimSeat(null));
   sim.advanceUntil(() => tab.room.isSigner && tab.room.groupSync.coordinator !== null);
 }
 

@@ -11,6 +11,8 @@ export type StoredIdentity = {
   readonly nodeId?: string;
   readonly room: string;
   readonly name: string;
+  /** The name that the user has in the room, if they have been renamed. */
+  readonly alias?: string | undefined;
   readonly lastUsedMs: number;
 };
 

@@ -1,4 +1,5 @@
 import { QuorateError } from '../../api/error.js';
+import { formsStudyGroup } from '../../api/seating.js';
 import type {
   CurrentGroup,
   GroupAssignment,
@@ -110,8 +111,12 @@ export function canTypeFreely(room: OptionalRoom): boolean {
 
 /** Returns whether the room is a single group that includes the host, and so needs no group number. */
 export function isStudyGroup(room: RoomSignals | null): boolean {
-  const work = getRoomInfo(room)?.groupWork;
-  return work?.includesHost === true && work.groups.length <= 1;
+  return formsStudyGroup(getRoomInfo(room)?.groupWork);
+}
+
+/** Returns whether this tab has entered a room whose document has not arrived yet. */
+export function isAwaitingDocument(room: OptionalRoom): boolean {
+  return getRoomInfo(room)?.hostKey === null;
 }
 
 /** Whether this tab chooses what the groups do. Without a teacher, every member does. */

@@ -17,5 +17,8 @@ export const seats: typeof seatsText.value = {
   decline: '거절',
   emptyDisk:
     '자리는 되찾았지만 디스크는 없습니다. 투표 기록을 잃은 노드는 로그를 비우고 새로 시작해야 투표할 수 있습니다.',
+  full: '클러스터가 가득 찼습니다',
+  fullDetail: (max) =>
+    `최대 ${max}명까지 들어갈 수 있습니다. 이 페이지를 열어 두면 자리가 나는 대로 들어갑니다.`,
   waiting: '확인을 기다리는 중',
 };

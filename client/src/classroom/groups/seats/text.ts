@@ -17,5 +17,8 @@ export const seatsText = defineText('seats', {
   decline: 'Decline',
   emptyDisk:
     'You have your seat back, but not your disk. A node that forgot its votes must wait for a new run, with empty logs.',
+  full: 'This cluster is full',
+  fullDetail: (max: number) =>
+    `It has ${max} members, which is the limit. Keep this page open, and you will join when one of them leaves.`,
   waiting: 'Waiting for confirmation',
 });

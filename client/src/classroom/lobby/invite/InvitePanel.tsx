@@ -9,9 +9,9 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../../workbench/actions/action.js';
 import { requireConnection } from '../../../workbench/stores/connection.js';
 import { useCommands, useConnection, useRoom, useStores } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
-import { RenameForm } from '../participants/ParticipantDetails.js';
+import { canManageRoom, getRoomInfo, isStudyGroup } from '../../../workbench/stores/room.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
+import { FounderNameForm, findUnnamedFounder } from './FounderNameForm.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';
 import './invite.css';
@@ -110,9 +110,12 @@ function AddressChoice() {
 
 /** The dialog that shows the room code and the QR code to late joiners. */
 export function RoomCodeDialog() {
-  const { room, navigation } = useStores();
+  const stores = useStores();
+  const { room, navigation } = stores;
   const text = lobbyText.value;
   const invite = useInvite();
+  const [founder, setFounder] = useState(() => findUnnamedFounder(stores));
+  if (founder !== null) return <FounderNameForm node={founder} onNamed={() => setFounder(null)} />;
   return (
     <div class="code-overlay">
       <QrCode text={invite.link} label={invite.link} />
@@ -121,26 +124,13 @@ export function RoomCodeDialog() {
         <p class="address">{invite.address}</p>
         <p class="muted">{text.andType}</p>
         <p class="code">{formatRoomCode(invite.code)}</p>
-        {!navigation.isProjector && isStudyGroup(room) && <FriendOptions link={invite.link} />}
+        {!navigation.isProjector && isStudyGroup(room) && (
+          <div class="friend-options">
+            <CopyLink link={invite.link} />
+          </div>
+        )}
         <HostKey />
       </div>
-    </div>
-  );
-}
-
-/** A room without a teacher has no lobby, so its invitation also has the link and the user's name. */
-function FriendOptions({ link }: { readonly link: string }) {
-  const room = useRoom();
-  const self = getTabs(room).find((tab) => tab.self);
-  return (
-    <div class="friend-options">
-      <CopyLink link={link} />
-      {self && canManageRoom(room) && (
-        <div>
-          <p class="muted">{lobbyText.value.ownName}</p>
-          <RenameForm key={self.name} tab={self} />
-        </div>
-      )}
     </div>
   );
 }

@@ -17,6 +17,8 @@ type ClaimAnswer = Extract<DocumentChange, { kind: 'answerClaim' }>;
 /** Records a claim in place of the tab's earlier one. */
 export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Partial<RoomDocument> {
   const work = requireGroupWork(document);
+  // The tab may have been seated while its request was in flight.
+  if (seat === null && hasSeat(document, node)) return {};
   if (!isClaimValid(document, { node, seat }))
     throw new QuorateError('not-allowed', 'This tab has a seat already, or that seat is gone.');
   const claims = [...listOtherClaims(work, node), { node, seat }].slice(-maxSeatClaims);

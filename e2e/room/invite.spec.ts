@@ -1,0 +1,71 @@
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/live.js';
+import { getNodeRows } from '../support/screens/cluster-view.js';
+import { openTab, waitForJoin } from '../support/tabs.js';
+
+const patiently = { timeout: 60_000 };
+const phone = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true };
+test.describe.configure({ timeout: 300_000 });
+test.use(phone);
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+
+/** Starts a cluster, and returns its founder's id and its invitation link. */
+async function startCluster(page: Page, url: string) {
+  await page.goto(url);
+  await press(page, 'Start a cluster');
+  await expect(getNodeRows(page)).toHaveCount(4, patiently);
+  const tab = await waitForJoin(page);
+  return { id: await tab.id(), link: `${url}/?room=${await tab.code()}` };
+}
+
+test('the founder chooses a name on first inviting, and returns under it as the same node', async ({
+  page,
+  server,
+}) => {
+  const { id, link } = await startCluster(page, server.url);
+  const dialog = page.getByRole('dialog');
+  await press(page, 'Invite');
+  await expect(dialog.getByLabel('Your name')).toBeFocused();
+  await page.keyboard.type('Maya');
+  await page.keyboard.press('Enter');
+  await expect(dialog.getByRole('button', { name: /Copy/ })).toBeVisible();
+
+  const expectSameNode = async () => {
+    expect(await (await waitForJoin(page)).id()).toBe(id);
+    await expect(getNodeRows(page).first()).toContainText('Maya', patiently);
+  };
+  await page.reload();
+  await expectSameNode();
+  await press(page, 'Invite');
+  await expect(dialog.getByRole('button', { name: /Copy/ })).toBeVisible();
+  await page.goto(link);
+  await expect(page.getByRole('button', { name: /^Maya in / })).toBeVisible();
+  await expect(page.getByLabel('Your name')).toHaveValue('Maya');
+  await press(page, 'Join');
+  await expectSameNode();
+});
+
+test('a friend sees the name form, one joining page and the cluster, although a member is absent', async ({
+  page,
+  context,
+  server,
+}) => {
+  const { link } = await startCluster(page, server.url);
+  const jun = await openTab(context, `${link}&name=Jun`);
+  await expect(getNodeRows(page).filter({ hasText: /^Jun/ })).toHaveCount(1, patiently);
+  await jun.close();
+
+  const friend = await context.newPage();
+  const pages = new Set<string>();
+  await friend.exposeFunction('reportPage', (text: string) => pages.add(text));
+  await friend.goto(link);
+  await friend.getByLabel('Your name').fill('Minji');
+  await friend.evaluate(`new MutationObserver(() => {
+    for (const main of document.querySelectorAll('main.home, main.lobby, main.student-lobby'))
+      reportPage(main.querySelector('h1')?.textContent ?? main.textContent);
+  }).observe(document.body, { childList: true, subtree: true })`);
+  await press(friend, 'Join');
+  await expect(getNodeRows(friend).filter({ hasText: /^Ada/ })).toHaveCount(1, patiently);
+  expect([...pages]).toEqual(['Joining']);
+});
