@@ -161,12 +161,10 @@ export class Room {
     return getRoomRole(this.#components.document.version, this.self) !== 'student';
   }
 
-  /** True if this tab is the host or, in the host's absence, the first co-host that is present. */
+  /** True if this tab is the host or, in the host's absence, the first co-host that responds. */
   get isActingHost(): boolean {
     const { version } = this.#components.document;
-    return (
-      version !== null && listSigners(version).find((id) => this.reachability.isPresent(id)) === this.self
-    );
+    return version !== null && this.reachability.findActingTab(listSigners(version)) === this.self;
   }
 
   /** True if this tab may control the cluster: as host, co-host, group member or student with full permissions. */

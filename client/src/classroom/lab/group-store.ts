@@ -3,7 +3,7 @@ import { initialProgress } from '../../activities/lab/progress.js';
 import { isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { RoomInfo } from '../../api/types.js';
-import type { RoomSignals } from '../../room/index.js';
+import { chooseActingTabs, type RoomSignals } from '../../room/index.js';
 
 /** Identifies the displayed group and its assignment. */
 export function identifyGroupWork({ group, groupWork }: RoomInfo): string {
@@ -45,8 +45,8 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
 function findRank({ group, tabs }: RoomInfo): number | null {
   // A page has no coordinator until it has the group's latest document.
   if (!group?.coordinator) return null;
-  const rank = [...new Set([...(group.lab?.players ?? []), ...group.members])]
-    .flatMap((node) => tabs.filter((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)))
-    .findIndex(({ self }) => self);
+  const rank = chooseActingTabs([...(group.lab?.players ?? []), ...group.members], {
+    isAble: (node) => tabs.some((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)),
+  }).indexOf(tabs.find(({ self }) => self)?.id ?? '');
   return rank < 0 ? null : rank;
 }

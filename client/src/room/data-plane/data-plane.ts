@@ -177,8 +177,7 @@ export class DataPlane {
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
       this.#pauseProvisionally(`${by} ${breakpoint}`);
     // A group's member signs the hits of its own node, so that no other tab is needed.
-    const signer =
-      document.group === null ? listControllers(version).find((node) => reachability.isPresent(node)) : by;
+    const signer = document.group === null ? reachability.findActingTab(listControllers(version)) : by;
     // The report reaches only linked tabs, so a signer without a link needs a remote command.
     const needsCommand = by === self && signer !== undefined && !reachability.peers.has(signer);
     if (signer !== self && !needsCommand) return;

@@ -10,6 +10,7 @@ import type { GroupDocumentReplica } from '../document/groups/group-replica.js';
 import { findSpare, listGroupNodes } from '../document/groups/spares.js';
 import { getRoomRole, isController, listSigners } from '../document/permissions.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { chooseActingTabs } from '../tabs/acting-tab.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { createFailureLogger } from '../tools/done.js';
@@ -72,16 +73,18 @@ export class GroupSync {
 
   /** True if this tab reports to the teacher, because no member before it both responds and can do so. */
   get isReporter(): boolean {
-    return this.#responding.find((node) => !this.#unableToReport.has(node)) === this.#context.self;
+    const isAble = (node: NodeId): boolean => this.#responds(node) && !this.#unableToReport.has(node);
+    return chooseActingTabs(this.#members, { isAble })[0] === this.#context.self;
   }
 
   /** See `CurrentGroup.coordinator`. */
   get coordinator(): NodeId | null {
     if (this.isCutOff) return null;
-    const responding = this.#responding;
-    return (
-      responding.find((node) => this.#context.roster.get(node)?.hidden === false) ?? responding[0] ?? null
-    );
+    const [first = null] = chooseActingTabs(this.#members, {
+      isAble: (node) => this.#responds(node),
+      isLastResort: (node) => this.#context.roster.get(node)?.hidden !== false,
+    });
+    return first;
   }
 
   /**
@@ -244,17 +247,17 @@ export class GroupSync {
     return [...new Set([...this.#nodes, ...visitors.keys()])].filter((node) => peers.has(node));
   }
 
-  /** The members that follow the group and respond to this tab or to a linked member, in seating order. */
-  get #responding(): readonly NodeId[] {
-    if (!this.#isCaughtUp) return [];
+  /** Returns whether a member follows the group, and responds to this tab or to a linked member. */
+  #responds(node: NodeId): boolean {
+    if (!this.#isCaughtUp) return false;
     const { self, mesh, roster, reachability } = this.#context;
-    const links = mesh.links();
-    const linked = this.#members.filter(
-      (node) => this.#contacts.has(node) && isWorkingLinkState(links.get(node)?.state),
-    );
+    const isLinked = (member: NodeId): boolean =>
+      this.#contacts.has(member) && isWorkingLinkState(mesh.links().get(member)?.state);
+    if (node === self || isLinked(node)) return true;
     // Two members without a link between them must still agree on the coordinator.
-    const isIndirect = (node: NodeId): boolean =>
-      reachability.hasFailedLink(node) && linked.some((member) => roster.linksOf(member).includes(node));
-    return this.#members.filter((node) => node === self || linked.includes(node) || isIndirect(node));
+    return (
+      reachability.hasFailedLink(node) &&
+      this.#members.some((member) => isLinked(member) && roster.linksOf(member).includes(node))
+    );
   }
 }

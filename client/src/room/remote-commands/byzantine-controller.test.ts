@@ -74,7 +74,10 @@ function openTab({ node: self }: Signer): void {
           applied.push(`${nameOf(self)} ${run} ${how}`);
         },
       },
-      reachability: { isPresent: (node) => tabs.has(node) },
+      reachability: {
+        isPresent: (node) => tabs.has(node),
+        findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
+      },
       commands: {
         change: (change, done) => {
           if (!isSignerPresent) return done(away);

@@ -43,7 +43,7 @@ export type ByzantineControllerDependencies = {
   readonly settings: Pick<NodeSettings, 'setByzantine'> | null;
   readonly changed: Listeners<[]>;
   readonly document: Pick<RoomDocuments, 'version'>;
-  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
   readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
   readonly commands: Pick<RemoteCommands, 'change' | 'sendToNode'>;
 };

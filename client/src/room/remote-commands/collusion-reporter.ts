@@ -10,7 +10,7 @@ import type { CollusionRegistration } from './collusion-registry.js';
 
 export type CollusionReporterDependencies = {
   readonly document: Pick<RoomDocuments, 'version'>;
-  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly reachability: Pick<Reachability, 'findActingTab'>;
   readonly ownSpec: (run: RunId) => ByzantineSpec | null;
   readonly send: (node: NodeId, command: CollusionRegistration, done: DoneCallback) => void;
 };
@@ -55,7 +55,7 @@ export class CollusionReporter {
     const { reachability, ownSpec, send } = this.#context;
     const { version } = this.#context.document;
     const signers = version === null ? [] : listControllers(version);
-    const registry = signers.find((node) => reachability.isPresent(node));
+    const registry = reachability.findActingTab(signers);
     if (registry === undefined) return onSettled?.();
     const spec = ownSpec(run);
     const withdrawal = this.#withdrawals.get(run);

@@ -96,7 +96,10 @@ function openTab(
         return 'sent';
       },
     },
-    reachability: { isPresent: (node) => tabs.has(node) },
+    reachability: {
+      isPresent: (node) => tabs.has(node),
+      findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
+    },
     links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
     dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
   });

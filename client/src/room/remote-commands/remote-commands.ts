@@ -59,7 +59,7 @@ export type RemoteCommandsDependencies = {
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
-  readonly reachability: Pick<Reachability, 'isPresent'>;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
   readonly roster: Pick<Roster, 'get'>;
   readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
@@ -129,7 +129,7 @@ export class RemoteCommands {
       );
     if (isOfGroup && !this.#context.quotas.admit('groupChanges', self)) return done(createQuotaError());
     if (isOfGroup || getRoomRole(version, self) !== 'student') return document.change(change, self, done);
-    const signer = listSigners(version).find((id) => reachability.isPresent(id));
+    const signer = reachability.findActingTab(listSigners(version));
     if (signer === undefined)
       return done(
         new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),

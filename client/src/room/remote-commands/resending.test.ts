@@ -36,7 +36,7 @@ test.each([
   };
   const reporter = new CollusionReporter({
     document: { version: version as unknown as RoomDocumentVersion },
-    reachability: { isPresent: () => true },
+    reachability: { findActingTab: ([first]) => first },
     ownSpec: () => null,
     send,
   });

@@ -34,7 +34,7 @@ export function registerSpare(room: Room, slot: number, spare: Signer, done: Don
     return done(null);
   const teacher = room.isSigner
     ? room.self
-    : [policy.host, ...policy.charter.coHosts].find((node) => room.reachability.isPresent(node));
+    : room.reachability.findActingTab([policy.host, ...policy.charter.coHosts]);
   if (teacher === undefined)
     return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present.'));
   spare.sign(encodeSpareConsent(policy.host, room.self), (signature) => {

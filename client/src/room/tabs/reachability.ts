@@ -4,6 +4,7 @@ import { isWorkingLinkState } from '../../api/link-path.js';
 import type { RoomInfo } from '../../api/types.js';
 import type { LinkDownReason, LinkInfo, Mesh } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
+import { chooseActingTabs } from './acting-tab.js';
 import { maxFullMeshSize } from './link-limits.js';
 import { maxTabs, type Roster, type TabRecord } from './roster.js';
 
@@ -118,6 +119,15 @@ export class Reachability {
   isPresent(node: NodeId): boolean {
     if (!this.isInScope(node)) return this.isConfirmed(node) && !this.#context.document.isRemoved(node);
     return node === this.#context.self || this.present.has(node);
+  }
+
+  /** Returns the first of these tabs that is present. One that has fallen silent, such as a locked phone, comes last. */
+  findActingTab(candidates: readonly NodeId[]): NodeId | undefined {
+    const links = this.#context.mesh.links();
+    return chooseActingTabs(candidates, {
+      isAble: (node) => this.isPresent(node),
+      isLastResort: (node) => links.get(node)?.state === 'silent' || this.isSilent(node),
+    })[0];
   }
 
   /**

@@ -14,6 +14,7 @@ import { getRoomRole, listSigners } from '../document/permissions.js';
 import { listDistrusted } from '../document/replaced-keys.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
+import { chooseActingTabs } from '../tabs/acting-tab.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
@@ -403,19 +404,14 @@ export class TraceExchange {
    */
   #backupTabOf(node: NodeId): NodeId | null {
     const { document, reachability } = this.#context;
-    if (document.workingGroups !== null)
-      return (
-        [...reachability.peers].find(
-          (peer) =>
-            peer !== node &&
-            !findSpare(document.version?.document, peer) &&
-            document.groupOf(peer) === document.group?.key.number,
-        ) ?? null
-      );
-    const signers = document.version === null ? [] : listSigners(document.version);
-    const isOther = (tab: NodeId): boolean =>
-      tab !== node && reachability.isPresent(tab) && !findSpare(document.version?.document, tab);
-    return signers.find(isOther) ?? this.#listTabs().find(isOther) ?? null;
+    const { version, workingGroups, group } = document;
+    const candidates =
+      workingGroups === null
+        ? [...(version === null ? [] : listSigners(version)), ...this.#listTabs()]
+        : [...reachability.peers].filter((peer) => document.groupOf(peer) === group?.key.number);
+    const isAble = (tab: NodeId): boolean =>
+      tab !== node && reachability.isPresent(tab) && !findSpare(version?.document, tab);
+    return chooseActingTabs(candidates, { isAble })[0] ?? null;
   }
 
   #listTabs(): readonly NodeId[] {
