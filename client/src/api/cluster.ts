@@ -118,7 +118,7 @@ export type ClusterStatus = {
   readonly epoch: number;
   /**
    * The leader that this node follows or, for a non-voter, the current leader. Null if that node has crashed
-   * or left.
+   * or left. A deposed leader reports its successor, even before its protocol has learned of it.
    */
   readonly leader: string | null;
   readonly lastIndex: number;

@@ -49,6 +49,17 @@ describe('ObservedRun', () => {
     expect(seen.ownStatus()).toEqual(emptyObservedStatus);
   });
 
+  test('reports the successor of its own node, which has recovered an old view from disk', () => {
+    const seen = new ObservedRun('r', 'me', isUp);
+    seen.addEvent(event('me', state('primary', 0, 'me', 3)));
+    seen.forgetOwn();
+    seen.addEvent(event('other', state('primary', 1, 'other', 4)));
+    seen.addEvent({ ...event('me', state('primary', 0, 'me', 3)), incarnation: 2 });
+    expect(seen.ownStatus()).toMatchObject({ role: 'primary', epoch: 0, leader: 'other' });
+    gone.add('other');
+    expect(seen.ownStatus().leader).toBeNull();
+  });
+
   test("reports the newest leader's state to a non-voter, ignoring followers and old leaders", () => {
     const seen = new ObservedRun('r', 'me', isUp);
     seen.addEvent(event('new', state('leader', 5, 'new', 7)));

@@ -111,11 +111,15 @@ export class ObservedRun {
 
   /**
    * Returns the latest status of the server that this tab runs. The `leader` field is null if the leader is
-   * down, even if the server has not noticed yet.
+   * down, even if the server has not noticed yet. It never names this server once another leads a later epoch.
    */
   ownStatus(): ObservedStatus {
     if (this.#ownStatus === null) return emptyObservedStatus;
-    const { role, epoch, leader, lastIndex, commitIndex, appliedIndex } = this.#ownStatus.observation;
+    const { observation } = this.#ownStatus;
+    const { role, epoch, lastIndex, commitIndex, appliedIndex } = observation;
+    // A restarted PBFT primary recovers its old view from disk, and claims to lead until it receives the new one.
+    const isDeposed = isLeader(this.#self, observation) && epoch < (this.#leader?.epoch ?? 0);
+    const leader = isDeposed ? (this.#lastLeader?.node ?? null) : observation.leader;
     const isLed = leader !== null && this.#isUp(leader);
     return {
       role,
