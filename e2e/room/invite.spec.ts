@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
-import { getNodeRows } from '../support/screens/cluster-view.js';
+import { getActionBar, getNode, getNodeRows } from '../support/screens/cluster-view.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
 
 const patiently = { timeout: 60_000 };
@@ -68,4 +68,25 @@ test('a friend sees the name form, one joining page and the cluster, although a 
   await press(friend, 'Join');
   await expect(getNodeRows(friend).filter({ hasText: /^Ada/ })).toHaveCount(1, patiently);
   expect([...pages]).toEqual(['Joining']);
+});
+
+test('a phone is offered no second tab, and its hint ends when a friend joins', async ({
+  page,
+  context,
+  server,
+}) => {
+  const { link } = await startCluster(page, server.url);
+  await page.evaluate(() => window.quorate.speed.set(1 / 8));
+  await getActionBar(page).getByRole('button', { name: 'pizza' }).click();
+  const hint = page.getByText(/^Next, /);
+  await expect(hint).toContainText('press Invite', patiently);
+  await getNode(page, 'Iris').press('Enter');
+  await expect(page.getByRole('button', { name: 'Inspect' })).toBeVisible();
+  await expect(page.getByRole('button', { name: /to a tab/ })).toHaveCount(0);
+
+  await openTab(context, `${link}&name=Jun`);
+  await expect(hint).toBeHidden(patiently);
+  await openTab(context, `${link}&name=Ada`);
+  await expect(page.getByRole('link', { name: 'Continue here' })).toBeVisible(patiently);
+  await expect(page.getByRole('button', { name: 'Add a second node' })).toHaveCount(0);
 });

@@ -7,7 +7,7 @@ import { errorPageText, joiningText } from '../classroom/home/text.js';
 import { canControl } from '../cluster/cluster.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { Notice } from '../ui/Notice.js';
-import { keepScreenAwake } from '../ui/platform/keep-awake.js';
+import { isMobileDevice } from '../ui/platform/device.js';
 import { formatRoute, parseRoute } from '../ui/platform/routes.js';
 import { formatDateTime } from '../ui/text/format-time.js';
 import { followStoredLanguage, language } from '../ui/text/language.js';
@@ -50,9 +50,7 @@ export function Root({ getActions, customPage, home }: RootProps) {
     if (shown === 'cluster') scrollTo(0, 0);
   }, [shown]);
   useEffect(() => {
-    if (!isRoom) return;
-    loadRunScreens(room);
-    void keepScreenAwake();
+    if (isRoom) loadRunScreens(room);
   }, [isRoom]);
   const isJoining = page === 'joining';
   useEffect(() => {
@@ -156,6 +154,7 @@ function LoadingPage() {
 
 const addNode: Action = {
   label: () => errorPageText.value.addNode,
+  isAvailable: () => !isMobileDevice(),
   perform: async ({ connection }) => requireConnection(connection).addNode?.(),
 };
 

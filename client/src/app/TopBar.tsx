@@ -5,6 +5,7 @@ import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
 import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
 import { Menu } from '../ui/Menu.js';
+import { isMobileDevice } from '../ui/platform/device.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { type Action, ActionButton } from '../workbench/actions/action.js';
 import { actionText } from '../workbench/actions/action.text.js';
@@ -95,7 +96,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
 const openProjector: Action = {
   label: () => `${runControlsText.value.projector} ↗`,
   title: () => runControlsText.value.projectorTitle,
-  isAvailable: ({ room }) => canManageRoom(room) && !isStudyGroup(room),
+  isAvailable: ({ room }) => canManageRoom(room) && !isStudyGroup(room) && !isMobileDevice(),
   perform: ({ room, commands }) => {
     const page = window.open(formatRoute('watch', getInvitation(room)), 'quorate-projector');
     if (page === null) commands.actionError.value = lobbyText.peek().blocked;

@@ -21,7 +21,6 @@ export function loadRunScreens(room: RoomSignals | null): void {
       room?.api.enableMonitoring(screens.startMonitoring);
       loadedReducers.value = screens.reducers;
       features.value = screens.allFeatures;
-      if (room !== null) screens.playWakeLockVideo();
       preloadRemainingChunks();
     },
     (cause: unknown) => {

@@ -16,6 +16,7 @@ import { ClusterView } from '../workbench/ClusterView.js';
 import { CommandDialog } from '../workbench/commands/CommandDialog.js';
 import { type Feature, Slot } from '../workbench/feature.js';
 import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
+import { ScreenWakeLock } from '../workbench/frame/ScreenWakeLock.js';
 import { TabTitle } from '../workbench/frame/TabTitle.js';
 import { Panels } from '../workbench/panels/Panels.js';
 import { useStores } from '../workbench/stores/index.js';
@@ -57,6 +58,7 @@ export const runScreensFeature: Feature = {
     notices: () => <RoomNotices />,
     background: ({ room, navigation }) => (
       <>
+        <ScreenWakeLock />
         {navigation.isProjector && <ProjectorReplaySync />}
         {room !== null && !navigation.isProjector && <TabTitle />}
         {isTeacher(room) && <UnloadGuard />}

@@ -2,7 +2,6 @@
 
 export { reserveValueTones } from '../figure/value-tone.js';
 export { startMonitoring } from '../room/api/monitoring.js';
-export { playWakeLockVideo } from '../ui/platform/wake-lock-video.js';
 export { enableRedaction } from '../ui/redaction/redact.js';
 export { reducers } from '../workbench/reducers.js';
 export { allFeatures } from './features.js';

@@ -10,6 +10,7 @@ import {
   useStepText,
 } from '../../activities/lesson/views/StepView.js';
 import type { LessonInfo } from '../../api/types.js';
+import { isMobileDevice } from '../../ui/platform/device.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { languageCodes } from '../../ui/text/language.js';
@@ -193,10 +194,12 @@ function ConclusionFooter({ lesson: { entry } }: Props) {
   return (
     <>
       <p class="muted">{entry.lesson.text.value.source}</p>
-      {/* The link opens a new tab, so that this one stays in the room. */}
-      <a class="button" href={formatRoute('freePlay', { lesson: entry.id })} target="_blank" rel="noopener">
-        {playerText.value.freePlay}
-      </a>
+      {/* The link opens a new tab, so that this one stays in the room. A phone would suspend it. */}
+      {!isMobileDevice() && (
+        <a class="button" href={formatRoute('freePlay', { lesson: entry.id })} target="_blank" rel="noopener">
+          {playerText.value.freePlay}
+        </a>
+      )}
     </>
   );
 }

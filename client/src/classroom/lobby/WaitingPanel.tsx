@@ -1,4 +1,5 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
+import { isMobileDevice } from '../../ui/platform/device.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { leaveRoom } from '../../workbench/actions/page-actions.js';
@@ -43,6 +44,6 @@ export function isWaitingForHost({ cluster }: Stores<'cluster'>): boolean {
 
 /** Asks the user to keep the screen on if their phone grants no wake lock, for example over plain HTTP. */
 export function KeepScreenOnHint({ isBanner = false }: { readonly isBanner?: boolean }) {
-  if (canKeepScreenOn.value || !matchMedia('(pointer: coarse)').matches) return null;
+  if (canKeepScreenOn.value || !isMobileDevice()) return null;
   return <p class={isBanner ? 'hint keep-screen-on' : 'muted'}>{lobbyText.value.keepScreenOn}</p>;
 }

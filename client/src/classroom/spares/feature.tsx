@@ -6,6 +6,7 @@ import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { Menu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
+import { isMobileDevice } from '../../ui/platform/device.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
@@ -39,18 +40,21 @@ export const spares: Feature = {
         <>
           {getCurrentGroup(room)?.own && <NewcomerNotice />}
           <AbsentHolderNotice />
-          <CloseTabHint />
+          <NextStepHint />
         </>
       ),
   },
 };
 
-/** The new tab takes over the node with its key and its disk, so the others see a restart. */
+/** The new tab takes over the node with its key and its disk, so the others see a restart. A phone would suspend this tab. */
 function moveToTab({ tab }: Member): Action {
   return {
     label: () => sparesText.value.move,
     isAvailable: ({ roster }) =>
-      tab?.holder !== undefined && tab.holder === roster.self?.id && !(tab.hasOwnTab && isTabResponding(tab)),
+      !isMobileDevice() &&
+      tab?.holder !== undefined &&
+      tab.holder === roster.self?.id &&
+      !(tab.hasOwnTab && isTabResponding(tab)),
     perform: ({ room }) => {
       // The displayed name has a suffix if a person has the same one.
       const name = spareNames.find((each) => tab?.name.startsWith(each)) ?? '';
@@ -147,8 +151,8 @@ function AbsentHolderNotice() {
   );
 }
 
-/** Leads a lone visitor from the first commit to a cluster of separate tabs, unless they do something else. */
-function CloseTabHint() {
+/** Leads a lone visitor from the first commit to a cluster of separate tabs or phones, unless they do something else. */
+function NextStepHint() {
   const stores = useStores();
   const others = getClusterMembers(stores).filter(({ isSelf }) => !isSelf);
   const { committed, uncommitted } = stores.viewStore.now.value.narration;
@@ -156,19 +160,25 @@ function CloseTabHint() {
   // Moving restarts a node, which deposes a leader, so that comes last.
   const spare = unmoved.find(({ look }) => look !== 'leader') ?? unmoved[0];
   const isApt =
-    others.every(({ tab }) => tab?.holder) &&
+    getCurrentGroup(stores.room)?.members.length === 1 &&
     getClusterMembers(stores).every(({ look }) => look !== 'crashed') &&
     committed.size === 1 &&
     uncommitted.size === 0;
-  return spare === undefined ? null : <MoveHint key={unmoved.length} spare={spare} isApt={isApt} />;
+  return spare === undefined ? null : <TimedHint key={unmoved.length} spare={spare} isApt={isApt} />;
 }
 
-/** Suggests moving one spare, until `isApt` first ceases to hold. */
-function MoveHint({ spare, isApt }: { readonly spare: Member; readonly isApt: boolean }) {
+/** Suggests moving one spare or, on a phone, inviting friends, until `isApt` first ceases to hold. */
+function TimedHint({ spare, isApt }: { readonly spare: Member; readonly isApt: boolean }) {
   const isDue = useSustainedCondition(isApt, noticeDelayMs) && isApt;
   const state = useRef<'waiting' | 'shown' | 'over'>('waiting');
   if (state.current === (isDue ? 'waiting' : 'shown')) state.current = isDue ? 'shown' : 'over';
   if (state.current !== 'shown') return null;
+  if (isMobileDevice())
+    return (
+      <Notice>
+        <p>{sparesText.value.phoneHint}</p>
+      </Notice>
+    );
   return (
     <Notice>
       <p>{sparesText.value.hint}</p>

@@ -8,6 +8,7 @@ export const sparesText = defineText('spares', {
   moveNamed: (name: string) => `Move ${name} to a tab`,
   ownTab: (name: string) => `${name} has restarted in this tab, from its disk. Close the tab to crash it.`,
   hint: 'Next, give each node its own tab. Then close the leader’s.',
+  phoneHint: 'Next, press Invite. Each friend’s phone becomes a node.',
   lost: (names: string, holder: string) => `${names} ran inside ${holder}’s tab, and went down with it.`,
   reopen: (holder: string) => `Reopen ${holder}’s tab`,
   startWithout: (holder: string) => `Start over without ${holder}`,

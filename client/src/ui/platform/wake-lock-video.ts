@@ -1,10 +1,12 @@
+import { isMobileDevice } from './device.js';
+
 /**
  * Plays an invisible, silent video on a phone that has no Wake Lock API, as over plain HTTP. Chromium holds a wake
  * lock while a stream plays inside the viewport. Other browsers may not, and a page cannot find out, so the screens
- * still ask the user to keep the phone on.
+ * still ask the user to keep the phone on. The video is removed when `until` aborts.
  */
-export function playWakeLockVideo(): void {
-  if ('wakeLock' in navigator || !matchMedia('(pointer: coarse)').matches) return;
+export function playWakeLockVideo(until: AbortSignal): void {
+  if ('wakeLock' in navigator || !isMobileDevice()) return;
   const canvas = Object.assign(document.createElement('canvas'), { width: 2, height: 2 });
   const context = canvas.getContext('2d');
   const video = Object.assign(document.createElement('video'), {
@@ -26,6 +28,11 @@ export function playWakeLockVideo(): void {
     }
   };
   // A phone may pause the video while it is locked, or allow it only after a tap.
-  for (const event of ['visibilitychange', 'pointerup']) document.addEventListener(event, play);
+  for (const event of ['visibilitychange', 'pointerup'])
+    document.addEventListener(event, play, { signal: until });
+  until.addEventListener('abort', () => {
+    video.srcObject = null;
+    video.remove();
+  });
   void play();
 }

@@ -4,6 +4,7 @@ import type { StudentPermissions } from '../../../api/types.js';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { Button } from '../../../ui/Button.js';
+import { isMobileDevice } from '../../../ui/platform/device.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
@@ -97,7 +98,7 @@ export function NetworkDialog() {
       <HostKey />
       {canManageRoom(room) && <p class="hint">{text.serverOnly}</p>}
       <div class="buttons">
-        {canManageRoom(room) && (
+        {canManageRoom(room) && !isMobileDevice() && (
           // The check opens in a new tab, so that the room keeps running.
           <a class="button" href={formatRoute('checkHost', {})} target="_blank" rel="noopener">
             {text.check} ↗

@@ -1,0 +1,16 @@
+import { useEffect } from 'preact/hooks';
+import { keepScreenAwake } from '../../ui/platform/keep-awake.js';
+import { playWakeLockVideo } from '../../ui/platform/wake-lock-video.js';
+import { useRoom } from '../stores/index.js';
+
+/** Keeps the screen on for as long as it is mounted. Renders nothing. */
+export function ScreenWakeLock() {
+  const isInRoom = useRoom() !== null;
+  useEffect(() => {
+    const unmounted = new AbortController();
+    void keepScreenAwake(unmounted.signal);
+    if (isInRoom) playWakeLockVideo(unmounted.signal);
+    return () => unmounted.abort();
+  }, [isInRoom]);
+  return null;
+}
