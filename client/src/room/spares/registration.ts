@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';
 import type { SpareCommand } from '../control-plane/remote-command.js';
-import { filledClusterSize, findSpare, spareNames } from '../document/groups/spares.js';
+import { filledClusterSize, findSpare, listSpares, spareNames } from '../document/groups/spares.js';
 import { createPermissionDeniedError, maxRemovedForTablemates } from '../document/permissions.js';
 import type { Signer } from '../document/signed.js';
 import type { Room } from '../room.js';
@@ -27,14 +27,34 @@ export function countSpareSlots({ document, admission }: Room, holder: NodeId): 
   return work.assignment !== null && findGroupOf(work.groups, holder) ? filledClusterSize - 1 : 0;
 }
 
+/**
+ * Returns how many spare nodes this tab should have admitted in advance, while a teacher is present to do that. They
+ * fill a small table that later changes its protocol or loses a member.
+ */
+export function countReserveSpares(room: Room): number {
+  const { document, self } = room;
+  const work = document?.groupWork;
+  if (!document?.group || work?.includesHost || work?.assignment?.activity.kind !== 'protocol') return 0;
+  const { members } = document.group;
+  if (members.length > filledClusterSize || room.run === null || findTeacher(room) === undefined) return 0;
+  const holder = listSpares(document, members).at(-1)?.holder ?? members.find((node) => room.isUp(node));
+  // The other places are kept for spares that a run needs now.
+  const hasPlace = document.spares.length < maxSparesInRoom / 2;
+  return holder === self && hasPlace
+    ? Math.min(filledClusterSize - members.length + 1, countSpareSlots(room, self))
+    : 0;
+}
+
+function findTeacher({ isSigner, self, reachability, admission: { policy } }: Room): NodeId | undefined {
+  return isSigner ? self : reachability.findActingTab([policy.host, ...policy.charter.coHosts]);
+}
+
 /** Asks a teacher's tab to record a key as this tab's spare, unless the key can already join as one. */
 export function registerSpare(room: Room, slot: number, spare: Signer, done: DoneCallback): void {
   const { policy } = room.admission;
   if (findSpare(room.document, spare.node) && findAdmissionRefusal(policy, spare.node) === null)
     return done(null);
-  const teacher = room.isSigner
-    ? room.self
-    : room.reachability.findActingTab([policy.host, ...policy.charter.coHosts]);
+  const teacher = findTeacher(room);
   if (teacher === undefined)
     return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present.'));
   spare.sign(encodeSpareConsent(policy.host, room.self), (signature) => {

@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import { listGroupNodes, listSpares, spareNames } from '../document/groups/spares.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
 import type { Room } from '../room.js';
-import { countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
+import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
 import { isResponding } from './request-spares.js';
 
 const checkEveryMs = 250;
@@ -17,6 +17,8 @@ export class SpareKeeper {
   readonly #running = new Map<number, () => void>();
   /** The slots whose spares were moved to other tabs. If such a tab closes, its node stays down until the next request. */
   readonly #moved = new Set<number>();
+  /** The slots whose spares have run before. They have tickets, so they can start without a teacher. */
+  readonly #admitted = new Set<number>();
   #request = { lastSlot: -1, occasion: '' };
   #retryAtMs = 0;
   #isStopped = false;
@@ -27,6 +29,7 @@ export class SpareKeeper {
 
   start(): void {
     const room = this.#room;
+    for (const { slot } of listSpares(room.document, [room.self])) this.#admitted.add(slot);
     const registrar = new SpareRegistrar(room);
     room.lazyCommands.executeSpareCommand = (from, command, done) =>
       command.type === 'addSpare'
@@ -38,7 +41,8 @@ export class SpareKeeper {
       room.page.scheduler,
     );
     const follow = (): void => {
-      if (this.#running.size > 0 || listSpares(room.document, [room.self]).length > 0) updating.request();
+      const isHolder = this.#running.size > 0 || listSpares(room.document, [room.self]).length > 0;
+      if (isHolder || countReserveSpares(room) > 0) updating.request();
     };
     room.onChange(follow);
     room.onStop(() => {
@@ -79,6 +83,7 @@ export class SpareKeeper {
   #isNeeded(slot: number): boolean {
     const { document, self } = this.#room;
     if (this.#isStopped || document === null || slot >= countSpareSlots(this.#room, self)) return false;
+    if (!this.#admitted.has(slot) && slot < countReserveSpares(this.#room)) return true;
     // A lesson's runs can differ in size.
     if (document.lesson !== null && this.#running.has(slot)) return true;
     const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
@@ -88,6 +93,7 @@ export class SpareKeeper {
   #update(): void {
     for (const slot of spareNames.keys()) {
       const stop = this.#running.get(slot);
+      if (this.#responds(slot)) this.#admitted.add(slot);
       if (!this.#isNeeded(slot)) {
         this.#running.delete(slot);
         stop?.();

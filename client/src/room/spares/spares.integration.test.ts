@@ -223,3 +223,36 @@ describe('a student’s spare nodes', () => {
     expect(sim.host.quorate.room().tabs).toHaveLength(3);
   });
 });
+
+describe('a small table whose teacher has closed their tab', () => {
+  async function startTable(people: number) {
+    const sim = createSimulatedRoom(people + 1, 1, { hasSpares: true });
+    await startGroups(sim, people);
+    sim.advance(5_000);
+    expect(sim.tabs.flatMap(listOpenSpares)).toEqual([]);
+    sim.host.close();
+    sim.advance(1_000);
+    return sim;
+  }
+
+  it('gets a spare when three students switch to PBFT', async () => {
+    const sim = await startTable(3);
+    await sim.waitFor(sim.tab(2).quorate.groups.restart({ protocol: 'pbft' }));
+    expect(listVoters(sim.tab(2))).toHaveLength(4);
+    await commit(sim, sim.tab(2));
+  });
+
+  it.each([
+    [3, 'raft'],
+    [4, 'pbft'],
+  ])('gets spares when one of %i students leaves a cluster that runs %s', async (people, protocol) => {
+    const sim = await startTable(people);
+    const leaver = sim.tab(people);
+    await sim.waitFor(promisify((done) => leaver.room.leave(() => done(null))));
+    leaver.close();
+    sim.advance(10_000);
+    await sim.waitFor(sim.tab(2).quorate.groups.restart({ protocol }));
+    expect(listVoters(sim.tab(2)).filter((node) => sim.tab(2).room.isUp(node))).toHaveLength(4);
+    await commit(sim, sim.tab(2));
+  });
+});
