@@ -17,6 +17,7 @@ const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
   'hello',
   'digest',
   'sync',
+  'requestRecords',
   'document',
   'tab',
   'command',
@@ -106,9 +107,6 @@ export class MessageRouter {
       peer,
       shared.filter((id) => id === self || !isListed(id)),
     );
-    // A tab without a seat needs the names of the seats that it might claim.
-    if (document.version?.document.groupWork?.includesHost && document.groupOf(peer) === null)
-      antiEntropy.sendRecords(peer, document.version?.document.group?.members ?? []);
     if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
     if (this.#catchUpRounds === 0) this.#scheduleCatchUp();
     this.#catchUpRounds = catchUp.rounds;
@@ -163,6 +161,11 @@ export class MessageRouter {
         return this.#components.groupReports.receive(from, message);
       case 'digest':
         return antiEntropy.compare(from, message);
+      case 'requestRecords':
+        return antiEntropy.sendRecords(
+          from,
+          message.tabs.filter((id) => this.#components.presence.canShare(id)),
+        );
       case 'sync':
         this.#mergeState(from, message);
         if (message.wantsReply) antiEntropy.sendState(from, false, message.buckets);

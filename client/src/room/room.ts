@@ -279,6 +279,11 @@ export class Room {
     this.#components.commands.sendToNode(node, action, done);
   }
 
+  /** Asks a linked tab for the signed records of these tabs. */
+  requestRecords(peer: NodeId, tabs: NodeId[]): void {
+    this.#components.controlPlane.send(peer, { type: 'requestRecords', tabs });
+  }
+
   offerCode(submission: Submission, done: DoneCallback): void {
     this.#components.commands.offer(submission, done);
   }

@@ -10,6 +10,7 @@ import { SpareKeeper } from '../spares/spare-keeper.js';
 import { announceViolations } from './announce-violations.js';
 import { GroupReportBuilder } from './group-report.js';
 import { maintainGroups } from './group-upkeep.js';
+import { requestMissingRecords } from './missing-records.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
 import { maintainGroupRun } from './run-upkeep.js';
 import { readClusterStatus } from './status.js';
@@ -27,6 +28,7 @@ export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring 
   const reports = new GroupReportBuilder(room, observed);
   room.groupReports.buildReport = () => reports.build();
   new SpareKeeper(room).start();
+  requestMissingRecords(room);
   maintainGroups(room);
   maintainGroupRun(room, observed);
 

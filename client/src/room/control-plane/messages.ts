@@ -14,7 +14,7 @@ import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 23;
+export const controlPlaneVersion = 24;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -29,6 +29,8 @@ const CommandErrorSchema = v.object({
   code: v.fallback(v.picklist(quorateErrorCodes), 'internal'),
   message: v.pipe(v.string(), v.maxLength(512)),
 });
+/** Maximum number of records in one request. A full group and its spare nodes fit. */
+export const maxRequestedRecords = 16;
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 
@@ -37,6 +39,7 @@ const commandId = v.pipe(CounterSchema, v.minValue(1));
  *
  * - `hello` is the first message on a link.
  * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
+ * - `requestRecords` asks for the records of a group's absent nodes. The reply is a `sync`.
  * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
@@ -107,6 +110,10 @@ const ControlMessageSchema = v.variant('type', [
       v.object({ kind: v.literal('unchanged') }),
       v.object({ kind: v.literal('request') }),
     ]),
+  }),
+  v.object({
+    type: v.literal('requestRecords'),
+    tabs: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRequestedRecords)),
   }),
   v.object({ type: v.literal('requestSummaries') }),
   /** Asks a tab to open its end of a data channel between the two node workers. */

@@ -80,5 +80,7 @@ export class RoomQuotas {
 
 function requestsState(message: ControlMessage): boolean {
   if (message.type === 'group') return message.purpose !== 'version';
-  return message.type === 'sync' ? message.wantsReply : message.type === 'hello' || message.type === 'digest';
+  return message.type === 'sync'
+    ? message.wantsReply
+    : ['hello', 'digest', 'requestRecords'].includes(message.type);
 }

@@ -1,10 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { listGroupTabs, raftActivity } from '../../../testing/simulated-room/groups.js';
-import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { listGroupTabs, raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { maxGroupMembers } from '../../api/seating.js';
 
 const isSeated = (tab: VirtualTab): boolean => tab.isOpen && tab.room.info().group !== null;
+
+/** Returns the members and servers of a tab's group that are missing from its list of tabs. */
+function listUnnamed({ room }: VirtualTab): string[] {
+  const { group, tabs } = room.info();
+  return [...(group?.members ?? []), ...(room.run?.servers ?? [])].filter(
+    (node) => !tabs.some(({ id }) => id === node),
+  );
+}
 
 /** Starts a cluster without a teacher, which `people` join one after another. One more tab stays closed. */
 async function startCluster(people: number) {
@@ -34,6 +42,26 @@ describe('a friend who joins a cluster without a teacher', () => {
     expect(newcomer.quorate.room().group?.members).toEqual(sim.tabs.map(({ id }) => id));
   });
 
+  test.each([0, 1_000, 5_000])('is seated although the founder’s phone locked %i ms earlier', async (ms) => {
+    const { sim, newcomer } = await startCluster(3);
+    sim.host.freeze();
+    sim.advance(ms);
+    newcomer.open();
+    sim.advanceUntil(() => isSeated(newcomer) && newcomer.room.run !== null, 6_000);
+  });
+
+  test.each(['close', 'kill', 'freeze'] as const)(
+    'knows the names of a member and their spares right after a %s',
+    async (how) => {
+      const { sim, newcomer } = await startCluster(2);
+      sim.host[how]();
+      newcomer.open();
+      sim.advanceUntil(() => isSeated(newcomer) && newcomer.room.run !== null);
+      sim.advance(500);
+      expect(listUnnamed(newcomer)).toEqual([]);
+    },
+  );
+
   test('is not seated under a member’s name until they say that they are new', async () => {
     const { sim, newcomer } = await startCluster(3);
     await sim.waitFor(sim.host.quorate.members.rename(sim.tab(1).id, newcomer.name));
@@ -59,5 +87,41 @@ describe('a friend who joins a cluster without a teacher', () => {
     await sim.waitFor(sim.host.quorate.members.remove(sim.tab(1).id));
     sim.advanceUntil(() => isSeated(newcomer), 5_000);
     expect(listGroupTabs(sim)).toHaveLength(1);
+  });
+});
+
+describe('in a class, the name of an absent member', () => {
+  async function startClass() {
+    const sim = createSimulatedRoom(5, 1);
+    const latecomer = sim.tab(4);
+    latecomer.close();
+    latecomer.clearStorage();
+    sim.advance(1_000);
+    await startGroups(sim, [sim.tabs.slice(1, 4)]);
+    return { sim, table: sim.tabs.slice(1, 4), latecomer };
+  }
+
+  test.each(['close', 'freeze'] as const)('reaches a latecomer after a %s', async (how) => {
+    const { sim, latecomer } = await startClass();
+    sim.tab(1)[how]();
+    latecomer.open();
+    await sim.advanceWithPromises(1_000);
+    await sim.waitFor(sim.host.quorate.groups.join(1, latecomer.id));
+    sim.advanceUntil(() => isSeated(latecomer));
+    sim.advance(1_000);
+    expect(listUnnamed(latecomer)).toEqual([]);
+  });
+
+  test('reaches tablemates who have never been linked to that member', async () => {
+    const { sim, table, latecomer } = await startClass();
+    latecomer.open();
+    const isMember = () => sim.host.room.info().groupWork?.groups[0]?.members.includes(latecomer.id) === true;
+    for (const tab of table) tab.freeze();
+    sim.advanceUntil(isMember);
+    latecomer.close();
+    for (const tab of table) tab.thaw();
+    sim.advance(3_000);
+    expect(table.map((tab) => tab.room.info().group?.members.length)).toEqual([4, 4, 4]);
+    expect(table.flatMap(listUnnamed)).toEqual([]);
   });
 });

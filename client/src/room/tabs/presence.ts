@@ -146,21 +146,28 @@ export class TabPresenceTracker {
   }
 
   /**
-   * Returns the signed records that this tab shares with a peer. Observers' records are shared only while they are
-   * present. While groups work, a member shares only its own group's records, and only within that group.
+   * Returns the signed records that this tab shares with a peer. While groups work, a member shares only its own
+   * group's records, and only within that group.
    */
   sharedRecords(peer: NodeId): SignedBroadcast[] {
-    const { self, identity, document, reachability } = this.#context;
+    const { self, document } = this.#context;
     const group = document.groupOf(self);
     if (document.groupOf(peer) !== group) return [];
     return this.roster
       .list()
-      .filter(({ id }) => group === null || document.groupOf(id) === group)
-      .filter(
-        ({ id, ticket }) =>
-          !identity.admission.isRevoked(ticket) && (!ticket.watch || reachability.isPresent(id)),
-      )
+      .filter(({ id }) => (group === null || document.groupOf(id) === group) && this.canShare(id))
       .flatMap(({ id }) => this.roster.getSigned(id)?.signed ?? []);
+  }
+
+  /** Returns whether a record may be passed on. Its ticket must be valid, and an observer must be present. */
+  canShare(id: NodeId): boolean {
+    const { identity, reachability } = this.#context;
+    const ticket = this.roster.get(id)?.ticket;
+    return (
+      ticket !== undefined &&
+      !identity.admission.isRevoked(ticket) &&
+      (!ticket.watch || reachability.isPresent(id))
+    );
   }
 
   /** Returns the tab records to store on disk: all except those of pages that only observe. */
