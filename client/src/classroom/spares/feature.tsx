@@ -161,6 +161,7 @@ function NextStepHint() {
   const spare = unmoved.find(({ look }) => look !== 'leader') ?? unmoved[0];
   const isApt =
     getCurrentGroup(stores.room)?.members.length === 1 &&
+    stores.navigation.overlay.value !== 'code' &&
     getClusterMembers(stores).every(({ look }) => look !== 'crashed') &&
     committed.size === 1 &&
     uncommitted.size === 0;

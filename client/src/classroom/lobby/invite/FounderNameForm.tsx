@@ -5,6 +5,7 @@ import { isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { NameField } from '../../home/JoinForm.js';
 import { loadParticipantName, placeholderName, saveParticipantName } from '../../home/saved-names.js';
 import { lobbyText } from '../text.js';
+import '../../home/home.css';
 
 /** Returns this tab's id if it has started a cluster under the placeholder name, which its user has not chosen. */
 export function findUnnamedFounder({ room, roster: { self } }: Stores<'room' | 'roster'>): string | null {
