@@ -92,7 +92,9 @@ export const groups: Feature = {
 
 /** Returns whether this tab oversees all groups, as a teacher's tab and a projector page do. */
 function isSupervising({ room }: Stores<'room'>): boolean {
-  return (canManageRoom(room) || isSpectator(room)) && getOwnGroup(room) === undefined;
+  return (
+    ((canManageRoom(room) && !isStudyGroup(room)) || isSpectator(room)) && getOwnGroup(room) === undefined
+  );
 }
 
 function renderPage(stores: Stores): JSX.Element | false {

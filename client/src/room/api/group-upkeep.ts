@@ -81,7 +81,10 @@ function seatArrivals(room: Room): DocumentChange | null {
     const group = findGroupOf(groups, node)?.number;
     return group === undefined ? [] : { node, group };
   });
-  return seats.length === 0 ? null : { kind: 'seat', seats };
+  if (seats.length > 0) return { kind: 'seat', seats };
+  // The table is full. A member who has left would otherwise keep their seat until the next activity.
+  const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
+  return arrivals.length > 0 && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
 }
 
 /** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */

@@ -184,8 +184,11 @@ export function listStudents(
   room: Room,
   { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
 ): string[] {
+  // A study group's co-hosts are its members, and one who has left may come back.
+  const hasTeachers = !includesHost || groups.length !== 1;
   const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
-    (host ? includesHost : !coHost || replacedBy !== undefined) || findGroupOf(groups, id) !== undefined;
+    (host ? includesHost : !(coHost && hasTeachers) || replacedBy !== undefined) ||
+    findGroupOf(groups, id) !== undefined;
   const tabs = room
     .info()
     .tabs.filter((tab) => !tab.watching && !tab.holder && tab.presence === 'here' && takesPart(tab));

@@ -14,6 +14,12 @@ function listUnnamed({ room }: VirtualTab): string[] {
   );
 }
 
+function leave(sim: SimulatedRoom, tab: VirtualTab): void {
+  tab.room.leave();
+  sim.advance(500);
+  tab.close();
+}
+
 /** Starts a cluster without a teacher, which `people` join one after another. One more tab stays closed. */
 async function startCluster(people: number) {
   const sim = new SimulatedRoom(people + 1, 1, { hasSpares: true });
@@ -78,13 +84,24 @@ describe('a friend who joins a cluster without a teacher', () => {
     expect(sim.host.quorate.room().groupWork?.claims ?? []).toEqual([]);
   });
 
+  test('is seated again after leaving, although the others have started a lab', async () => {
+    const { sim } = await startCluster(3);
+    const friend = sim.tab(2);
+    leave(sim, friend);
+    sim.advance(1_000);
+    await sim.waitFor(sim.host.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
+    expect(listGroupTabs(sim).flat()).not.toContain(friend);
+    friend.open();
+    sim.advanceUntil(() => listGroupTabs(sim).flat().includes(friend) && isSeated(friend), 5_000);
+  });
+
   test('waits for a seat at a full table, and is not put in a second group', async () => {
     const { sim, newcomer } = await startCluster(maxGroupMembers);
     newcomer.open();
     await sim.advanceWithPromises(3_000);
     await sim.waitFor(sim.host.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
     expect(listGroupTabs(sim).map(({ length }) => length)).toEqual([maxGroupMembers]);
-    await sim.waitFor(sim.host.quorate.members.remove(sim.tab(1).id));
+    leave(sim, sim.tab(1));
     sim.advanceUntil(() => isSeated(newcomer), 5_000);
     expect(listGroupTabs(sim)).toHaveLength(1);
   });

@@ -27,8 +27,8 @@ function claimSeat({ id, name, presence }: TabInfo, isClaimed: boolean): Action 
 
 /** Returns whether this tab has to say whose it is before it gets a seat. */
 export function isSeatInQuestion({ room, roster: { self } }: Stores, work: GroupWork): boolean {
-  if (!self || self.watching || self.holder || (canManageRoom(room) && self.replacedBy === undefined))
-    return false;
+  const isTeacher = canManageRoom(room) && !isStudyGroup(room) && self?.replacedBy === undefined;
+  if (!self || self.watching || self.holder || isTeacher) return false;
   // While a class is sitting down, most tabs are new. The lobby lists the absent seats below the tables.
   return work.seating === 'choice' && work.assignment === null
     ? seemsToHaveSeat(work, getTabs(room), self.id)
