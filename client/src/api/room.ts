@@ -58,8 +58,8 @@ export type RejectedRoomUpdate = {
    * - `forged`: it has no valid signature from the host or a co-host.
    * - `other-host`: it belongs to a different host.
    * - `older`: it is a replay of an old version.
-   * - `conflict`: a concurrent change superseded a change made in this tab.
-   * - `lost`: changes that this tab made before it was reloaded are missing from the room's settings.
+   * - `conflict`: a change made in this tab, to the room or to its group, was undone by a concurrent one.
+   * - `lost`: the same, for a change that this tab made before it was reloaded.
    */
   readonly kind: 'forged' | 'other-host' | 'older' | 'conflict' | 'lost';
   /**

@@ -22,6 +22,8 @@ const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
   'tab',
   'command',
   'commandReply',
+  'proposal',
+  'proposalReply',
   'group',
   'groupReport',
 ] as const);
@@ -82,6 +84,7 @@ export class MessageRouter {
       groupSync.linkLost(peer);
       this.#otherVersions.delete(peer);
       commands.linkLost(peer);
+      this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
       trace.linkLost(peer);
       // The roster normally triggers this cleanup, but this peer never sent a record.
@@ -157,6 +160,10 @@ export class MessageRouter {
         return this.#components.tunnels.router.receive(from, message);
       case 'group':
         return this.#components.groupSync.receive(from, message);
+      case 'proposal':
+        return this.#components.proposals.receiveProposal(from, message);
+      case 'proposalReply':
+        return this.#components.proposals.receiveReply(from, message);
       case 'groupReport':
         return this.#components.groupReports.receive(from, message);
       case 'digest':

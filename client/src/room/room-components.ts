@@ -4,11 +4,13 @@ import { TicketHolders } from './admission/ticket-holders.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/lazy-overlay.js';
+import { Proposals } from './control-plane/proposals.js';
 import { RoomQuotas } from './control-plane/room-quotas.js';
 import { SignedRecords } from './control-plane/signed-records.js';
 import { DataPlane } from './data-plane/data-plane.js';
 import { findSpare } from './document/groups/spares.js';
 import { getRoomRole } from './document/permissions.js';
+import type { Witnesses } from './document/proposal.js';
 import { RoomDocuments } from './document/room-documents.js';
 import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
@@ -41,26 +43,14 @@ export function createRoomComponents(options: RoomOptions) {
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
   // What this tab knows about the room. These components send nothing.
-  const replicaOptions = {
-    ...options,
-    verify,
-    changed,
-    host: admission.policy.host,
-    stored: options.version,
-    dateMs: () => scheduler.dateMs(),
-  };
-  const document = new RoomDocuments(replicaOptions, options.groups);
+  const document = createDocuments(options, changed, (): Witnesses => proposals);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = createQuotas(scheduler, document);
   const ports = { self, scheduler, mesh, identity };
   /** The dependencies of most of the remaining components. */
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
-  const presence = new TabPresenceTracker({
-    ...base,
-    isHidden,
-    browser: options.browser,
-  });
+  const presence = new TabPresenceTracker({ ...base, isHidden, browser: options.browser });
   const holders = new TicketHolders(base, options.holders);
   const saver = new RoomSaver({ ...options, document, holders, presence });
 
@@ -73,10 +63,12 @@ export function createRoomComponents(options: RoomOptions) {
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
   const links = new RoomLinks({ ...base, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync({ ...base, controlPlane });
+  const proposals = new Proposals({ ...base, controlPlane, groupSync });
   const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.
-  const dataPlane = new DataPlane({ ...base, createNode, presence, controlPlane, trace, tunnels, links });
+  const transport = { controlPlane, trace, tunnels, links };
+  const dataPlane = new DataPlane({ ...base, ...transport, createNode, presence, saver });
   const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
@@ -102,13 +94,11 @@ export function createRoomComponents(options: RoomOptions) {
     presence,
     holders,
     saver,
-    controlPlane,
+    ...transport,
     records,
     antiEntropy,
-    trace,
-    tunnels,
-    links,
     groupSync,
+    proposals,
     groupReports,
     dataPlane,
     commands,
@@ -116,6 +106,31 @@ export function createRoomComponents(options: RoomOptions) {
     answers,
     quotaReports,
   };
+}
+
+/** `getWitnesses` is first called for a change, because the witnesses are created after the documents. */
+function createDocuments(
+  options: RoomOptions,
+  changed: Listeners<[]>,
+  getWitnesses: () => Witnesses,
+): RoomDocuments {
+  const { scheduler, verify } = options.page;
+  const witnesses: Witnesses = {
+    now: () => scheduler.now(),
+    isAlone: (key) => getWitnesses().isAlone(key),
+    propose: (proposal, done) => getWitnesses().propose(proposal, done),
+  };
+  const replicaOptions = {
+    ...options,
+    verify,
+    changed,
+    witnesses,
+    host: options.admission.policy.host,
+    stored: options.version,
+    storedChanges: options.recovery.changes,
+    dateMs: () => scheduler.dateMs(),
+  };
+  return new RoomDocuments(replicaOptions, options.groups);
 }
 
 function createQuotas(scheduler: RoomOptions['page']['scheduler'], documents: RoomDocuments): RoomQuotas {

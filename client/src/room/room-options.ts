@@ -10,6 +10,7 @@ import type { StoredGroups } from './document/groups/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
 import type { StoredPollAnswers } from './remote-commands/stored-answers.js';
+import type { StoredRecovery } from './stored-recovery.js';
 import type { StoredTab } from './tabs/roster.js';
 import type { DoneCallback } from './tools/done.js';
 
@@ -42,6 +43,7 @@ export type PersistedRoomState = {
   /** The poll answers that this tab knows about. */
   readonly answers: StoredPollAnswers;
   readonly groups: StoredGroups;
+  readonly recovery: StoredRecovery;
   readonly holders: StoredHolders;
 };
 
@@ -88,6 +90,7 @@ export type RoomOptions = {
   readonly byzantine: PersistedRoomState['byzantine'];
   readonly answers: PersistedRoomState['answers'];
   readonly groups: PersistedRoomState['groups'];
+  readonly recovery: PersistedRoomState['recovery'];
   readonly save: (state: PersistedRoomState, done: DoneCallback) => void;
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly maxFullMeshSize: number | undefined;

@@ -1,5 +1,5 @@
 import type { TicketHolders } from './admission/ticket-holders.js';
-import { emptyStoredGroups, type StoredGroups } from './document/groups/group-report.js';
+import type { StoredGroups } from './document/groups/group-report.js';
 import type { RoomDocuments } from './document/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
@@ -8,7 +8,7 @@ import { createFailureLogger, type DoneCallback } from './tools/done.js';
 /** The part of the persisted state that is not shared with the whole room. */
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
-export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'self' | 'groups' | keyof RoomSecrets> & {
+export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'groups' | 'recovery' | keyof RoomSecrets> & {
   readonly document: RoomDocuments;
   readonly holders: TicketHolders;
   readonly presence: TabPresenceTracker;
@@ -16,6 +16,8 @@ export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'self' | 'groups'
 
 /** Saves the documents, the roster and this tab's secrets to disk. */
 export class RoomSaver {
+  /** The runs whose data this tab's node has. `DataPlane` maintains the list. */
+  keptRuns: readonly string[];
   readonly #context: RoomSaverDependencies;
   #secrets: RoomSecrets;
   #reports: StoredGroups['reports'];
@@ -25,6 +27,7 @@ export class RoomSaver {
     this.#context = context;
     this.#secrets = { byzantine: context.byzantine, answers: context.answers };
     this.#reports = context.groups.reports;
+    this.keptRuns = context.recovery.runs;
   }
 
   get secrets(): RoomSecrets {
@@ -32,12 +35,15 @@ export class RoomSaver {
   }
 
   save(done = createFailureLogger('The room could not be saved to disk')): void {
-    const { self, document, presence, holders, save } = this.#context;
+    const { document, presence, holders, save } = this.#context;
     const { version } = document.room;
     if (version === null || this.#isStopped) return done(null);
-    const ownGroup = document.groupOf(self) === null ? null : document.group;
-    const groups = { ...(ownGroup?.lastSigned ?? emptyStoredGroups), reports: this.#reports };
-    save({ version, groups, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets }, done);
+    const groups = { ...document.storedGroups, reports: this.#reports };
+    const recovery = { changes: document.room.storedChanges, runs: [...this.keptRuns] };
+    save(
+      { version, groups, recovery, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets },
+      done,
+    );
   }
 
   /** The latest report of each group, which keeps its results if its members close their tabs. */

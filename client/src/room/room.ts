@@ -9,8 +9,10 @@ import type { TicketHolders } from './admission/ticket-holders.js';
 import { WaitingList } from './admission/waiting-list.js';
 import type { NodeAction } from './control-plane/remote-command.js';
 import { leftRoomCrashReason } from './data-plane/data-plane.js';
+import { isControl } from './document/change-rules.js';
 import type { DocumentChange } from './document/changes.js';
 import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
+import type { ChangeOptions } from './document/document-replica.js';
 import { findSpare } from './document/groups/spares.js';
 import { describeHostVerification } from './document/host-key.js';
 import { checkControlPermission, getRoomRole, listSigners } from './document/permissions.js';
@@ -261,17 +263,27 @@ export class Room {
   }
 
   /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
-  change(change: DocumentChange, done: DoneCallback): void {
+  change(change: DocumentChange, done: DoneCallback, options?: Pick<ChangeOptions, 'isAutomatic'>): void {
     const { commands, saver } = this.#components;
-    commands.change(change, (error) => {
+    const acknowledge: DoneCallback = (error) => {
       // This tab's own spares close with it.
       const isShared = [...this.reachability.peers].some(
         (id) => findSpare(this.document, id)?.holder !== this.self,
       );
-      if (error !== null || isShared) return done(error);
-      // No other tab has a copy, so the change is durable only once it is on disk. `#adopt` reports a failed write.
+      if (error !== null || (isShared && isControl(change))) return done(error);
+      // No other tab may have a copy, so the change is durable only once it is on disk. `#adopt` reports a failed write.
       saver.save(() => done(null));
-    });
+    };
+    commands.change(change, acknowledge, options);
+  }
+
+  /**
+   * Calls `done` once this tab has another person's version of its activity, or is known to be alone. Call it before
+   * a control that needs a long preparation, which must not outlast a network outage.
+   */
+  catchUp(done: DoneCallback): void {
+    const { group, room } = this.#components.document;
+    (group ?? room).confirm(done);
   }
 
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */

@@ -3,7 +3,7 @@ import { type ControlMessage, encodeControlMessage } from '../../src/room/contro
 import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
 import { stopRuns } from '../../src/room/document/document.js';
-import { signGroupDocument } from '../../src/room/document/groups/group-document.js';
+import { lowestRank, signGroupDocument } from '../../src/room/document/groups/group-document.js';
 import { getGeneration } from '../../src/room/document/groups/group-generation.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
@@ -57,7 +57,7 @@ function listAttacks(
   const version = nextBoolean(random, 0.5) ? maxCounter : document.version + 1;
   signGroupDocument(
     attacker.signer,
-    { ...key, progress: 0, authors: [] },
+    { ...key, ...lowestRank, authors: [] },
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
       const message = {
@@ -76,7 +76,7 @@ function listAttacks(
     messages.push({
       type: 'groupReport',
       key,
-      content: { kind: 'current', report: { ...report, members: [] }, ageMs: 0 },
+      content: { kind: 'current', report: { ...report, members: [] }, witnessed: 0, ageMs: 0 },
     });
   return messages;
 }

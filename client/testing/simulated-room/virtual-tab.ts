@@ -21,6 +21,7 @@ import {
   emptyByzantineRecords,
   emptyStoredAnswers,
   emptyStoredGroups,
+  emptyStoredRecovery,
   type PersistedRoomState,
   Quorate,
   Room,
@@ -41,6 +42,7 @@ const noSecrets = {
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
+  recovery: emptyStoredRecovery,
   holders: [],
 };
 /** Interval at which a tab that has not been admitted applies again. */
@@ -104,7 +106,7 @@ export class VirtualTab {
   #version: RoomDocumentVersion | null = null;
   #activeVersion: RoomDocumentVersion | null = null;
   #tabs: readonly StoredTab[] = [];
-  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'holders'> = noSecrets;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'recovery' | 'holders'> = noSecrets;
   #credentials: Credentials | null = null;
   #cancelApplication = (): void => undefined;
   #generation = 0;

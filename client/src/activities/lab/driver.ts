@@ -256,9 +256,15 @@ export class LabDriver {
     return this.#interrupt(seen, (progress) => openRound(this.lab, progress, round));
   }
 
-  #interrupt(seen: LabProgress, apply: Transition): Promise<void> {
+  async #interrupt(seen: LabProgress, apply: Transition): Promise<void> {
     this.#interruption = { seen, apply, untilMs: this.#scheduler.now() + interruptionMs };
-    return this.#record(apply(seen));
+    try {
+      await this.#record(apply(seen));
+    } catch (error) {
+      // The user sees that it has failed, so it must not take effect later.
+      this.#interruption = null;
+      throw error;
+    }
   }
 
   /** Repeats a restart or a skip if a concurrent step of the same attempt has taken its revision. */

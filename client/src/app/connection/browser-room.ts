@@ -78,7 +78,7 @@ const loadChanges: RoomOptions['loadChanges'] = (done) => {
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, claim }: LocalMember,
-  { version, tabs, byzantine, answers, groups, holders }: StoredRoom,
+  { version, tabs, byzantine, answers, groups, recovery, holders }: StoredRoom,
   signaling: SignalingClient,
   options: Pick<
     RoomOptions,
@@ -104,6 +104,7 @@ export function createBrowserRoom(
     byzantine,
     answers,
     groups,
+    recovery,
     holders,
     signer: claim === null ? null : signer,
     createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener),

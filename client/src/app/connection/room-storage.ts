@@ -11,6 +11,7 @@ import {
   emptyByzantineRecords,
   emptyStoredAnswers,
   emptyStoredGroups,
+  emptyStoredRecovery,
   InvalidDocumentVersionError,
   type PersistedRoomState,
   type RoomDocumentVersion,
@@ -18,6 +19,7 @@ import {
   StoredGroupsSchema,
   StoredHoldersSchema,
   StoredPollAnswersSchema,
+  StoredRecoverySchema,
   StoredTabSchema,
   verifyDocumentSignatures,
 } from '../../room/index.js';
@@ -30,6 +32,7 @@ type StoredRecord = {
   readonly byzantine: unknown;
   readonly answers: unknown;
   readonly groups: unknown;
+  readonly recovery?: unknown;
   readonly holders: unknown;
   readonly ticket: unknown;
   /**
@@ -62,6 +65,7 @@ export const emptyStoredRoom: StoredRoom = {
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
+  recovery: emptyStoredRecovery,
   byLink: false,
   savedAtMs: null,
   wasDiscarded: false,
@@ -95,6 +99,7 @@ export class RoomStorage {
     const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     const groups = v.safeParse(StoredGroupsSchema, stored.groups);
+    const recovery = v.safeParse(StoredRecoverySchema, stored.recovery);
     const holders = v.safeParse(StoredHoldersSchema, stored.holders);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
@@ -104,6 +109,7 @@ export class RoomStorage {
       byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
       answers: answers.success ? answers.output : emptyStoredAnswers,
       groups: groups.success ? groups.output : emptyStoredGroups,
+      recovery: recovery.success ? recovery.output : emptyStoredRecovery,
       holders: holders.success ? holders.output : [],
       ticket: v.is(TicketSchema, stored.ticket) ? stored.ticket : null,
       byLink: stored.byLink,

@@ -15,7 +15,8 @@ export const groups: typeof groupsText.value = {
   end: '활동 끝내기',
   endWarning:
     '모두 로비로 돌아가며 차트와 그림은 다시 볼 수 없습니다. 집계는 수업 기록에 남고 CSV로 저장할 수 있습니다.',
-  endOwnWarning: '모두 새 Raft 클러스터로 돌아갑니다. 진행 상황과 결과는 지워집니다.',
+  endOwnWarning:
+    '모두 새 Raft 클러스터로 돌아갑니다. 같은 실습을 다시 시작하면 해결한 라운드는 그대로 남아 있습니다.',
   call: '선생님 호출',
   calling: '선생님을 호출했습니다.',
   endCall: '호출 해제',

@@ -15,7 +15,8 @@ export const groupsText = defineText('groups', {
   end: 'End the activity',
   endWarning:
     'Everyone returns to the lobby, and the charts and pictures close. The numbers stay in the class record, which you can save as CSV.',
-  endOwnWarning: 'Everyone returns to a new Raft cluster. The progress and results are discarded.',
+  endOwnWarning:
+    'Everyone returns to a new Raft cluster. If you start the same lab again, its solved rounds are kept.',
   call: 'Call the teacher',
   calling: 'Your group has called the teacher.',
   endCall: 'Clear the call',

@@ -7,6 +7,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { useNavigation, useRoom, useRoster } from '../../workbench/stores/index.js';
 import { getRoomInfo } from '../../workbench/stores/room.js';
 import { roomControlText } from '../lobby/text.js';
+import { isLostChange } from './LostChangeNotice.js';
 import { rejectedUpdatesText } from './text.js';
 import '../../ui/styles/chip.css';
 import './notices.css';
@@ -43,10 +44,10 @@ function countAlarms(entries: readonly RejectedRoomUpdate[]): number {
   return entries.reduce((sum, { kind, count }) => sum + (kind === 'older' ? 0 : count), 0);
 }
 
-/** Returns the rejected updates to the room's shared settings, oldest first. */
+/** Returns the updates that this tab has rejected from other tabs, oldest first. */
 function useRejectedRoomUpdates() {
   const room = useRoom();
-  return getRoomInfo(room)?.rejectedUpdates ?? [];
+  return getRoomInfo(room)?.rejectedUpdates.filter((entry) => !isLostChange(entry)) ?? [];
 }
 
 /** Lists the rejected updates to the room's shared settings, newest first. */

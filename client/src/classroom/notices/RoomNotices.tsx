@@ -20,6 +20,7 @@ import { useConnection, useRoom, useStores } from '../../workbench/stores/index.
 import { getAssignment, getRoomInfo, getTabs, showsLessonOrLab } from '../../workbench/stores/room.js';
 import { offlineText } from '../../workbench/text.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
+import { LostChangeNotice } from './LostChangeNotice.js';
 import { QuotaNotice } from './QuotaNotice.js';
 import { authFailuresText, serverOfflineText } from './text.js';
 import './notices.css';
@@ -32,6 +33,7 @@ export function RoomNotices() {
       <AutoTranslationWarning />
       <AuthenticationWarning />
       <QuotaNotice />
+      <LostChangeNotice />
       {connection !== null && <ServerOfflineNotice />}
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}

@@ -38,10 +38,8 @@ export const rejectedUpdates: typeof rejectedUpdatesText.value = {
     forged: (who) => `${appendKoreanParticle(who, '이/가')} 위조된 변경 사항을 보냈습니다.`,
     'other-host': (who) => `${appendKoreanParticle(who, '이/가')} 다른 호스트의 방 정보를 보냈습니다.`,
     older: (who) => `${appendKoreanParticle(who, '이/가')} 방의 예전 상태를 다시 보냈습니다.`,
-    conflict: (who) =>
-      `${appendKoreanParticle(who, '이/가')} 먼저 바꾸어, 이 탭의 변경은 반영되지 않았습니다.`,
-    lost: (who) => `이 탭에서 전에 바꾼 내용이 ${who}의 방 정보에는 없습니다.`,
   },
+  lostChange: '다른 사람들이 이미 더 진행한 상태여서, 이 탭에서 바꾼 내용이 취소되었습니다.',
   times: (n) => `${formatNumber(n)}회`,
 };
 

@@ -35,11 +35,15 @@ export function maintainGroups(room: Room): void {
         appointTablemate(room));
     if (change === null) return;
     isChanging = true;
-    room.change(change, (error) => {
-      isChanging = false;
-      if (error === null) checking.request();
-      else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
-    });
+    room.change(
+      change,
+      (error) => {
+        isChanging = false;
+        if (error === null) checking.request();
+        else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
+      },
+      { isAutomatic: true },
+    );
   };
   const checking = new Throttle(check, () => checkEveryMs, room.page.scheduler);
   room.onChange(() => {

@@ -87,9 +87,12 @@ export class RoomGroupsApi implements GroupsApi {
   }
 
   async start(given: GroupActivity): Promise<void> {
-    await waitForArrivals(this.#preconditions.requireControl().room);
+    const seen = this.#preconditions.requireControl();
+    await waitForArrivals(seen.room);
     const { room, document } = this.#preconditions.requireControl();
     const work = requireGroupWork(document);
+    if (work.assignment?.serial !== seen.document.groupWork?.assignment?.serial)
+      throw new QuorateError('conflict', 'Someone else has just changed the activity.');
     const { tabs } = room.info();
     const staying = tabs
       .filter(({ presence }) => presence === 'left')
@@ -130,7 +133,17 @@ export class RoomGroupsApi implements GroupsApi {
 
   async restart(choice?: Parameters<GroupsApi['restart']>[0]): Promise<void> {
     const { room, document } = this.#preconditions.requireControl();
-    await promisify((done) => startGroupRun(room, document, choice, done));
+    await promisify((done) => room.catchUp(done));
+    const isSameActivity = (): boolean =>
+      room.document?.groupWork?.assignment?.serial === document.groupWork?.assignment?.serial;
+    const wasCurrent = room.document?.runs.at(-1)?.id === document.runs.at(-1)?.id;
+    await promisify((done) =>
+      startGroupRun(room, document, choice, (error) => {
+        // Members who ask for a plain new run at the same moment share one.
+        const isShared = error?.code === 'conflict' && !choice && wasCurrent && isSameActivity();
+        done(isShared ? null : error);
+      }),
+    );
     await restartCrashedNodesForNewRun(room, []);
   }
 

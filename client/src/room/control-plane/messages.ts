@@ -4,10 +4,15 @@ import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
 import { BreakpointIdSchema } from '../document/document.js';
-import { GroupKeySchema, SignedGroupDocumentSchema } from '../document/groups/group-document.js';
+import {
+  type GroupKey,
+  GroupKeySchema,
+  type SignedGroupDocument,
+  SignedGroupDocumentSchema,
+} from '../document/groups/group-document.js';
 import { GroupReportSchema } from '../document/groups/group-report.js';
 import { RunIdSchema } from '../document/run-id.js';
-import { SignedDocumentSchema } from '../document/signed.js';
+import { type SignedDocument, SignedDocumentSchema } from '../document/signed.js';
 import { maxEvidencePerMessage } from '../monitor/evidence-log.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
@@ -34,6 +39,14 @@ export const maxRequestedRecords = 16;
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 
+type ProposedVersion =
+  | { readonly key: null; readonly signed: SignedDocument | null }
+  | { readonly key: GroupKey; readonly signed: SignedGroupDocument | null };
+const ProposedVersionSchema: v.GenericSchema<unknown, ProposedVersion> = v.union([
+  v.object({ key: v.null(), signed: v.nullable(SignedDocumentSchema) }),
+  v.object({ key: GroupKeySchema, signed: v.nullable(SignedGroupDocumentSchema) }),
+]);
+
 /**
  * The messages that tabs exchange on the control plane.
  *
@@ -41,6 +54,7 @@ const commandId = v.pipe(CounterSchema, v.minValue(1));
  * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
  * - `requestRecords` asks for the records of a group's absent nodes. The reply is a `sync`.
  * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
+ * - `proposal` asks a witness to adopt a version before its author does, and `proposalReply` is the verdict.
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
@@ -98,6 +112,23 @@ const ControlMessageSchema = v.variant('type', [
     canReport: v.boolean(),
   }),
   v.object({
+    type: v.literal('proposal'),
+    id: commandId,
+    /** A hash of the version that the proposal follows. */
+    base: CounterSchema,
+    /** When the author stops waiting, on the receiver's monotonic clock. Null until a reply has shown that clock. */
+    deadlineMs: v.nullable(v.pipe(v.number(), v.finite())),
+    content: ProposedVersionSchema,
+  }),
+  v.object({
+    type: v.literal('proposalReply'),
+    id: commandId,
+    /** `differs` means that the sender has another version, which it has sent just before. */
+    verdict: v.picklist(['accepted', 'differs', 'expired']),
+    /** The time on the sender's monotonic clock. */
+    nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER)),
+  }),
+  v.object({
     type: v.literal('groupReport'),
     key: GroupKeySchema,
     /** `unchanged` confirms the sender's last report, and `request` asks for that report again. */
@@ -105,6 +136,8 @@ const ControlMessageSchema = v.variant('type', [
       v.object({
         kind: v.picklist(['current', 'outdated']),
         report: GroupReportSchema,
+        /** See `RoomDocument.witnessed`. */
+        witnessed: v.optional(CounterSchema, 0),
         ageMs: CounterSchema,
       }),
       v.object({ kind: v.literal('unchanged') }),

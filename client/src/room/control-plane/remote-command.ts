@@ -4,7 +4,7 @@ import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { DocumentChangeSchema } from '../document/changes.js';
+import { type DocumentChange, DocumentChangeSchema } from '../document/changes.js';
 import { ServerIdListSchema } from '../document/document.js';
 import { SpareSlotSchema } from '../document/groups/spares.js';
 import { PollAnswerSchema } from '../document/poll.js';
@@ -13,6 +13,8 @@ import { SignedDocumentSchema } from '../document/signed.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
+/** The annotation keeps the type of a control message within the compiler's depth limit. */
+const ChangeSchema: v.GenericSchema<unknown, DocumentChange> = DocumentChangeSchema;
 const StepNameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 /** A single step at a paused node: handle a waiting message, or fire a timer. */
 const NodeStepSchema = v.variant('kind', [
@@ -92,7 +94,12 @@ export const RemoteCommandSchema = v.variant('type', [
       ByzantineCommandSchema,
     ]),
   }),
-  v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
+  v.object({
+    type: v.literal('change'),
+    change: ChangeSchema,
+    /** The state that the sender made a control against. See `getPrecondition`. */
+    precondition: v.exactOptional(v.pipe(v.string(), v.maxLength(256))),
+  }),
   SpareCommandSchema,
   v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
   v.object({ type: v.literal('offer'), submission: submissionSchema }),

@@ -24,7 +24,7 @@ const limits = {
 
 /** The fixed cost of handling a control message, in bytes. A `request` makes the receiver send its own state. */
 const overheadBytes = { relayed: 256, own: 2 * 1024, request: 16 * 1024 } as const;
-const relayedTypes: readonly ControlMessage['type'][] = ['overlay', 'tunnel', 'sync', 'group'];
+const relayedTypes: readonly ControlMessage['type'][] = ['overlay', 'tunnel', 'sync', 'group', 'proposal'];
 
 /** Limits the work that each member can cause in this page. The node worker has its own `NodeQuotas`. */
 export class RoomQuotas {
@@ -79,6 +79,7 @@ export class RoomQuotas {
 }
 
 function requestsState(message: ControlMessage): boolean {
+  if (message.type === 'proposal') return true;
   if (message.type === 'group') return message.purpose !== 'version';
   return message.type === 'sync'
     ? message.wantsReply

@@ -15,7 +15,6 @@ import { listDistrusted } from '../document/replaced-keys.js';
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
   const run = findActiveRunForNode(document, self);
-  for (const { id, running } of document.runs) if (!running) settings.endRun(id);
   settings.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : findSupportedProtocolManifest(run);
   if (run === null || protocol === null) return;

@@ -21,6 +21,7 @@ import { listControllers, listNodesWithControlPermission } from '../document/per
 import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { RoomSaver } from '../room-saver.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { DoneCallback } from '../tools/done.js';
@@ -28,6 +29,7 @@ import type { TraceExchange } from '../trace/trace-exchange.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { applyDocumentToNode } from './apply-document.js';
 import { NodePeerTracker } from './node-peers.js';
+import { selectRunsToEnd } from './run-disks.js';
 
 /** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
 export const manualCrashReason = 'crashed by button';
@@ -53,6 +55,7 @@ export type DataPlaneDependencies = {
   readonly document: RoomDocuments;
   readonly reachability: Reachability;
   readonly presence: TabPresenceTracker;
+  readonly saver: Pick<RoomSaver, 'keptRuns' | 'save'>;
   readonly controlPlane: ControlPlane;
   readonly trace: TraceExchange;
   readonly tunnels: Tunnels;
@@ -75,7 +78,7 @@ export class DataPlane {
   /** The reports that have paused this tab's node since the document last changed. */
   readonly #followedReports = new Set<string>();
   #cancelResume: (() => void) | null = null;
-  #appliedVersion = Number.POSITIVE_INFINITY;
+  #appliedChanges = 0;
 
   constructor(context: DataPlaneDependencies) {
     const { mesh, controlPlane, tunnels, reachability, trace, document, self, createNode } = context;
@@ -135,16 +138,30 @@ export class DataPlane {
       issuers: listIssuers(policy),
     });
     this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
-    for (const id of this.#context.document.replacedRuns) this.nodeHandle.settings.endRun(id);
+    this.#endRuns(version, run?.id ?? null);
     this.#followedReports.clear();
     this.#cancelResume?.();
     this.#cancelResume = null;
     this.#configureNode();
     // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
-    if (run?.paused === true && document.version > this.#appliedVersion + 1)
+    const changeCount = document.changes.reduce((sum, { count }) => sum + count, 0);
+    if (
+      run?.paused === true &&
+      changeCount !== this.#appliedChanges + 1 &&
+      changeCount !== this.#appliedChanges
+    )
       this.nodeHandle.requestKeyframe();
-    this.#appliedVersion = document.version;
+    this.#appliedChanges = changeCount;
     presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
+  }
+
+  #endRuns(version: RoomDocumentVersion, active: RunId | null): void {
+    const { saver } = this.#context;
+    const { kept, ended } = selectRunsToEnd(saver.keptRuns, version, active);
+    for (const id of ended) this.nodeHandle?.settings.endRun(id);
+    if (kept.join() === saver.keptRuns.join()) return;
+    saver.keptRuns = kept;
+    saver.save();
   }
 
   /** Restarts this tab's node if it has crashed. */

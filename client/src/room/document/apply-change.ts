@@ -28,6 +28,7 @@ import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
 import { maxHiddenWords } from './presets.js';
 import { getCurrentKey } from './replaced-keys.js';
+import { restoreActivity } from './restore-activity.js';
 import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -53,7 +54,7 @@ export function applyDocumentChange(
   const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = computeChangedFields(version, change, signer, requester);
-  assertNoRevivedRun(document, fields.runs ?? []);
+  if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll } = { ...document, ...fields };
   const coHosts = changeCoHosts(version, change, signer);
   if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
@@ -73,8 +74,8 @@ export function applyDocumentChange(
 }
 
 /**
- * Throws if a change would restart a run that has been stopped. That is unsafe, because the run's nodes have
- * deleted their state and could contradict their earlier messages.
+ * Throws if a change would restart a run that has been stopped. Its nodes may have deleted their state, and
+ * never rejoin it then.
  */
 function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
   const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
@@ -137,13 +138,15 @@ function computeChangedFields(
       return answerClaim(version, change, requester);
     case 'assign':
       return applyGroupChange(document, keepSeatingForStudent(version, change, requester));
+    case 'restoreActivity':
+      return restoreActivity(document, change);
     case 'setSeating':
     case 'seat':
     case 'join':
     case 'pauseGroups':
     case 'moveGroups':
     case 'setLab':
-    case 'mergeLab':
+    case 'restoreResults':
     case 'setGroupLesson':
     case 'callTeacher':
     case 'answer':

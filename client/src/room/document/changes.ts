@@ -8,6 +8,8 @@ import {
   BreakpointEntrySchema,
   BreakpointIdSchema,
   FaultEntrySchema,
+  type RoomDocument,
+  RoomDocumentSchema,
   RunEntrySchema,
   RunSpeedSchema,
   ServerIdListSchema,
@@ -16,6 +18,7 @@ import {
 import {
   GroupActivitySchema,
   GroupAnswerSchema,
+  GroupAnswersSchema,
   GroupListSchema,
   GroupNumberSchema,
   LabCheckpointSchema,
@@ -39,6 +42,11 @@ const byzantineFields = {
 const MemberIdsSchema = v.pipe(AdmissionRulesSchema.entries.listed, v.readonly());
 /** The ticket holders that the signer knows. If the change starts an epoch, all other tickets expire. */
 const holders = MemberIdsSchema;
+const activityFields = ['witnessed', 'groupWork', 'runs', 'speed', 'poll', 'lesson'] as const;
+const ActivitySchema: v.GenericSchema<unknown, Pick<RoomDocument, (typeof activityFields)[number]>> = v.pick(
+  RoomDocumentSchema,
+  activityFields,
+);
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
@@ -145,8 +153,14 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
   v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
   v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
-  /** Adds the solved rounds of a progress that a concurrent version has replaced. */
-  v.object({ kind: v.literal('mergeLab'), lab: v.pick(LabProgressSchema, ['verdicts', 'solved']) }),
+  /** Adds the solved rounds and the answers of a replaced version, unless the document has them. */
+  v.object({
+    kind: v.literal('restoreResults'),
+    lab: v.nullable(v.pick(LabProgressSchema, ['verdicts', 'solved'])),
+    answers: GroupAnswersSchema,
+  }),
+  /** Returns to the activity of a replaced version of the room document. */
+  v.object({ kind: v.literal('restoreActivity'), activity: ActivitySchema }),
   v.object({ kind: v.literal('callTeacher'), isCalling: v.boolean() }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),

@@ -7,9 +7,13 @@ import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import type { AppliedChange } from './apply-change.js';
 import type { Authoring } from './authoring.js';
+import { getPrecondition, isAutomaticKind, isControl, needsWitness } from './change-rules.js';
 import type { DocumentChange } from './changes.js';
 import { countChangesBySigner, type RoomDocument } from './document.js';
+import type { GroupKey } from './groups/group-document.js';
+import { maxOwnChanges, type OwnChange, OwnChanges, type StoredChanges } from './own-changes.js';
 import { checkDocumentChangePermission, createPermissionDeniedError, isController } from './permissions.js';
+import { noWitnesses, proposalTimeoutMs, type Witnesses } from './proposal.js';
 import {
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
@@ -18,11 +22,8 @@ import {
   type Signer,
 } from './signed.js';
 
-/**
- * Maximum number of this tab's own changes that are remembered so that they can be reapplied after a
- * conflict.
- */
-const maxOwnChanges = 64;
+/** How long after its request a control that has lost a conflict is reapplied, in real ms. */
+const reapplyControlsMs = 5_000;
 /** Maximum number of rejected versions and changes that are remembered. */
 const maxRejections = 32;
 /** Maximum number of queued changes per requesting tab. */
@@ -64,11 +65,23 @@ export type DocumentReplicaOptions = {
   readonly changed: Listeners<[]>;
   /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
+  /** By default, the tab is alone. */
+  readonly witnesses?: Witnesses;
 };
+
+export type ChangeOptions = {
+  /** The precondition that the requesting tab saw. By default, it is that of this tab's current version. */
+  readonly precondition?: string | undefined;
+  /** True if no user has requested the change, so that its loss is not reported. */
+  readonly isAutomatic?: boolean;
+};
+
+/** An unsigned document, with the code that signs it. */
+export type NextVersion = AppliedChange & Authoring & { readonly isWitnessed: boolean };
 
 /** What a replica needs to know about a version of its document. */
 type AnyVersion = {
-  readonly signed: (Pick<SignedDocument, 'body' | 'signature'> & Partial<SignedDocument>) | null;
+  readonly signed: (Pick<SignedDocument, 'body' | 'key' | 'signature'> & Partial<SignedDocument>) | null;
   readonly document: Pick<RoomDocument, 'version' | 'changes'>;
   readonly signer: NodeId;
   readonly digest: string;
@@ -95,12 +108,29 @@ type Incoming<Version extends AnyVersion> = {
   readonly firstOfferMs: number;
 };
 
-type OwnChange = { readonly number: number; readonly change: DocumentChange; readonly by: NodeId };
+/** A change that is queued or being made. */
+type Request<Version> = {
+  readonly change: DocumentChange;
+  readonly by: NodeId;
+  readonly isAutomatic: boolean;
+  readonly isRepeat: boolean;
+  readonly atMs: number;
+  /** Null for a fact, which applies to any version the first time. */
+  precondition: string | null;
+  /** The error with which the change must fail instead of being signed. */
+  refusal: QuorateError | null;
+  /** When the wait for a witness ends. Null until it has begun. */
+  deadlineMs: number | null;
+  triesLeft: number;
+  /** The versions that have been proposed. A witness may have adopted any of them. */
+  readonly proposed: Attempt<Version>[];
+};
+
+type Attempt<Version> = { readonly version: Version; readonly base: Version; readonly own: OwnChange };
 
 /**
- * This tab's replica of a signed document: the room's or a group's. It adopts newer signed
- * versions from other tabs and, if permitted, signs new ones. If a concurrent version overwrites one of this
- * tab's changes, it reapplies the change or reports it as lost.
+ * This tab's replica of a signed document: the room's or a group's. It adopts newer signed versions from other tabs
+ * and, if permitted, signs new ones. See "Conflicts" in the README.
  */
 export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly #adopted = new Listeners<[version: Version, mustBroadcast: boolean]>();
@@ -108,7 +138,13 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   /** Subscribes to versions that take effect. `mustBroadcast` is true if other tabs may not have received one. */
   readonly onVersion = this.#adopted.add;
   readonly onRejected = this.#rejected.add;
+  readonly #lost = new Listeners<[kind: 'conflict' | 'lost', by: NodeId, message: string]>();
+  /** Subscribes to the loss of this tab's acknowledged changes. `by` has signed the version that lacks them. */
+  readonly onLost = this.#lost.add;
+  /** The group whose document this is, or null for the room's. */
+  abstract readonly key: GroupKey | null;
   protected readonly maxBytes: number = maxDocumentBytes;
+  readonly #witnesses: Witnesses;
   readonly #options: DocumentReplicaOptions;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
@@ -122,13 +158,19 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly #failures = new KeyedTokenBuckets(rejectionNoticeRateLimits);
   #version: Version | null;
   #inForceSinceMs: number;
-  #own: readonly OwnChange[] = [];
+  readonly #own: OwnChanges;
+  readonly #requests = new Set<Request<Version>>();
+  /** True if a user's control was made without a witness, and no other person's tab is known to have it. */
+  #hasUnsharedControl = false;
+  #isClosed = false;
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   readonly #ownNodeChanges = new KeyedTokenBuckets(ownNodeChangeLimits);
   readonly #reapplications = new KeyedTokenBuckets(reapplicationLimits);
 
-  constructor(options: DocumentReplicaOptions, version: Version | null) {
+  constructor(options: DocumentReplicaOptions, version: Version | null, changes: StoredChanges) {
     this.#options = options;
+    this.#witnesses = options.witnesses ?? noWitnesses;
+    this.#own = new OwnChanges(changes);
     this.#version = version;
     this.#inForceSinceMs = options.dateMs();
   }
@@ -151,15 +193,19 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   protected abstract sign(
     signer: Signer,
     base: Version,
-    next: AppliedChange & Authoring,
+    next: NextVersion,
     done: (version: Version | null) => void,
   ): void;
 
   /** Returns a change that restores what must survive of a replaced version, regardless of its signer. */
-  protected findMerge?(replaced: Version, version: Version): DocumentChange | null;
+  protected abstract findMerge(replaced: Version, version: Version): DocumentChange | null;
 
   get version(): Version | null {
     return this.#version;
+  }
+
+  get storedChanges(): StoredChanges {
+    return this.#own.stored;
   }
 
   get rejectedUpdates(): readonly RejectedRoomUpdate[] {
@@ -208,18 +254,61 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     this.#incoming.delete(peer);
   }
 
+  /** Records that another person's tab has this tab's version. */
+  markShared(): void {
+    this.#hasUnsharedControl = false;
+  }
+
+  /** Makes the pending controls lapse, because this tab now follows another document. `by` has changed the activity, if anyone has. */
+  close(by: NodeId | null): void {
+    this.#isClosed = true;
+    this.#refuseControls(createLapsedError());
+    if (this.#hasUnsharedControl && by !== null && by !== this.#options.self)
+      this.#lost.emit('conflict', by, 'The group had moved on to another activity.');
+  }
+
+  /** Returns the precondition of a change that is requested now. */
+  getPrecondition(change: DocumentChange): string {
+    return this.#version === null ? '' : getPrecondition(this.combine(this.#version).document, change);
+  }
+
+  /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
+  confirm(done: DoneCallback): void {
+    const [base, witnesses] = [this.#version, this.#witnesses];
+    if (base === null || witnesses.isAlone(this.key)) return done(null);
+    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
+    const deadlineMs = witnesses.now() + proposalTimeoutMs;
+    witnesses.propose({ key: this.key, base: base.digest, signed: null, deadlineMs, isOutdated }, (outcome) =>
+      done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
+    );
+  }
+
   /**
    * Makes a change on behalf of `by`, which is this tab or a student who requested it. Calls `done` with an
-   * error if `by` lacks permission, the change does not apply, or this tab cannot sign.
+   * error if `by` lacks permission, the change does not apply, or this tab cannot sign or find a witness.
    */
-  change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
+  change(change: DocumentChange, by: NodeId, done: DoneCallback, options: ChangeOptions = {}): void {
     const isLimited =
       ['reveal', 'endByzantine', 'join', 'claimSeat', 'answerClaim'].includes(change.kind) &&
       !isController(this.#version && this.combine(this.#version), by);
     if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
+    const precondition = isControl(change) ? (options.precondition ?? this.getPrecondition(change)) : null;
+    const isAutomatic = options.isAutomatic ?? isAutomaticKind(change);
+    this.#enqueue(
+      { change, by, precondition, isAutomatic, isRepeat: false, atMs: this.#witnesses.now() },
+      done,
+    );
+  }
+
+  #enqueue(
+    given: Omit<Request<Version>, 'refusal' | 'deadlineMs' | 'triesLeft' | 'proposed'>,
+    done: DoneCallback,
+  ): void {
+    const request = { ...given, refusal: null, deadlineMs: null, triesLeft: maxAttempts, proposed: [] };
     const make = (ended: () => void): void => {
       const finish: DoneCallback = (error) => {
+        this.#requests.delete(request);
         try {
           done(error);
         } finally {
@@ -227,56 +316,128 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
         }
       };
       this.#options.loadChanges((code) =>
-        code instanceof QuorateError ? finish(code) : this.#make(code, change, by, maxAttempts, finish),
+        code instanceof QuorateError ? finish(code) : this.#make(code, request, finish),
       );
     };
-    if (!this.#changing.add(make, by))
-      done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
+    this.#requests.add(request);
+    if (this.#changing.add(make, request.by)) return;
+    this.#requests.delete(request);
+    done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(code: Authoring, change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
-    const { signer, self, dateMs } = this.#options;
+  #make(code: Authoring, request: Request<Version>, done: DoneCallback, isAlone = false): void {
+    const { signer, self } = this.#options;
+    const { change, by, isAutomatic, atMs } = request;
     const base = this.#version;
     if (base === null || signer === null) return done(createPermissionDeniedError());
+    const count = countChangesBySigner(base.document, self);
+    const adopted = request.proposed.find(
+      ({ own, base: { document } }) => own.number === count && count > countChangesBySigner(document, self),
+    );
+    if (adopted !== undefined) return this.#commit(request, adopted, done);
     const whole = this.combine(base);
-    const refusal =
-      checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change);
-    if (refusal !== null) return done(createPermissionDeniedError(refusal));
-    // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
-    if (!isController(whole, self))
-      return done(new QuorateError('busy', 'This tab can no longer sign changes. Try again.'));
-    if (triesLeft === 0)
-      return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
+    const next = this.#apply(code, whole, request);
     if (next instanceof QuorateError) return done(next);
-    this.sign(signer, base, { ...next, ...code }, (version) => {
+    const mustPropose = needsWitness(change) && !isAlone && !this.#witnesses.isAlone(this.key);
+    const number = this.#own.takeNumber(count);
+    const changes = next.document.changes.map((each) =>
+      each.by === self ? { ...each, count: number } : each,
+    );
+    const document = { ...next.document, changes };
+    const isWitnessed = mustPropose && isControl(change);
+    this.sign(signer, base, { ...next, ...code, document, isWitnessed }, (version) => {
       if (!version?.signed)
         return done(
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
         );
-      if (this.#version !== base) return this.#make(code, change, by, triesLeft - 1, done);
-      if (
-        version.signed.body.length >
-        Math.min(this.maxBytes, by === self ? Infinity : maxDocumentBytesForStudents)
-      )
-        return done(new QuorateError('too-large', 'The room document would be too large.'));
-      if (this.compare(version, base) <= 0)
-        return done(
-          new QuorateError(
-            'not-allowed',
-            'The document has run out of version numbers. The host must appoint another co-host, or start the groups again.',
-          ),
-        );
-      this.#own = [...this.#own, { number: countChangesBySigner(next.document, self), change, by }].slice(
-        -maxOwnChanges,
-      );
-      // A subscriber that throws must not block later changes, such as a removal.
-      try {
-        this.#adopt(version, true, true);
-      } finally {
-        done(null);
-      }
+      if (this.#version !== base) return this.#make(code, request, done);
+      const problem = this.#checkOwnVersion(version, base, by);
+      if (problem !== null) return done(problem);
+      const precondition = getPrecondition(whole.document, change);
+      const attempt = { version, base, own: { number, change, by, precondition, isAutomatic, atMs } };
+      if (mustPropose) return this.#propose(code, request, attempt, done);
+      if (isControl(change) && !isAutomatic) this.#hasUnsharedControl = true;
+      this.#commit(request, attempt, done);
     });
+  }
+
+  #apply(
+    code: Authoring,
+    whole: RoomDocumentVersion,
+    request: Request<Version>,
+  ): AppliedChange | QuorateError {
+    const { self, dateMs } = this.#options;
+    const { change, by, precondition } = request;
+    if (request.refusal !== null) return request.refusal;
+    const denial =
+      checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change);
+    if (denial !== null) return createPermissionDeniedError(denial);
+    // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
+    if (!isController(whole, self))
+      return new QuorateError('busy', 'This tab can no longer sign changes. Try again.');
+    if (request.triesLeft === 0)
+      return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
+    request.triesLeft -= 1;
+    const next = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
+    const hasLapsed = precondition !== null && precondition !== getPrecondition(whole.document, change);
+    return hasLapsed && !(next instanceof QuorateError) ? createLapsedError() : next;
+  }
+
+  #checkOwnVersion(version: Version, base: Version, by: NodeId): QuorateError | null {
+    const maxBytes = Math.min(
+      this.maxBytes,
+      by === this.#options.self ? Infinity : maxDocumentBytesForStudents,
+    );
+    if ((version.signed?.body.length ?? 0) > maxBytes)
+      return new QuorateError('too-large', 'The room document would be too large.');
+    if (this.compare(version, base) > 0) return null;
+    return new QuorateError(
+      'not-allowed',
+      'The document has run out of version numbers. The host must appoint another co-host, or start the groups again.',
+    );
+  }
+
+  /** Adopts a version only after a witness has. Without one, this tab neither stores nor sends it again. */
+  #propose(code: Authoring, request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
+    const { version, base } = attempt;
+    request.proposed.push(attempt);
+    request.deadlineMs ??= this.#witnesses.now() + proposalTimeoutMs;
+    const { deadlineMs } = request;
+    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
+    const proposal = { key: this.key, base: base.digest, signed: version.signed, deadlineMs, isOutdated };
+    this.#witnesses.propose(proposal, (outcome) => {
+      const isLatest = this.compare(version, this.#version ?? base) >= 0;
+      if (outcome === 'accepted' && isLatest) {
+        this.markShared();
+        return this.#commit(request, attempt, done);
+      }
+      // The queued controls would otherwise take effect whenever the network returns.
+      if (outcome === 'unanswered') this.#refuseControls(createUnconfirmedError());
+      this.#make(code, request, done, outcome === 'alone');
+    });
+  }
+
+  #refuseControls(error: QuorateError): void {
+    for (const request of this.#requests) if (needsWitness(request.change)) request.refusal ??= error;
+  }
+
+  #commit({ by }: Request<Version>, { version, base, own }: Attempt<Version>, done: DoneCallback): void {
+    const before = this.#version ?? base;
+    this.#own.add(own);
+    // A requester's changes do not make its own queued ones lapse.
+    for (const queued of this.#requests)
+      if (
+        queued.by === by &&
+        !queued.isRepeat &&
+        queued.precondition === getPrecondition(this.combine(base).document, queued.change)
+      )
+        queued.precondition = getPrecondition(this.combine(version).document, queued.change);
+    // A subscriber that throws must not block later changes, such as a removal.
+    try {
+      if (this.compare(version, before) >= 0) this.#adopt(version, true, before === base);
+    } finally {
+      done(null);
+    }
   }
 
   #checkNext(from: NodeId, incoming: Incoming<Version>): void {
@@ -345,53 +506,75 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     }
   }
 
-  #adopt(version: Version, mustBroadcast: boolean, isOwn: boolean): void {
+  #adopt(version: Version, mustBroadcast: boolean, isOwnSuccessor: boolean): void {
+    const { self, signer } = this.#options;
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
     this.#adopted.emit(version, mustBroadcast);
-    if (isOwn) return;
-    this.#reapplyLostChanges(before, version);
-    const merge = before && this.#options.signer && this.findMerge?.(before, version);
-    if (merge) this.#reapply(merge, this.#options.self, version);
-  }
-
-  /** Reapplies this tab's changes that are missing from a version signed by another tab. */
-  #reapplyLostChanges(before: Version | null, version: Version): void {
-    const { self } = this.#options;
+    if (isOwnSuccessor || before === null || signer === null) return;
+    const merge = this.findMerge(before, version);
     const held = countChangesBySigner(version.document, self);
-    const made = before === null ? 0 : countChangesBySigner(before.document, self);
-    if (made <= held) return;
-    const lost = this.#own.filter(({ number }) => number > held);
-    this.#own = this.#own.filter(({ number }) => number <= held);
-    const forgotten = made - held - lost.length;
-    if (forgotten > 0) {
-      const what = forgotten === 1 ? 'a change' : `${forgotten} changes`;
-      this.#note('lost', version.signer, `${what} made here before this page was opened`);
+    const made = countChangesBySigner(before.document, self);
+    const lost = this.#own.takeLost(held);
+    if (made > held && (lost.length === 0 || lost.length === maxOwnChanges))
+      this.#lost.emit('lost', version.signer, 'changes that this tab no longer remembers');
+    if (merge !== null) {
+      const precondition = this.getPrecondition(merge);
+      this.#reapply({ change: merge, by: self, precondition, isAutomatic: true, atMs: 0 }, version);
     }
-    // The effect of these changes depends on who has requested them.
-    for (const { change, by } of lost)
-      this.#reapply(change, ['assign', 'answerClaim'].includes(change.kind) ? by : self, version);
+    // Restoring the activity also restores the effects of its controls.
+    const isRestored = ({ change }: OwnChange): boolean =>
+      merge?.kind === 'restoreActivity' && (change === null || isControl(change));
+    for (const own of lost) if (!isRestored(own)) this.#reapply(own, version);
   }
 
-  #reapply(change: DocumentChange, by: NodeId, { signer }: Version): void {
-    if (!this.#reapplications.tryConsume(signer, this.#options.dateMs()))
-      return this.#note('conflict', signer, `${change.kind}: It was overwritten too often.`);
-    this.change(change, by, (error) => {
-      if (error !== null) this.#note('conflict', signer, `${change.kind}: ${error.message}`);
+  /** Reapplies a change that is missing from `version`, or reports its loss. */
+  #reapply(
+    { change, by, precondition, isAutomatic, atMs }: Omit<OwnChange, 'number'>,
+    version: Version,
+  ): void {
+    const { self, dateMs } = this.#options;
+    const report = (kind: 'conflict' | 'lost', message: string): void => {
+      if (!isAutomatic) this.#lost.emit(kind, version.signer, message);
+    };
+    if (change === null) return report('lost', 'a change made here before this page was opened');
+    if (isControl(change) && this.#witnesses.now() - atMs > reapplyControlsMs)
+      return report('conflict', `${change.kind}: It is too late to make it again.`);
+    if (!this.#reapplications.tryConsume(version.signer, dateMs()))
+      return report('conflict', `${change.kind}: It was overwritten too often.`);
+    // In a lab or a lesson, several pages routinely take the same step at once.
+    const { group, groupWork } = this.combine(version).document;
+    const isRoutine = isControl(change) && group && groupWork?.assignment?.activity.kind !== 'protocol';
+    // The effect of these changes depends on who has requested them.
+    const requester = ['assign', 'answerClaim'].includes(change.kind) ? by : self;
+    this.#enqueue({ change, by: requester, precondition, isAutomatic, isRepeat: true, atMs }, (error) => {
+      if (error !== null && !isRoutine) report('conflict', `${change.kind}: ${error.message}`);
     });
   }
 
   protected refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
     this.#failures.tryConsume(from, this.#options.dateMs());
-    this.#note(kind, from, message);
+    this.note(kind, from, message);
     this.#rejected.emit(from, kind, message);
   }
 
-  #note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
+  /** Adds an entry to `rejectedUpdates`. */
+  note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.changed.emit();
   }
+}
+
+function createLapsedError(): QuorateError {
+  return new QuorateError('conflict', 'Someone else changed this first, so your change was not applied.');
+}
+
+function createUnconfirmedError(): QuorateError {
+  return new QuorateError(
+    'unreachable',
+    'No other tab confirmed the change. Check your connection and try again.',
+  );
 }
 
 /**

@@ -129,9 +129,11 @@ export const RoomDocumentSchema = v.object({
    * version can reuse a version number.
    */
   changedAtMs: CounterSchema,
+  /** The number of controls that a witness has accepted. */
+  witnessed: v.optional(CounterSchema, 0),
   /**
-   * The number of changes by each signer (the host or a co-host) that this version includes. A signer
-   * compares it with its own count to detect that a change was overwritten.
+   * For each signer (the host or a co-host), the number of its latest change that this version includes. The
+   * signer detects from it that a change was overwritten.
    */
   changes: v.pipe(
     v.array(v.object({ by: NodeIdSchema, count: CounterSchema })),
@@ -192,6 +194,7 @@ export function createRoomDocument(
     host,
     version: 1,
     changedAtMs,
+    witnessed: 0,
     changes: [{ by: host, count: 1 }],
     studentPermissions: 'own-node',
     names: [],
@@ -244,7 +247,7 @@ export function getRoomSettings(
   };
 }
 
-/** Returns how many of `signer`'s changes the document includes. */
+/** Returns the number of the latest change by `signer` that the document includes, or 0. */
 export function countChangesBySigner(document: Pick<RoomDocument, 'changes'>, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }

@@ -39,7 +39,7 @@ const activityRoles = {
   withdraw: 'co-host',
   setGroupLesson: 'co-host',
   setLab: 'co-host',
-  mergeLab: 'co-host',
+  restoreResults: 'co-host',
   callTeacher: 'co-host',
   answer: 'co-host',
 } as const;
@@ -54,6 +54,7 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: RequiredRole } = {
   claimSeat: 'owner',
   answerClaim: 'co-host',
   assign: 'co-host',
+  restoreActivity: 'co-host',
   pauseGroups: 'co-host',
   moveGroups: 'co-host',
   signalingEnabled: 'co-host',

@@ -1,13 +1,20 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/shared/core';
 import type { Group } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import type { DocumentChange } from './changes.js';
 import { findActiveRunForNode, type RunEntry } from './document.js';
+import type { ChangeOptions } from './document-replica.js';
 import { isSameGroup } from './groups/group-document.js';
 import { getGeneration } from './groups/group-generation.js';
 import { GroupDocumentReplica } from './groups/group-replica.js';
-import { emptyStoredGroups, type StoredGroupDocument } from './groups/group-report.js';
+import {
+  emptyStoredGroups,
+  maxEarlierGroupDocuments,
+  noGroupDocument,
+  type StoredGroupDocument,
+  type StoredGroups,
+} from './groups/group-report.js';
 import { listSpares } from './groups/spares.js';
 import { isActivityChange, isRemovedFromRoom } from './permissions.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
@@ -41,9 +48,12 @@ export class RoomDocuments {
   #groupNumbers: ReadonlyMap<NodeId, number> = new Map();
   #floodsUntilMs = 0;
   #opened: number | null = null;
-  #previousGroupRuns: readonly RunEntry[] = [];
+  /** The documents that this tab had as a member before it followed `group`, oldest first. */
+  #history: readonly StoredGroupDocument[];
+  #isMember = false;
 
-  constructor(options: RoomDocumentReplicaOptions, storedGroup?: StoredGroupDocument) {
+  constructor(options: RoomDocumentReplicaOptions, { document, lab, changes, earlier } = emptyStoredGroups) {
+    this.#history = document === null ? earlier : [...earlier, { document, lab, changes }];
     this.#options = options;
     this.room = new RoomDocumentReplica(options);
     this.room.onVersion((version, mustBroadcast) => {
@@ -52,7 +62,7 @@ export class RoomDocuments {
       this.#roomAdopted.emit(version, mustBroadcast || this.isFlooding);
       this.#emit();
     });
-    this.#selectGroup(storedGroup);
+    this.#selectGroup();
   }
 
   /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
@@ -60,11 +70,27 @@ export class RoomDocuments {
     return findActiveRunForNode(this.version?.document ?? null, this.#options.self);
   }
 
-  /** The runs that have ended permanently, although `version` may not list them. */
-  get replacedRuns(): readonly RunId[] {
-    const ofRoom = this.group?.room.document.runs ?? [];
-    const inherited = this.group?.version?.document.runs.at(-1)?.id;
-    return [...ofRoom, ...this.#previousGroupRuns.filter(({ id }) => id !== inherited)].map(({ id }) => id);
+  /** The group documents to store. Those of earlier assignments are kept, because an assignment can return. */
+  get storedGroups(): Omit<StoredGroups, 'reports'> {
+    const all = this.#listOwnDocuments();
+    return { ...(all.at(-1) ?? noGroupDocument), earlier: all.slice(0, -1) };
+  }
+
+  #listOwnDocuments(): readonly StoredGroupDocument[] {
+    const { group } = this;
+    const latest = this.#isMember ? group?.lastSigned : undefined;
+    if (!latest?.document) return this.#history;
+    const earlier = this.#history.filter((stored) => !group?.supersedes(stored));
+    // A lab has results, so other activities are evicted first.
+    if (earlier.length > maxEarlierGroupDocuments)
+      earlier.splice(
+        Math.max(
+          0,
+          earlier.slice(0, -2).findIndex(({ lab }) => lab === null),
+        ),
+        1,
+      );
+    return [...earlier, latest];
   }
 
   /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */
@@ -89,8 +115,17 @@ export class RoomDocuments {
   }
 
   /** Makes a change to whichever document it concerns, on behalf of `by`. */
-  change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
-    ((isActivityChange(change) && this.group) || this.room).change(change, by, done);
+  change(change: DocumentChange, by: NodeId, done: DoneCallback, options?: ChangeOptions): void {
+    this.#selectReplica(change).change(change, by, done, options);
+  }
+
+  /** Returns the precondition of a change that is requested now. */
+  getPrecondition(change: DocumentChange): string {
+    return this.#selectReplica(change).getPrecondition(change);
+  }
+
+  #selectReplica(change: DocumentChange): GroupDocumentReplica | RoomDocumentReplica {
+    return (isActivityChange(change) && this.group) || this.room;
   }
 
   /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
@@ -104,7 +139,7 @@ export class RoomDocuments {
     this.group?.forget(peer);
   }
 
-  #selectGroup(stored = this.group?.lastSigned ?? emptyStoredGroups): void {
+  #selectGroup(): void {
     const room = this.room.version;
     if (room === null) return;
     const { assignment = null, groups = [] } = room.document.groupWork ?? {};
@@ -116,10 +151,7 @@ export class RoomDocuments {
         ),
       ),
     );
-    if (this.group !== null && this.group.key.assignment !== assignment?.serial) {
-      this.#previousGroupRuns = this.group.version?.document.runs ?? [];
-      this.#opened = null;
-    }
+    if (this.group !== null && this.group.key.assignment !== assignment?.serial) this.#opened = null;
     const shown = groups.find(({ number }) => number === (this.groupOf(this.#options.self) ?? this.#opened));
     const key =
       assignment && shown
@@ -129,15 +161,23 @@ export class RoomDocuments {
             generation: getGeneration(assignment, shown.number),
           }
         : null;
-    if (key !== null && key.number === this.group?.key.number && key.generation !== this.group.key.generation)
-      this.#previousGroupRuns = this.group.version?.document.runs ?? [];
-    if (!isSameGroup(key, this.group?.key ?? null))
-      this.group = key && this.#follow(new GroupDocumentReplica(this.#options, room, key, stored));
+    if (!isSameGroup(key, this.group?.key ?? null)) {
+      const replaced = this.group;
+      this.#history = this.#listOwnDocuments();
+      // A visitor also carries the group's progress into its next generation.
+      const visited = replaced === null || this.#isMember ? [] : [replaced.lastSigned];
+      this.group =
+        key &&
+        this.#follow(new GroupDocumentReplica(this.#options, room, key, [...this.#history, ...visited]));
+      replaced?.close(key?.assignment === replaced.key.assignment ? null : room.signer);
+    }
+    this.#isMember = this.groupOf(this.#options.self) !== null;
     if (this.group !== null) this.group.room = room;
     this.#combine();
   }
 
   #follow(replica: GroupDocumentReplica): GroupDocumentReplica {
+    replica.onLost((kind, by, message) => this.room.note(kind, by, message));
     replica.onVersion((_, isOwn) => {
       if (this.group !== replica) return;
       this.#combine();

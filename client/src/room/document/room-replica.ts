@@ -1,7 +1,9 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { AppliedChange } from './apply-change.js';
-import type { Authoring } from './authoring.js';
-import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
+import { maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import type { DocumentChange } from './changes.js';
+import { countChangesBySigner } from './document.js';
+import { DocumentReplica, type DocumentReplicaOptions, type NextVersion } from './document-replica.js';
+import type { StoredChanges } from './own-changes.js';
+import { listSigners } from './permissions.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -11,24 +13,35 @@ import {
   verifyDocumentSignatures,
 } from './signed.js';
 
+/**
+ * How much a witnessed control adds to the version number. It then outranks the changes that a tab has made
+ * alone, in an order that the signaling server shares.
+ */
+const witnessedVersionStep = 100;
+
 export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   readonly code: string;
   /** The host whose room has admitted this tab. */
   readonly host: NodeId;
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
+  readonly storedChanges?: StoredChanges;
 };
 
 /** This tab's replica of the room document, which the host and co-hosts sign. */
 export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
+  override readonly key = null;
+  readonly #self: NodeId;
   readonly #code: string;
   readonly #host: NodeId;
 
   constructor(options: RoomDocumentReplicaOptions) {
-    const { self, stored, host, code } = options;
+    const { self, stored, host, code, storedChanges = [] } = options;
     // A removed tab may have been readmitted since, so discard its version and wait for a newer one.
     const wasRemoved = stored?.document.removed.includes(self) === true;
-    super(options, wasRemoved ? null : stored);
+    super(options, wasRemoved ? null : stored, wasRemoved ? [] : storedChanges);
+    this.#self = self;
+    this.onLost((kind, by, message) => this.note(kind, by, message));
     this.#code = code;
     this.#host = host;
   }
@@ -38,6 +51,23 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
 
   protected override combine(version: RoomDocumentVersion): RoomDocumentVersion {
     return version;
+  }
+
+  /** Restores the activity if a version with fewer witnessed controls has won, as one with a new charter does. */
+  protected override findMerge(
+    { document: replaced }: RoomDocumentVersion,
+    version: RoomDocumentVersion,
+  ): DocumentChange | null {
+    const { document } = version;
+    const signers = listSigners(version);
+    if (replaced.witnessed <= document.witnessed || !signers.includes(this.#self)) return null;
+    // A dismissal overrides whatever the co-host has signed meanwhile.
+    const isTrusted = replaced.changes.every(
+      ({ by, count }) => signers.includes(by) || count <= countChangesBySigner(document, by),
+    );
+    const { witnessed, groupWork, runs, speed, poll, lesson } = replaced;
+    const activity = { witnessed, groupWork, runs, speed, poll, lesson };
+    return isTrusted ? { kind: 'restoreActivity', activity } : null;
   }
 
   protected override decode(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
@@ -51,9 +81,13 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   protected override sign(
     signer: Signer,
     base: RoomDocumentVersion,
-    { document, coHosts, signRoomDocument }: AppliedChange & Authoring,
+    { document, coHosts, signRoomDocument, isWitnessed }: NextVersion,
     done: (version: RoomDocumentVersion | null) => void,
   ): void {
-    signRoomDocument(signer, base, document, coHosts, done);
+    const counters = isWitnessed && {
+      version: Math.min(base.document.version + witnessedVersionStep, maxCounter),
+      witnessed: nextCounterValue(document.witnessed),
+    };
+    signRoomDocument(signer, base, { ...document, ...counters }, coHosts, done);
   }
 }

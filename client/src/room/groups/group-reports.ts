@@ -27,11 +27,15 @@ type ReportMessage = Extract<ControlMessage, { type: 'groupReport' }>;
 type Received = {
   readonly key: GroupKey;
   report: GroupReport;
+  /** The number of witnessed controls that had led to the report's progress. */
+  readonly witnessed: number;
   /** The time to which the report's durations refer, on the scheduler's clock. */
   atMs: number;
   /** Who sent the report. Null if the group is not reporting. */
   source: NodeId | null;
 };
+
+type Progress = Pick<Received, 'report' | 'witnessed'>;
 
 export type GroupReportsDependencies = {
   readonly self: NodeId;
@@ -70,13 +74,14 @@ export class GroupReports {
   constructor(context: GroupReportsDependencies) {
     this.#context = context;
     const { saver, scheduler } = context;
-    for (const { key, report, lostAtMs } of saver.reports) {
+    for (const { key, report, witnessed, lostAtMs } of saver.reports) {
       const ageMs = lostAtMs === null ? 0 : Math.max(0, scheduler.dateMs() - lostAtMs);
-      this.#received.set(key.number, { key, report, atMs: scheduler.now() - ageMs, source: null });
+      this.#received.set(key.number, { key, report, witnessed, atMs: scheduler.now() - ageMs, source: null });
     }
-    const toStored = ({ key, report, source, atMs }: Received) => ({
+    const toStored = ({ key, report, witnessed, source, atMs }: Received) => ({
       key,
       report,
+      witnessed,
       lostAtMs: source === null ? this.#toDateMs(atMs) : null,
     });
     this.#saving = new Throttle(
@@ -164,7 +169,10 @@ export class GroupReports {
         : content.report;
     const received = {
       key,
-      report: before?.key.generation === key.generation ? keepLatestProgress(before.report, report) : report,
+      ...keepLatestProgress(before?.key.generation === key.generation ? before : undefined, {
+        report,
+        witnessed: content.witnessed,
+      }),
       atMs: scheduler.now() - content.ageMs,
       source: content.kind === 'current' ? from : null,
     };
@@ -180,13 +188,13 @@ export class GroupReports {
     received.atMs = nowMs;
   }
 
-  #forward(projector: NodeId, { key, report, source, atMs }: Received): void {
+  #forward(projector: NodeId, { key, report, witnessed, source, atMs }: Received): void {
     const ageMs = Math.round(this.#context.scheduler.now() - atMs);
     const kind = source === null ? 'outdated' : 'current';
     this.#context.controlPlane.send(projector, {
       type: 'groupReport',
       key,
-      content: { kind, report, ageMs },
+      content: { kind, report, witnessed, ageMs },
     });
   }
 
@@ -244,7 +252,8 @@ export class GroupReports {
     links.setReporting(isReporter);
     const built = this.buildReport();
     if (!isReporter || built === null || document.group === null) return this.#sent.clear();
-    const { key } = document.group;
+    const { key, version } = document.group;
+    const witnessed = version?.document.witnessed ?? 0;
     const { report, fingerprint } = built;
     const text = JSON.stringify(key) + fingerprint;
     for (const teacher of this.#teachers.filter((node) => node === self || reachability.peers.has(node))) {
@@ -255,7 +264,7 @@ export class GroupReports {
       const content =
         last?.text === text
           ? ({ kind: 'unchanged' } as const)
-          : ({ kind: 'current', report, ageMs: 0 } as const);
+          : ({ kind: 'current', report, witnessed, ageMs: 0 } as const);
       const message = { type: 'groupReport', key, content } as const;
       if (teacher === self) this.#receive(self, message);
       else if (controlPlane.send(teacher, message) === 'overflow') this.#sent.delete(teacher);
@@ -285,8 +294,10 @@ export class GroupReports {
  * Returns `next` with the progress and answers of `previous` if those are newer. A member who returns after the
  * others have left reports the progress from before their absence.
  */
-function keepLatestProgress(previous: GroupReport, next: GroupReport): GroupReport {
-  const revisionOf = ({ lab, lesson }: GroupReport): number => (lab ?? lesson)?.revision ?? 0;
-  const { lab, lesson, picture, answers } = previous;
-  return revisionOf(next) < revisionOf(previous) ? { ...next, lab, lesson, picture, answers } : next;
+function keepLatestProgress(previous: Progress | undefined, next: Progress): Progress {
+  const revisionOf = ({ report: { lab, lesson } }: Progress): number => (lab ?? lesson)?.revision ?? 0;
+  if (!previous || next.witnessed > previous.witnessed || revisionOf(next) >= revisionOf(previous))
+    return next;
+  const { lab, lesson, picture, answers } = previous.report;
+  return { witnessed: previous.witnessed, report: { ...next.report, lab, lesson, picture, answers } };
 }

@@ -173,6 +173,7 @@ export class GroupSync {
     if (purpose !== 'version' && differs) return;
     replica.whenSettled(() => {
       if (this.#replica === replica && this.#contacts.has(from)) this.#contacts.set(from, true);
+      if (this.#members.includes(from)) replica.markShared();
       this.#checkCaughtUp();
     });
   }
@@ -218,7 +219,7 @@ export class GroupSync {
     if (!isInherited && isController(document.version, version.signer)) return;
     if (!this.#isCaughtUp || this.isCutOff || !this.#members.includes(self)) return;
     this.#isResigning = true;
-    document.change({ kind: 'speed', speed: version.document.speed }, self, (error) => {
+    document.change({ kind: 'restoreResults', lab: null, answers: [] }, self, (error) => {
       this.#isResigning = false;
       createFailureLogger('The group document could not be signed again')(error);
     });

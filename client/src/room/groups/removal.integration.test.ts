@@ -13,7 +13,7 @@ import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
 import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument } from '../document/document.js';
-import { signGroupDocument } from '../document/groups/group-document.js';
+import { lowestRank, signGroupDocument } from '../document/groups/group-document.js';
 import { LabProgressSchema } from '../document/groups/lab.js';
 
 const lesson = { kind: 'lesson', id: 'leader-election' } as const;
@@ -49,7 +49,7 @@ function getKey({ room }: VirtualTab) {
 function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<RoomDocument>): void {
   const [{ document, page }, key] = [eve.room, getKey(eve)];
   assert(document !== null, 'the tab has no document');
-  const header = { ...key, authors: [], progress: Math.floor(page.scheduler.dateMs()) };
+  const header = { ...key, ...lowestRank, authors: [], progress: Math.floor(page.scheduler.dateMs()) };
   const forged = { ...document, version: document.version + 1, ...change(document) };
   signGroupDocument(eve.signer, header, forged, (signed) => {
     const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;

@@ -86,7 +86,7 @@ function openTab(
     quotas: new RoomQuotas(new VirtualClock()),
     document,
     changed: new Listeners(),
-    groupSync: { isCutOff: false, sendDocument: () => undefined },
+    groupSync: { sendDocument: () => undefined },
     roster,
     tunnels: {
       send: (to, message) => {

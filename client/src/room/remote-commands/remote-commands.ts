@@ -18,7 +18,9 @@ import {
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
+import { isControl } from '../document/change-rules.js';
 import type { DocumentChange } from '../document/changes.js';
+import type { ChangeOptions } from '../document/document-replica.js';
 import { findSpare } from '../document/groups/spares.js';
 import {
   checkByzantinePermission,
@@ -63,7 +65,7 @@ export type RemoteCommandsDependencies = {
   readonly roster: Pick<Roster, 'get'>;
   readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
-  readonly groupSync: Pick<GroupSync, 'sendDocument' | 'isCutOff'>;
+  readonly groupSync: Pick<GroupSync, 'sendDocument'>;
   readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
 };
 
@@ -113,7 +115,7 @@ export class RemoteCommands {
    * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
    * to. A group's members sign the changes to its activity.
    */
-  change(change: DocumentChange, done: DoneCallback): void {
+  change(change: DocumentChange, done: DoneCallback, options?: ChangeOptions): void {
     const { self, document, reachability, dataPlane } = this.#context;
     const { version } = document;
     const refusal = checkDocumentChangePermission(version, self, change);
@@ -123,18 +125,16 @@ export class RemoteCommands {
     const obstacle = this.checkClaim(change, self);
     if (obstacle !== null) return done(obstacle);
     const isOfGroup = document.group !== null && isActivityChange(change);
-    if (isOfGroup && this.#context.groupSync.isCutOff)
-      return done(
-        new QuorateError('unreachable', 'This tab cannot reach its group. Check its network connection.'),
-      );
     if (isOfGroup && !this.#context.quotas.admit('groupChanges', self)) return done(createQuotaError());
-    if (isOfGroup || getRoomRole(version, self) !== 'student') return document.change(change, self, done);
+    if (isOfGroup || getRoomRole(version, self) !== 'student')
+      return document.change(change, self, done, options);
     const signer = reachability.findActingTab(listSigners(version));
     if (signer === undefined)
       return done(
         new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),
       );
-    this.#send(signer, { type: 'change', change }, (error) => {
+    const seen = isControl(change) && { precondition: document.getPrecondition(change) };
+    this.#send(signer, { type: 'change', change, ...seen }, (error) => {
       // The new version arrived before the reply and may still be being verified.
       if (error === null) document.whenSettled(() => done(null));
       else done(error);
@@ -253,7 +253,8 @@ export class RemoteCommands {
     const { self, document } = this.#context;
     const obstacle = command.type === 'change' ? this.checkClaim(command.change, from) : null;
     if (obstacle !== null) return done(obstacle);
-    if (command.type === 'change') return document.change(command.change, from, done);
+    if (command.type === 'change')
+      return document.change(command.change, from, done, { precondition: command.precondition });
     if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
     if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
     if (command.type === 'overrun') {

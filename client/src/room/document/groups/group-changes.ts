@@ -13,7 +13,7 @@ import { requireGroup, requireGroupWork } from '../activity-checks.js';
 import type { DocumentChange } from '../changes.js';
 import { type GroupState, type RoomDocument, stopRuns } from '../document.js';
 import { getPollQuestion, isPollAcceptingAnswers } from '../poll.js';
-import { maxFormerSeats, maxGroupAnswers } from './group-work.js';
+import { listMissingAnswers, maxFormerSeats, maxGroupAnswers } from './group-work.js';
 import { listLostRounds } from './lab.js';
 
 type GroupChange = Extract<
@@ -27,7 +27,7 @@ type GroupChange = Extract<
       | 'pauseGroups'
       | 'moveGroups'
       | 'setLab'
-      | 'mergeLab'
+      | 'restoreResults'
       | 'setGroupLesson'
       | 'callTeacher'
       | 'answer';
@@ -53,8 +53,8 @@ export function applyGroupChange(document: RoomDocument, change: GroupChange): P
     }
     case 'setLab':
       return { group: setLab(requireGroup(document), change.lab) };
-    case 'mergeLab':
-      return { group: mergeLab(requireGroup(document), change.lab) };
+    case 'restoreResults':
+      return { group: restoreResults(document, change) };
     case 'setGroupLesson':
       return { group: setLesson(document, change.lesson) };
     case 'callTeacher':
@@ -111,6 +111,16 @@ function setLab(group: GroupState, lab: LabProgress): GroupState {
   throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
 }
 
+function restoreResults(
+  document: RoomDocument,
+  { lab, answers }: Extract<GroupChange, { kind: 'restoreResults' }>,
+): GroupState {
+  let group = requireGroup(document);
+  for (const answer of listMissingAnswers(answers, group))
+    if (!isQuestionClosed(document, answer.question)) group = recordAnswer({ ...document, group }, answer);
+  return lab === null ? group : mergeLab(group, lab);
+}
+
 function mergeLab(group: GroupState, replaced: Pick<LabProgress, 'verdicts' | 'solved'>): GroupState {
   const lost = listLostRounds(replaced, group.lab);
   if (lost.length === 0) return group;
@@ -134,16 +144,19 @@ function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupSt
   return { ...group, lesson: { ...lesson, furthestStep } };
 }
 
-function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
-  const group = requireGroup(document);
-  const { poll } = document;
-  if (!group.members.includes(node))
-    throw new QuorateError('no-group', 'Only the members of a group answer.');
+function isQuestionClosed({ group, poll }: RoomDocument, question: string): boolean {
   // A lesson has no poll. The question of its step N has the key `lesson/N`.
-  const isClosed = group.lesson
+  return group?.lesson
     ? Number(question.split('/')[1]) < group.lesson.furthestStep
     : poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll);
-  if (isClosed) throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
+}
+
+function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
+  const group = requireGroup(document);
+  if (!group.members.includes(node))
+    throw new QuorateError('no-group', 'Only the members of a group answer.');
+  if (isQuestionClosed(document, question))
+    throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
   const others = group.answers.filter((answer) => answer.node !== node || answer.question !== question);
   // Each member has an equal share, so that nobody can displace another member's answers.
   const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);

@@ -30,10 +30,14 @@ const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAu
  * group's members. Any member can sign it, so the group needs neither the host nor a particular member.
  */
 const GroupDocumentSchema = v.object({
-  ...v.pick(RoomDocumentSchema, ['host', 'version', 'changes', 'speed', 'runs', 'poll']).entries,
+  ...v.pick(RoomDocumentSchema, ['host', 'version', 'witnessed', 'changes', 'speed', 'runs', 'poll']).entries,
   ...GroupKeySchema.entries,
-  /** The number of changes to `lab` or `lesson`. */
+  /** The number of moves to another round or scene. A move without a witness counts only after a solved round. */
   progress: CounterSchema,
+  /** The number of changes that start a run or change `lab` or `lesson`. */
+  steps: v.optional(CounterSchema, 0),
+  /** The number of those changes that a witness has accepted. */
+  witnessedSteps: v.optional(CounterSchema, 0),
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
   isCalling: v.optional(v.boolean(), false),
@@ -44,6 +48,11 @@ const GroupDocumentSchema = v.object({
 export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
   readonly lab: LabProgress | null;
 };
+
+/** The counters that order a group's versions, from the most significant one. The version number follows them. */
+export const rankFields = ['progress', 'witnessedSteps', 'witnessed', 'steps'] as const;
+export type GroupRank = Pick<GroupDocument, (typeof rankFields)[number]>;
+export const lowestRank: GroupRank = { progress: 0, witnessedSteps: 0, witnessed: 0, steps: 0 };
 
 export const SignedGroupDocumentSchema = v.pick(SignedDocumentSchema, ['body', 'key', 'signature']);
 export type SignedGroupDocument = v.InferOutput<typeof SignedGroupDocumentSchema>;
@@ -73,7 +82,7 @@ export function createGroupVersion(
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
   const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], isCalling: false };
-  const history = { version: 0, progress: 0, changes: [], authors: [] };
+  const history = { ...lowestRank, version: 0, changes: [], authors: [] };
   return {
     signed: null,
     signer: host,
@@ -100,7 +109,7 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey & Pick<GroupDocument, 'progress' | 'authors'>,
+  header: GroupKey & GroupRank & Pick<GroupDocument, 'authors'>,
   { host, version, changes, speed, runs, poll, group }: RoomDocument,
   done: (signed: SignedGroupDocument | null) => void,
 ): void {
@@ -126,9 +135,9 @@ export function signGroupDocument(
 
 /** Returns a positive number if `a` takes precedence over `b`, and 0 only if they are identical. */
 export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVersion): number {
-  // Progress comes first, because the members who made it may have reloaded and cannot reapply it.
+  const field = rankFields.find((each) => a.document[each] !== b.document[each]);
+  if (field !== undefined) return a.document[field] - b.document[field];
   return (
-    a.document.progress - b.document.progress ||
     a.document.version - b.document.version ||
     compareIds(a.signer, b.signer) ||
     compareIds(a.digest, b.digest)

@@ -4,8 +4,8 @@ import { initialProgress } from '../../../api/labs.js';
 import { findGroupOf } from '../../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../../api/types.js';
 import type { RoomDocument } from '../document.js';
-import { getCurrentKey, reassignAnswers } from '../replaced-keys.js';
-import type { GroupDocument, GroupDocumentVersion } from './group-document.js';
+import { getCurrentKey, listDistrusted, reassignAnswers } from '../replaced-keys.js';
+import { type GroupDocument, type GroupDocumentVersion, lowestRank } from './group-document.js';
 import { findSpare } from './spares.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
@@ -56,6 +56,7 @@ export function inheritProgress(
   });
   const isTrusted = (node: NodeId): boolean => node === host || members.includes(getCurrentKey(room, node));
   const common = {
+    ...lowestRank,
     isCalling: earlier.isCalling,
     version: advance(version),
     answers: reassignAnswers(room, answers).filter(
@@ -78,6 +79,18 @@ export function inheritProgress(
     progress: round,
     lab: { ...initialProgress, ...inheritCounters(lab), round, phase, verdicts, solved },
   };
+}
+
+/** Returns the results with which a group starts a lab again. Those of a document with a removed author may be forged. */
+export function inheritResults(
+  room: RoomDocument,
+  { document: { lab, authors }, signer }: GroupDocumentVersion,
+): Partial<GroupDocument> {
+  const distrusted = listDistrusted(room);
+  if (!lab?.solved?.length || [...authors, signer].some((node) => distrusted.includes(node))) return {};
+  const { solved } = lab;
+  const verdicts = lab.verdicts.map((verdict, i) => (solved.includes(i + 1) ? verdict : null));
+  return { lab: { ...initialProgress, verdicts, solved } };
 }
 
 /** Returns the progress from which a member without the group's document starts. Any signed version replaces it. */

@@ -1,8 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { DoneCallback } from '../../tools/done.js';
-import type { AppliedChange } from '../apply-change.js';
 import type { DocumentChange } from '../changes.js';
-import { DocumentReplica, type DocumentReplicaOptions } from '../document-replica.js';
+import { countChangesBySigner } from '../document.js';
+import {
+  type ChangeOptions,
+  DocumentReplica,
+  type DocumentReplicaOptions,
+  type NextVersion,
+} from '../document-replica.js';
 import { isController } from '../permissions.js';
 import { getCurrentKey } from '../replaced-keys.js';
 import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from '../signed.js';
@@ -11,16 +16,20 @@ import {
   compareGroupVersions,
   createGroupVersion,
   decodeGroupVersion,
+  type GroupDocument,
   type GroupDocumentVersion,
   type GroupKey,
+  type GroupRank,
   isSameGroup,
   maxAuthors,
+  rankFields,
   type SignedGroupDocument,
   signGroupDocument,
   verifyGroupSignature,
 } from './group-document.js';
-import { inheritProgress, restoreCheckpoint } from './group-generation.js';
-import { emptyStoredGroups, type StoredGroupDocument } from './group-report.js';
+import { inheritProgress, inheritResults, restoreCheckpoint } from './group-generation.js';
+import { noGroupDocument, type StoredGroupDocument } from './group-report.js';
+import { listMissingAnswers } from './group-work.js';
 import { listLostRounds } from './lab.js';
 
 /** Every change sends the whole document, so a padded one would make correct members exceed their quotas. */
@@ -28,36 +37,48 @@ const maxGroupDocumentBytes = 64 * 1024;
 
 /** This tab's replica of one group's document. */
 export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> {
-  readonly key: GroupKey;
+  override readonly key: GroupKey;
   /** The room's current version, which determines who may sign. The owner keeps it up to date. */
   room: RoomDocumentVersion;
   protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: StoredGroupDocument;
+  readonly #self: NodeId;
+  readonly #lab: string | null;
   readonly #dateMs: () => number;
   /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
   readonly #requesters = new Set<NodeId>();
 
-  /** `stored` comes from this tab's disk or its previous replica. It is ignored if it belongs to another group. */
+  /** `history` lists the documents that this tab has had as a member of any group, oldest first. */
   constructor(
     options: DocumentReplicaOptions,
     room: RoomDocumentVersion,
     key: GroupKey,
-    stored: StoredGroupDocument,
+    history: readonly StoredGroupDocument[],
   ) {
-    const version = stored.document && decodeOrWarn(stored.document);
-    const isOwn = version?.document.assignment === key.assignment && version.document.number === key.number;
-    const own = isOwn ? version : undefined;
+    const activity = room.document.groupWork?.assignment?.activity;
+    const lab = activity?.kind === 'lab' ? activity.id : null;
+    const known = history.flatMap((stored) => {
+      const version = stored.document && decodeOrWarn(stored.document);
+      return version?.document.number === key.number ? { stored, version } : [];
+    });
+    const own = known.findLast(({ version }) => version.document.assignment === key.assignment);
+    const sameLab = known.findLast(({ stored }) => lab !== null && stored.lab === lab);
+    const isCurrent = own?.version.document.generation === key.generation;
+    const inherit = (): Partial<GroupDocument> =>
+      own
+        ? inheritProgress(room.document, own.version)
+        : {
+            ...(sameLab && key.generation === 0 && inheritResults(room.document, sameLab.version)),
+            ...restoreCheckpoint(room.document, key.number),
+          };
     super(
       options,
-      own?.document.generation === key.generation
-        ? version
-        : createGroupVersion(
-            room.document,
-            key,
-            own ? inheritProgress(room.document, own) : restoreCheckpoint(room.document, key.number),
-          ),
+      isCurrent ? own.version : createGroupVersion(room.document, key, inherit()),
+      isCurrent ? own.stored.changes : [],
     );
-    this.#stored = isOwn ? stored : emptyStoredGroups;
+    this.#stored = own?.stored ?? noGroupDocument;
+    this.#self = options.self;
+    this.#lab = lab;
     this.key = key;
     this.#dateMs = options.dateMs;
     this.room = room;
@@ -71,12 +92,17 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** The newest signed version, which may belong to an earlier generation. */
   get lastSigned(): StoredGroupDocument {
     const document = this.version?.signed;
-    return document ? { document } : this.#stored;
+    return document ? { document, lab: this.#lab, changes: this.storedChanges } : this.#stored;
   }
 
-  override change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
+  /** Returns whether `lastSigned` takes the place of a stored document. */
+  supersedes(stored: StoredGroupDocument): boolean {
+    return stored === this.#stored;
+  }
+
+  override change(change: DocumentChange, by: NodeId, done: DoneCallback, options?: ChangeOptions): void {
     if (isController(this.version && this.combine(this.version), by)) this.#requesters.add(by);
-    super.change(change, by, done);
+    super.change(change, by, done, options);
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
@@ -87,10 +113,18 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   protected override verify = verifyGroupSignature;
 
   protected override findMerge(
-    { document: { lab } }: GroupDocumentVersion,
-    { document }: GroupDocumentVersion,
+    { document: replaced }: GroupDocumentVersion,
+    version: GroupDocumentVersion,
   ): DocumentChange | null {
-    return lab && listLostRounds(lab, document.lab).length > 0 ? { kind: 'mergeLab', lab } : null;
+    const { group } = this.combine(version).document;
+    if (group === undefined) return null;
+    // An answer that the winning version has seen was discarded on purpose. This tab reapplies its own answers.
+    const isUnseen = (node: NodeId): boolean =>
+      node !== this.#self &&
+      countChangesBySigner(replaced, node) > countChangesBySigner(version.document, node);
+    const answers = listMissingAnswers(replaced.answers, group).filter(({ node }) => isUnseen(node));
+    const lab = replaced.lab && listLostRounds(replaced.lab, group.lab).length > 0 ? replaced.lab : null;
+    return lab === null && answers.length === 0 ? null : { kind: 'restoreResults', lab, answers };
   }
 
   protected override decode(_from: NodeId, signed: SignedGroupDocument): GroupDocumentVersion | null {
@@ -98,9 +132,10 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');
-    const { version: number, progress, lab, lesson } = version.document;
+    const { version: number, lab, lesson } = version.document;
+    const counters = rankFields.map((field) => version.document[field]);
     // A member could otherwise use up the numbers. The clock is a limit that correct tabs never reach, and that rises.
-    if (Math.max(number, progress, lab?.revision ?? 0, lesson?.revision ?? 0) > this.#dateMs())
+    if (Math.max(number, ...counters, lab?.revision ?? 0, lesson?.revision ?? 0) > this.#dateMs())
       throw new InvalidDocumentVersionError('its version number is too high');
     // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
     return isController(this.combine(version), version.signer) ? version : null;
@@ -109,16 +144,34 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   protected override sign(
     signer: Signer,
     { document: before, signer: previous }: GroupDocumentVersion,
-    { document }: AppliedChange,
+    next: NextVersion,
     done: (version: GroupDocumentVersion | null) => void,
   ): void {
-    const { lab, lesson } = document.group ?? {};
-    const hasProgressed = lab !== before.lab || (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0);
     const authors = this.#toAuthors([...before.authors, previous, ...this.#requesters]);
-    const progress = before.progress + Number(hasProgressed);
-    const header = { ...this.key, authors, progress };
-    signGroupDocument(signer, header, document, (signed) => done(signed && decodeOrWarn(signed)));
+    const header = { ...this.key, ...computeRank(before, next), authors };
+    signGroupDocument(signer, header, next.document, (signed) => done(signed && decodeOrWarn(signed)));
   }
+}
+
+function computeRank(before: GroupDocument, { document, isWitnessed }: NextVersion): GroupRank {
+  const { lab = null, lesson = null } = document.group ?? {};
+  const isStep =
+    lab !== before.lab ||
+    (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0) ||
+    document.runs.at(-1)?.id !== before.runs.at(-1)?.id;
+  const [from, to] = [getPosition(before), getPosition({ lab, lesson })];
+  const isEarned = to > from && before.lab?.solved?.includes(from) === true;
+  return {
+    progress: before.progress + Number(to !== from && (isWitnessed || isEarned)),
+    witnessedSteps: before.witnessedSteps + Number(isWitnessed && isStep),
+    witnessed: before.witnessed + Number(isWitnessed),
+    steps: before.steps + Number(isStep),
+  };
+}
+
+/** Returns a lab's round, or the furthest scene of a lesson. The end of a lab counts as one more round. */
+function getPosition({ lab, lesson }: Pick<GroupDocument, 'lab' | 'lesson'>): number {
+  return lab === null ? (lesson?.furthestStep ?? 1) : lab.round + Number(lab.phase === 'finished');
 }
 
 function decodeOrWarn(signed: SignedGroupDocument): GroupDocumentVersion | null {

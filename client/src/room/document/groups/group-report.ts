@@ -7,6 +7,7 @@ import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import type { GroupReport } from '../../../api/types.js';
 import { RunEntrySchema } from '../document.js';
 import { GroupLessonSchema, NodesSchema } from '../lesson.js';
+import { StoredChangesSchema } from '../own-changes.js';
 import { GroupKeySchema, SignedGroupDocumentSchema } from './group-document.js';
 import { AnswerTalliesSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
@@ -45,14 +46,28 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
   }),
 });
 
-/** What a tab stores about groups: its own group's document and, for a teacher, each group's latest report. */
-export const StoredGroupsSchema = v.object({
+/** Maximum number of group documents that a tab keeps besides its latest one. */
+export const maxEarlierGroupDocuments = 6;
+
+const StoredGroupDocumentSchema = v.object({
   document: v.nullable(SignedGroupDocumentSchema),
+  /** The id of the assigned lab, or null for another activity. */
+  lab: v.optional(v.nullable(v.string()), null),
+  changes: v.optional(StoredChangesSchema, []),
+});
+export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema>;
+
+/** What a tab stores about groups: its own group's documents and, for a teacher, each group's latest report. */
+export const StoredGroupsSchema = v.object({
+  ...StoredGroupDocumentSchema.entries,
+  /** The documents of earlier assignments, oldest first. */
+  earlier: v.optional(v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)), []),
   reports: v.pipe(
     v.array(
       v.object({
         key: GroupKeySchema,
         report: GroupReportSchema,
+        witnessed: v.optional(CounterSchema, 0),
         /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
         lostAtMs: v.nullable(v.number()),
       }),
@@ -61,6 +76,6 @@ export const StoredGroupsSchema = v.object({
   ),
 });
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
-export type StoredGroupDocument = Omit<StoredGroups, 'reports'>;
 
-export const emptyStoredGroups: StoredGroups = { document: null, reports: [] };
+export const noGroupDocument: StoredGroupDocument = { document: null, lab: null, changes: [] };
+export const emptyStoredGroups: StoredGroups = { ...noGroupDocument, earlier: [], reports: [] };

@@ -108,6 +108,18 @@ export const AnswerTalliesSchema = v.pipe(
   v.check((tallies) => tallies.flatMap(({ choices }) => choices).length <= maxGroupAnswers),
 );
 
+/** Returns the answers whose authors are members of a group and have no answer to the same question in it. */
+export function listMissingAnswers(
+  answers: readonly GroupAnswer[],
+  group: { readonly members: readonly string[]; readonly answers: readonly GroupAnswer[] },
+): GroupAnswer[] {
+  return answers.filter(
+    ({ node, question }) =>
+      group.members.includes(node) &&
+      !group.answers.some((each) => each.node === node && each.question === question),
+  );
+}
+
 /** Returns the answers in the form that the teacher receives. */
 export function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {
   return [...new Set(answers.map(({ question }) => question))].map((question) => {

@@ -1,0 +1,236 @@
+import type { NodeId } from '@quorate/shared/core';
+import { isWorkingLinkState } from '../../api/link-path.js';
+import type { Mesh, Scheduler } from '../../net/index.js';
+import { type GroupKey, isSameGroup } from '../document/groups/group-document.js';
+import { findSpare } from '../document/groups/spares.js';
+import { isController, listSigners } from '../document/permissions.js';
+import {
+  type Proposal,
+  type ProposalOutcome,
+  proposalTimeoutMs,
+  type Witnesses,
+} from '../document/proposal.js';
+import type { RoomDocuments } from '../document/room-documents.js';
+import type { GroupSync } from '../groups/group-sync.js';
+import type { Reachability } from '../tabs/reachability.js';
+import type { Roster } from '../tabs/roster.js';
+import { hashText } from '../tools/hash.js';
+import type { ControlPlane } from './control-plane.js';
+import type { ControlMessage } from './messages.js';
+import type { RoomQuotas } from './room-quotas.js';
+
+const checkEveryMs = 250;
+/** Number of witnesses that are asked at once, and the number that are asked if those have not accepted. */
+const witnessCounts = { first: 2, later: 8 } as const;
+/** How long a tab waits for witnesses that are all hidden, in real ms. A hidden tab answers unless it is suspended. */
+const hiddenTimeoutMs = 1_500;
+/** Number of refusals after which a witness is asked only once per check. The first ones are routine. */
+const promptRetries = 2;
+/** The tolerated error in an author's estimate of a witness's clock, in ms. */
+const clockToleranceMs = 500;
+
+type Message<Type> = Extract<ControlMessage, { type: Type }>;
+type Verdict = Message<'proposalReply'>['verdict'];
+
+type Pending = {
+  readonly proposal: Proposal;
+  /** The witnesses that have been asked and have not replied. */
+  readonly awaited: Set<NodeId>;
+  refusals: number;
+  readonly finish: (outcome: ProposalOutcome) => void;
+};
+
+export type ProposalsDependencies = {
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly mesh: Pick<Mesh, 'links'>;
+  readonly quotas: RoomQuotas;
+  readonly document: RoomDocuments;
+  readonly roster: Roster;
+  readonly reachability: Reachability;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
+  readonly groupSync: Pick<GroupSync, 'sendDocument'>;
+};
+
+/**
+ * Sends this tab's proposals to witnesses, and witnesses those of other tabs. A witness adopts a proposal only if
+ * it has the version that the proposal follows, and the author is still waiting.
+ */
+export class Proposals implements Witnesses {
+  readonly #context: ProposalsDependencies;
+  /** Each replica makes one change at a time, which bounds this map. */
+  readonly #pending = new Map<number, Pending>();
+  /** For each linked witness, a lower bound of its monotonic time minus this page's. */
+  readonly #clockOffsetsMs = new Map<NodeId, number>();
+  #lastId = 0;
+
+  constructor(context: ProposalsDependencies) {
+    this.#context = context;
+  }
+
+  now(): number {
+    return this.#context.scheduler.now();
+  }
+
+  isAlone(key: GroupKey | null): boolean {
+    const { mesh } = this.#context;
+    if (this.#isSoleSigner(key)) return true;
+    const mayAnswer = (node: NodeId): boolean => {
+      const link = mesh.links().get(node);
+      return isWorkingLinkState(link?.state) || (link?.state !== 'silent' && !link?.problem);
+    };
+    return !this.#expectsAnswer(key) && !this.#listPeople(key).some(mayAnswer);
+  }
+
+  propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void {
+    const { scheduler } = this.#context;
+    const { key, deadlineMs, isOutdated } = proposal;
+    this.#lastId += 1;
+    const [id, startMs] = [this.#lastId, this.now()];
+    const finish = (outcome: ProposalOutcome): void => {
+      cancel();
+      this.#pending.delete(id);
+      done(outcome);
+    };
+    const check = (): void => {
+      if (this.now() >= deadlineMs) return finish('unanswered');
+      const waitedMs = this.now() - startMs;
+      // A witness that has yet to reply may have accepted the proposal.
+      if (isOutdated() && (pending.awaited.size === 0 || waitedMs >= 2 * checkEveryMs))
+        return finish('outdated');
+      if (
+        this.isAlone(key) ||
+        (waitedMs >= hiddenTimeoutMs && !this.#expectsAnswer(key) && pending.refusals === 0)
+      )
+        return finish('alone');
+      cancel = scheduler.after(checkEveryMs, check);
+      if (!isOutdated()) this.#askWitnesses(id, pending, witnessCounts.later);
+    };
+    let cancel = scheduler.after(checkEveryMs, check);
+    const pending: Pending = { proposal, awaited: new Set(), refusals: 0, finish };
+    this.#pending.set(id, pending);
+    this.#askWitnesses(id, pending, witnessCounts.first);
+  }
+
+  receiveProposal(from: NodeId, message: Message<'proposal'>): void {
+    const { document, controlPlane, quotas } = this.#context;
+    if (!quotas.admit('groupVersions', from)) return;
+    const reply = (verdict: Verdict): void => {
+      if (verdict === 'differs') this.#sendVersions(from, message.content.key);
+      controlPlane.send(from, { type: 'proposalReply', id: message.id, verdict, nowMs: this.now() });
+    };
+    document.whenSettled(() => this.#witness(from, message, reply));
+  }
+
+  receiveReply(from: NodeId, { id, verdict, nowMs }: Message<'proposalReply'>): void {
+    if (this.#context.reachability.peers.has(from)) this.#clockOffsetsMs.set(from, nowMs - this.now());
+    const pending = this.#pending.get(id);
+    if (!pending?.awaited.has(from)) return;
+    if (verdict === 'accepted') return pending.finish('accepted');
+    // The witness's version arrived before its reply, and may still be being verified.
+    this.#context.document.whenSettled(() => {
+      if (!this.#pending.has(id) || !pending.awaited.delete(from)) return;
+      const { key, isOutdated } = pending.proposal;
+      pending.refusals += 1;
+      if (isOutdated()) return pending.awaited.size === 0 ? pending.finish('outdated') : undefined;
+      if (verdict === 'differs') this.#sendVersions(from, key);
+      if (pending.refusals <= promptRetries * witnessCounts.first) this.#ask(id, pending, from);
+    });
+  }
+
+  linkLost(peer: NodeId): void {
+    this.#clockOffsetsMs.delete(peer);
+    for (const { awaited } of this.#pending.values()) awaited.delete(peer);
+  }
+
+  #witness(
+    from: NodeId,
+    { base, deadlineMs, content }: Message<'proposal'>,
+    reply: (verdict: Verdict) => void,
+  ): void {
+    const { room, group } = this.#context.document;
+    const replica = content.key === null ? room : isSameGroup(content.key, group?.key ?? null) ? group : null;
+    const current = replica?.version;
+    if (replica === null || (current?.signed && hashText(current.digest) !== base)) return reply('differs');
+    if (content.signed === null) return reply('accepted');
+    const leftMs = (deadlineMs ?? Number.NEGATIVE_INFINITY) - this.now();
+    // A deadline that is too late means that this page's clock has stopped during a sleep.
+    if (leftMs < 0 || leftMs > proposalTimeoutMs + clockToleranceMs) return reply('expired');
+    if (content.key === null) room.offer(from, content.signed, false);
+    else group?.offer(from, content.signed, false);
+    const { body } = content.signed;
+    replica.whenSettled(() => reply(replica.version?.signed?.body === body ? 'accepted' : 'differs'));
+  }
+
+  #askWitnesses(id: number, pending: Pending, count: number): void {
+    const { mesh, roster, reachability } = this.#context;
+    const links = mesh.links();
+    const rank = (node: NodeId): number =>
+      2 * Number(!isWorkingLinkState(links.get(node)?.state)) + Number(roster.get(node)?.hidden !== false);
+    const witnesses = this.#listPeople(pending.proposal.key)
+      .filter((node) => reachability.peers.has(node))
+      .sort((a, b) => rank(a) - rank(b));
+    for (const node of witnesses.slice(0, count))
+      if (!pending.awaited.has(node)) this.#ask(id, pending, node);
+  }
+
+  #ask(id: number, { proposal, awaited }: Pending, witness: NodeId): void {
+    const { key, base, signed, deadlineMs } = proposal;
+    const offsetMs = this.#clockOffsetsMs.get(witness);
+    const outcome = this.#context.controlPlane.send(witness, {
+      type: 'proposal',
+      id,
+      base: hashText(base),
+      deadlineMs: offsetMs === undefined ? null : deadlineMs + offsetMs,
+      content:
+        key === null ? { key, signed: signed && 'charter' in signed ? signed : null } : { key, signed },
+    });
+    if (outcome !== 'overflow') awaited.add(witness);
+  }
+
+  #sendVersions(peer: NodeId, key: GroupKey | null): void {
+    const { document, controlPlane, groupSync } = this.#context;
+    const { version } = document;
+    controlPlane.send(peer, { type: 'sync', document: version?.signed ?? null, tabs: [], wantsReply: false });
+    if (key !== null && isController(version, peer)) groupSync.sendDocument(peer);
+  }
+
+  /** Returns whether no other tab can sign the document, so that this tab's version is never outdated. */
+  #isSoleSigner(key: GroupKey | null): boolean {
+    const { self, document } = this.#context;
+    const { version } = document;
+    if (version === null || listSigners(version).join() !== self) return false;
+    return key === null || version.document.group?.members.join() === self;
+  }
+
+  /** Returns whether silence would mean that this tab has lost its network, rather than that it is alone. */
+  #expectsAnswer(key: GroupKey | null): boolean {
+    const { roster, reachability } = this.#context;
+    return (
+      reachability.server !== 'online' || this.#listPeople(key).some((node) => !roster.get(node)?.hidden)
+    );
+  }
+
+  /** Returns the other people who follow the document and whose tabs are open, with its signers first. */
+  #listPeople(key: GroupKey | null): NodeId[] {
+    const { self, document, roster, reachability } = this.#context;
+    const { version } = document;
+    if (version === null) return [];
+    const listed = reachability.members.flatMap(({ nodeId, watch }) => (watch ? [] : nodeId));
+    const candidates =
+      key === null
+        ? [...listSigners(version), ...reachability.peers, ...listed]
+        : version.document.group?.members;
+    // The server's list is newer than a link that has fallen silent.
+    const isOpen = (node: NodeId): boolean =>
+      listed.includes(node) || isWorkingLinkState(this.#context.mesh.links().get(node)?.state);
+    return [...new Set(candidates)].filter(
+      (node) =>
+        node !== self &&
+        isOpen(node) &&
+        roster.get(node)?.ticket.watch !== true &&
+        !findSpare(version.document, node) &&
+        !document.isRemoved(node),
+    );
+  }
+}

@@ -1,0 +1,72 @@
+import { findGroupOf } from '../../api/seating.js';
+import type { DocumentChange, DocumentChangeKind } from './changes.js';
+import type { RoomDocument } from './document.js';
+
+/** The controls that name neither a run nor a revision, and therefore need a precondition. */
+const activityControls: readonly DocumentChangeKind[] = [
+  'start',
+  'speed',
+  'openPoll',
+  'setLesson',
+  'setSeating',
+  'assign',
+  'pauseGroups',
+  'moveGroups',
+];
+
+const controls: ReadonlySet<DocumentChangeKind> = new Set([
+  ...activityControls,
+  'stop',
+  'pause',
+  'breakpoints',
+  'faults',
+  'advancePoll',
+  'withdraw',
+  'setLessonView',
+  'setLab',
+  'setGroupLesson',
+] as const);
+
+/** The changes that no user requests directly. */
+const automaticKinds: ReadonlySet<DocumentChangeKind> = new Set([
+  'addServers',
+  'retireServers',
+  'breakpointHit',
+  'endByzantine',
+  'setVerdict',
+  'recount',
+  'addSpare',
+  'restoreResults',
+  'restoreActivity',
+] as const);
+
+/**
+ * Returns whether a change controls a run or an activity. A control takes effect promptly or never. Every other
+ * change records a fact, such as an answer or a seat, and is reapplied however late it loses a conflict.
+ */
+export function isControl({ kind }: DocumentChange): boolean {
+  return controls.has(kind);
+}
+
+/** Returns whether a change must be witnessed. An appointment must, because its new charter outranks every version. */
+export function needsWitness(change: DocumentChange): boolean {
+  return isControl(change) || change.kind === 'appoint';
+}
+
+export function isAutomaticKind({ kind }: DocumentChange): boolean {
+  return automaticKinds.has(kind);
+}
+
+/** Returns the part of a document that a change depends on. The change lapses if that part has changed. */
+export function getPrecondition(document: RoomDocument, change: DocumentChange): string {
+  const { groupWork, runs, removed, admission } = document;
+  if (activityControls.includes(change.kind) || change.kind === 'restoreActivity')
+    return `${groupWork?.assignment?.serial}/${runs.at(-1)?.id}`;
+  if (change.kind === 'unlock') return String(admission.epoch);
+  const seats = change.kind === 'seat' ? change.seats : change.kind === 'join' ? [change] : [];
+  return seats
+    .map(({ node }) =>
+      removed.includes(node) ? 'removed' : findGroupOf(groupWork?.groups ?? [], node)?.number,
+    )
+    .join();
+}

@@ -1,0 +1,37 @@
+import type { GroupKey, SignedGroupDocument } from './groups/group-document.js';
+import type { SignedDocument } from './signed.js';
+
+/** How long a control waits for a witness, in real ms. No witness accepts it later. */
+export const proposalTimeoutMs = 6_000;
+
+/** A signed version that its author has not adopted yet. */
+export type Proposal = {
+  /** The group whose document it is, or null for the room document. */
+  readonly key: GroupKey | null;
+  /** The digest of the version that it follows. */
+  readonly base: string;
+  /** Null if the author only checks that `base` is current. */
+  readonly signed: SignedDocument | SignedGroupDocument | null;
+  /** On the clock of `Witnesses.now`. */
+  readonly deadlineMs: number;
+  /** Returns whether the author has adopted another version than `base`. */
+  readonly isOutdated: () => boolean;
+};
+
+/** `alone` means that every possible witness has turned out to be away. */
+export type ProposalOutcome = 'accepted' | 'outdated' | 'alone' | 'unanswered';
+
+/** The other people's tabs, one of which must adopt a control before its author does. */
+export type Witnesses = {
+  /** Returns the page's monotonic time in ms. */
+  now(): number;
+  /** Returns whether a change to a group's document, or to the room's if `key` is null, needs no witness. */
+  isAlone(key: GroupKey | null): boolean;
+  propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void;
+};
+
+export const noWitnesses: Witnesses = {
+  now: () => 0,
+  isAlone: () => true,
+  propose: (_, done) => done('alone'),
+};
