@@ -6,12 +6,7 @@ export {
   type UnclaimedIdentity,
 } from './identity/claim.js';
 export { getNextNumberedName } from './identity/names.js';
-export {
-  forgetIdentity,
-  listStoredIdentities,
-  resolveAlias,
-  saveAlias,
-} from './identity/stored-identities.js';
+export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
 export { deriveNodeId, verifySignature } from './keys/index.js';
 export {
   NodeHandle,

@@ -13,8 +13,6 @@ import {
   type IdentityClaim,
   listStoredIdentities,
   type NodeFailure,
-  resolveAlias,
-  saveAlias,
   type UnclaimedIdentity,
 } from '../../node/index.js';
 import { createSigner } from '../../room/browser/signatures.js';
@@ -38,6 +36,7 @@ import type {
 } from '../../workbench/stores/connection.js';
 import { isAwaitingDocument } from '../../workbench/stores/room.js';
 import { errorsText } from '../../workbench/stores/text.js';
+import { listIdentitiesWithAliases, resolveAlias, saveAlias } from './aliases.js';
 import { createBrowserRoom, getIdentityScope, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer, loadHosting, openOwnPagesChannel } from './join-server.js';
 import { ConnectionNotices } from './notices.js';
@@ -96,16 +95,13 @@ export class BrowserConnection implements RoomConnection {
     });
     ownName.subscribe((alias) => {
       const identity = this.#claimed?.identity;
-      if (identity === undefined || alias === undefined) return;
-      saveAlias(identity.room, identity.name, alias).catch((cause: unknown) =>
-        console.warn('This tab’s new name was not stored:', cause),
-      );
+      if (identity !== undefined && alias !== undefined) saveAlias(identity, alias);
     });
   }
 
   async storedIdentities(): Promise<readonly StoredIdentity[]> {
     // See `getIdentityScope`.
-    return (await listStoredIdentities()).filter(({ room }) => !room.includes('/'));
+    return (await listIdentitiesWithAliases()).filter(({ room }) => !room.includes('/'));
   }
 
   host(typed: string, startsCluster = false): Promise<void> {

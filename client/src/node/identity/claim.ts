@@ -103,14 +103,7 @@ async function loadOrCreateIdentity(
   if (isReturning) await retryOnce(() => signWithKeys(stored, new Uint8Array(1)));
   const { publicKey, privateKey } = isReturning ? stored : (fresh?.keys ?? (await newKeys()));
   const node = withKeys({ publicKey, privateKey });
-  const record = {
-    ...node.keys,
-    room,
-    name,
-    alias: fresh ? undefined : stored?.alias,
-    nodeId: node.nodeId,
-    lastUsedMs: Date.now(),
-  };
+  const record = { ...node.keys, room, name, nodeId: node.nodeId, lastUsedMs: Date.now() };
   await identityDatabase.use(async (database) => {
     const transaction = database.transaction(['identities', 'leases'], 'readwrite', { durability: 'strict' });
     const write = async (): Promise<void> => {

@@ -7,8 +7,6 @@ import type { StoredKeys } from '../keys/index.js';
 export type IdentityRecord = StoredKeys & {
   readonly room: string;
   readonly name: string;
-  /** The name that the node has been given in the room, if it differs from the one under which it is stored. */
-  readonly alias?: string | undefined;
   readonly nodeId: NodeId;
   /** When the identity was last claimed, in ms since the Unix epoch. */
   readonly lastUsedMs: number;

@@ -9,27 +9,8 @@ export type StoredIdentity = Omit<IdentityRecord, keyof StoredKeys>;
 export async function listStoredIdentities(): Promise<readonly StoredIdentity[]> {
   const records = await identityDatabase.use((database) => database.getAll('identities'));
   return records
-    .map(({ room, name, alias, nodeId, lastUsedMs }) => ({ room, name, alias, nodeId, lastUsedMs }))
+    .map(({ room, name, nodeId, lastUsedMs }) => ({ room, name, nodeId, lastUsedMs }))
     .sort((a, b) => b.lastUsedMs - a.lastUsedMs);
-}
-
-/** Records the name that a stored identity has in its room, so that joining under that name continues the node. */
-export function saveAlias(room: string, name: string, alias: string): Promise<void> {
-  return identityDatabase.use(async (database) => {
-    const { store, done } = database.transaction('identities', 'readwrite');
-    const write = async (): Promise<void> => {
-      const stored = await store.get([room, name]);
-      if (stored !== undefined && (stored.alias ?? name) !== alias) await store.put({ ...stored, alias });
-    };
-    await Promise.all([write(), done]);
-  });
-}
-
-/** Returns the name under which the identity with this name or alias is stored, or `given` if there is none. */
-export async function resolveAlias(room: string, given: string): Promise<string> {
-  const stored = (await listStoredIdentities()).filter((each) => each.room === room);
-  if (stored.some(({ name }) => name === given)) return given;
-  return stored.find(({ alias }) => alias === given)?.name ?? given;
 }
 
 /** Deletes an identity and its disk, if it is stored. No other tab may be using it. */

@@ -11,8 +11,8 @@ export type StoredIdentity = {
   readonly nodeId?: string;
   readonly room: string;
   readonly name: string;
-  /** The name that the user has in the room, if they have been renamed. */
-  readonly alias?: string | undefined;
+  /** The name that the user has in the room. It differs from `name` if they have been renamed. */
+  readonly alias?: string;
   readonly lastUsedMs: number;
 };
 
