@@ -81,3 +81,8 @@ export const initialProgress: LabProgress = {
   move: 0,
   verdicts: [],
 };
+
+/** Identifies a step of a lab. The revision alone does not, because concurrent versions can have the same one. */
+export function identifyProgress({ revision, round, attemptId, phase, goal, run }: LabProgress): string {
+  return [revision, round, attemptId, phase, goal, run].join();
+}

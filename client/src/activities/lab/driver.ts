@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import { isKnownToBeDown, isTabResponding } from '../../api/availability.js';
 import type { GroupAnswer } from '../../api/groups.js';
-import type { LabProgress } from '../../api/labs.js';
+import { identifyProgress, type LabProgress } from '../../api/labs.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { Scheduler } from '../../net/index.js';
 import { without } from '../stage/nodes.js';
@@ -91,7 +91,8 @@ export class LabDriver {
   #task: Stage | null = null;
   /** This page's latest restart or skip. */
   #interruption: { seen: LabProgress; readonly apply: Transition; readonly untilMs: number } | null = null;
-  #revision = -1;
+  /** See `identifyProgress`. */
+  #step = '';
   /** How long this revision, a player's absence and a due task have lasted while this page was running. */
   #waitedMs = { revision: 0, absence: 0, task: 0 };
   #retryAtMs = 0;
@@ -123,7 +124,7 @@ export class LabDriver {
     );
     let seen = '';
     const unsubscribe = this.store.subscribe(() => {
-      const state = [this.progress.revision, this.readiness.awaited.length].join();
+      const state = [identifyProgress(this.progress), this.readiness.awaited.length].join();
       if (state !== seen) reacting.request();
       seen = state;
     });
@@ -217,12 +218,12 @@ export class LabDriver {
 
   /** Starts a run without a goal, once the lab is finished. */
   startFreeRun(seen = this.progress): Promise<void> {
-    return this.#record({ ...seen, players: this.listPresent(), run: null });
+    return this.#record(seen, { ...seen, players: this.listPresent(), run: null });
   }
 
   /** Starts the round with the members that are present. */
   start(seen = this.progress): Promise<void> {
-    return this.#record(startAttempt(this.lab, this.#noteAbsent(seen), this.listPresent()));
+    return this.#record(seen, startAttempt(this.lab, this.#noteAbsent(seen), this.listPresent()));
   }
 
   /** Starts the round again. If a player is absent, the group first decides whether to wait. */
@@ -231,7 +232,7 @@ export class LabDriver {
   }
 
   confirmCrash(node: NodeId, seen = this.progress): Promise<void> {
-    return this.#record({ ...seen, confirmedCrashes: [...without(seen.confirmedCrashes, node), node] });
+    return this.#record(seen, { ...seen, confirmedCrashes: [...without(seen.confirmedCrashes, node), node] });
   }
 
   /** Records that a member has finished with a goal or a result. The group proceeds once every player has. */
@@ -243,12 +244,12 @@ export class LabDriver {
   async proceed(seen = this.progress): Promise<void> {
     if (seen.revision !== this.progress.revision) return;
     const noted = this.#noteAbsent(seen);
-    await this.#record(this.isStaging ? noted : await this.#getSuccessor(this.#createStage(), noted));
+    await this.#record(seen, this.isStaging ? noted : await this.#getSuccessor(this.#createStage(), noted));
   }
 
   async complete(result: GoalResult = {}, seen = this.progress): Promise<void> {
     if (seen.revision !== this.progress.revision) return;
-    await this.#record(await this.#advance(this.#createStage(), seen, result));
+    await this.#record(seen, await this.#advance(this.#createStage(), seen, result));
   }
 
   /** Opens a round. The number after the last round finishes the lab. */
@@ -259,7 +260,7 @@ export class LabDriver {
   async #interrupt(seen: LabProgress, apply: Transition): Promise<void> {
     this.#interruption = { seen, apply, untilMs: this.#scheduler.now() + interruptionMs };
     try {
-      await this.#record(apply(seen));
+      await this.#record(seen, apply(seen));
     } catch (error) {
       // The user sees that it has failed, so it must not take effect later.
       this.#interruption = null;
@@ -271,11 +272,14 @@ export class LabDriver {
   #repeatInterruption(progress: LabProgress): void {
     if (this.#interruption === null || this.#scheduler.now() > this.#interruption.untilMs) return;
     const { seen, apply } = this.#interruption;
-    const isSameAttempt = progress.attemptId === seen.attemptId && ['setUp', 'play'].includes(progress.phase);
+    const isSameAttempt =
+      progress.round === seen.round &&
+      progress.attemptId === seen.attemptId &&
+      ['setUp', 'play'].includes(progress.phase);
     if (!isSameAttempt || progress.revision <= seen.revision) return;
     const { intervention } = seen;
     this.#interruption.seen = { ...progress, ...(intervention && { intervention }) };
-    this.#record(apply(this.#interruption.seen)).catch((error: unknown) => this.#fail(error));
+    this.#record(progress, apply(this.#interruption.seen)).catch((error: unknown) => this.#fail(error));
   }
 
   /* Tasks */
@@ -287,8 +291,8 @@ export class LabDriver {
     this.#tickedAtMs = nowMs;
     const state = this.store.read();
     const { progress, rank, isPausedByTeacher } = state;
-    if (progress.revision !== this.#revision || rank === null) {
-      this.#revision = progress.revision;
+    if (identifyProgress(progress) !== this.#step || rank === null) {
+      this.#step = identifyProgress(progress);
       this.#waitedMs = { revision: 0, absence: 0, task: 0 };
       this.error.value = null;
       this.#cancelTask();
@@ -424,7 +428,7 @@ export class LabDriver {
   }
 
   async #perform(task: Task): Promise<void> {
-    const stage = this.#createStage();
+    const [stage, seen] = [this.#createStage(), this.progress];
     this.#task = stage;
     try {
       const work = task(stage);
@@ -434,7 +438,7 @@ export class LabDriver {
             // A replay of many steps may take long on a slow network, so only a lack of progress ends it.
             throwIfStalled(this.isStaging ? { ...wait, elapsedMs: 0 } : wait),
           ));
-      if (next !== null && this.#task === stage) await this.#record(next);
+      if (next !== null && this.#task === stage) await this.#record(seen, next);
       this.error.value = null;
     } catch (error) {
       // A task that was cancelled or replaced is expected to fail, because its run may be gone.
@@ -455,8 +459,9 @@ export class LabDriver {
   }
 
   /** Records the successor of a progress, unless another member has recorded one first. */
-  #record(progress: LabProgress): Promise<void> {
-    return this.store.record({ ...progress, revision: progress.revision + 1 });
+  async #record(seen: LabProgress, next: LabProgress): Promise<void> {
+    if (identifyProgress(seen) !== identifyProgress(this.progress)) return;
+    await this.store.record({ ...next, revision: next.revision + 1 });
   }
 
   #getContext({

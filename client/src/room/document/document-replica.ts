@@ -7,7 +7,7 @@ import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
 import type { AppliedChange } from './apply-change.js';
 import type { Authoring } from './authoring.js';
-import { getPrecondition, isAutomaticKind, isControl, needsWitness } from './change-rules.js';
+import { getPrecondition, isAutomaticKind, isControl, isRanked, needsWitness } from './change-rules.js';
 import type { DocumentChange } from './changes.js';
 import { countChangesBySigner, type RoomDocument } from './document.js';
 import type { GroupKey } from './groups/group-document.js';
@@ -338,13 +338,13 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     const whole = this.combine(base);
     const next = this.#apply(code, whole, request);
     if (next instanceof QuorateError) return done(next);
-    const mustPropose = needsWitness(change) && !isAlone && !this.#witnesses.isAlone(this.key);
+    const mustPropose = needsWitness(change, isAutomatic) && !isAlone && !this.#witnesses.isAlone(this.key);
     const number = this.#own.takeNumber(count);
     const changes = next.document.changes.map((each) =>
       each.by === self ? { ...each, count: number } : each,
     );
     const document = { ...next.document, changes };
-    const isWitnessed = mustPropose && isControl(change);
+    const isWitnessed = mustPropose && isRanked(change, isAutomatic);
     this.sign(signer, base, { ...next, ...code, document, isWitnessed }, (version) => {
       if (!version?.signed)
         return done(
@@ -379,7 +379,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.triesLeft -= 1;
     const next = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
-    const hasLapsed = precondition !== null && precondition !== getPrecondition(whole.document, change);
+    const hasLapsed =
+      precondition !== null && ![precondition, ''].includes(getPrecondition(whole.document, change));
     return hasLapsed && !(next instanceof QuorateError) ? createLapsedError() : next;
   }
 
@@ -418,7 +419,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   }
 
   #refuseControls(error: QuorateError): void {
-    for (const request of this.#requests) if (needsWitness(request.change)) request.refusal ??= error;
+    for (const request of this.#requests)
+      if (needsWitness(request.change, request.isAutomatic)) request.refusal ??= error;
   }
 
   #commit({ by }: Request<Version>, { version, base, own }: Attempt<Version>, done: DoneCallback): void {
