@@ -80,7 +80,7 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   await expect(stuck).toHaveText([/Group 2.*No quorum/]);
 });
 
-test('a student takes their seat back from another browser, and votes in the next run @full', async ({
+test('a student takes their seat back from another browser, and votes as a new node @full', async ({
   browser,
   context,
   server,
@@ -98,8 +98,6 @@ test('a student takes their seat back from another browser, and votes in the nex
   await press(back, /^I am Ada/);
   await expect(jun.getByText(/Is Ada back/)).toContainText(await back.locator('main .mono').innerText());
   await press(jun, 'Confirm');
-  const notice = back.getByRole('status').filter({ hasText: 'You have your seat back' });
-  await notice.getByRole('button', { name: 'Start over with everyone' }).click();
   await back.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
   expect((await new Tab(jun).room()).group?.members).toHaveLength(3);
   await privateWindow.close();

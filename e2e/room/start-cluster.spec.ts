@@ -40,11 +40,11 @@ async function commit(page: Page, value: string, node: string): Promise<void> {
   await expect(getLog(page, node)).toHaveText(new RegExp(`${value}(;|$)`), patiently);
 }
 
-async function switchToPbft(page: Page, mustConfirm = false): Promise<void> {
+async function switchToPbft(page: Page, mustConfirm = false, backups = 3): Promise<void> {
   await page.getByLabel('Protocol: Raft').click();
   await press(page, 'PBFT');
   if (mustConfirm) await press(page, 'Erase and start PBFT');
-  await expect(getNodeRows(page).filter({ hasText: 'backup' })).toHaveCount(3, patiently);
+  await expect(getNodeRows(page).filter({ hasText: 'backup' })).toHaveCount(backups, patiently);
 }
 
 async function exploreAlone(page: Page, url: string): Promise<void> {
@@ -151,20 +151,21 @@ test('four friends change the protocol and admit a fifth without the founder, an
   await ada.close();
   await commit(lea, 'pizza', 'Jun');
   await expect(getNodeRows(kim).first()).toContainText(/crashed|not responding/, patiently);
-  await switchToPbft(kim, true);
-  await commit(kim, 'tea', 'Iris');
+  await switchToPbft(kim, true, 2);
+  await commit(kim, 'tea', 'Lea');
   await press(kim, 'Pause');
   await expect(lea.getByText('Kim paused the cluster.')).toBeVisible();
   await press(lea, 'Resume');
 
   const minji = await join('Minji');
-  await press(minji, 'Start over with everyone');
-  await expectVoters(minji, ['Jun', 'Kim', 'Lea', 'Minji']);
+  await expect(minji.getByRole('heading', { name: /PBFT has fixed members/ })).toBeVisible(patiently);
+  await expectVoters(minji, ['Ada', 'Jun', 'Kim', 'Lea', 'Minji']);
+  await expect(getNodeRows(minji).filter({ hasText: 'backup' })).toHaveCount(3, patiently);
   await commit(minji, 'soup', 'Jun');
   for (const page of [jun, kim, lea]) await page.close();
   const sam = await join('Sam');
-  await press(sam, 'Start over with everyone');
-  await expectVoters(sam, ['Minji', 'Sam', 'Iris', 'Kofi']);
+  await sam.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
+  await expectVoters(sam, ['Ada', 'Jun', 'Kim', 'Lea', 'Minji', 'Sam']);
 });
 
 test('a friend replaces a spare, and changes the protocol, admits another and starts a lab without the founder', async ({
@@ -184,12 +185,17 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();
   await expect(getNodeRows(jun).first()).toContainText(/crashed|not responding/, patiently);
+  await press(jun, 'Start over without Ada');
+  await expect(getNodeRows(jun).getByRole('rowheader')).toHaveText(
+    ['Jun', 'Iris', 'Kofi', 'Nele'],
+    patiently,
+  );
+  await expect(getNodeRows(jun).last()).toContainText(/term \d/, patiently);
   await switchToPbft(jun);
   await commit(jun, 'pizza', 'Iris');
 
   const { page: minji } = await openTab(context, `${link}&name=Minji`);
-  await press(minji, 'Start over with everyone');
-  await expect(getNodeRows(jun).getByRole('rowheader')).toContainText(['Jun', 'Minji'], patiently);
+  await minji.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
   await press(minji, 'Labs');
   await press(minji, 'Start: Crash Raft');
   await jun.getByText('The term of the last entry').click();

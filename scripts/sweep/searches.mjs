@@ -28,6 +28,7 @@ export const searchDescriptions = {
   rooms: 'the room fuzzer',
   lessons: 'every lesson, with accidents and pranks',
   labs: 'every lab, with accidents and wrong moves, checked against what really happened',
+  tables: 'a free table, at which people come, go and press buttons in any order',
   bytes: 'the byte fuzzer',
   unit: 'the seeded unit tests',
   browser: 'the browser tests tagged @sweep',
@@ -36,6 +37,7 @@ export const searchDescriptions = {
 const finiteSearches = ['mutants', 'byzantine', 'corpus'];
 const byzantineTest = 'client/src/course/pbft/contested-slot.sweep.test.ts';
 const labsTest = 'client/testing/lab-fuzzer/lab-fuzzer.sweep.test.ts';
+const tablesTest = 'client/testing/table-fuzzer/table-fuzzer.sweep.test.ts';
 const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';
 
 /** Keeps the output of failed and interrupted jobs, and the traces of failed browser tests. */
@@ -77,6 +79,8 @@ async function listTargets(search, seed) {
     );
   if (search === 'labs')
     return [0, 1, 2, 3, 4].map((i) => createVitestTarget(`share ${i}`, [labsTest, '-t', `share ${i}:`]));
+  if (search === 'tables')
+    return [0, 1].map((i) => createVitestTarget(`share ${i}`, [tablesTest, '-t', `share ${i}:`]));
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
   const { cliSearches } = await import('@quorate/shared/searches');

@@ -133,6 +133,8 @@ export type ClusterStatus = {
   readonly incoming: readonly string[];
   /** Nodes that are catching up with the log before they become voters. */
   readonly learners: readonly string[];
+  /** The members of a group who are present, but have yet to be added to its free cluster. */
+  readonly newcomers: readonly string[];
   /** The latest state summary that each node sent to the room, by node id. */
   readonly nodes: { readonly [node: string]: NodeSummary };
   readonly speed: number;

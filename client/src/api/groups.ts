@@ -189,6 +189,11 @@ export interface GroupsApi {
   show(group?: number): void;
   /** Replaces the current group's run with a new run of a protocol, by default the assigned one. */
   restart(choice?: { readonly protocol: string; readonly options?: unknown }): Promise<void>;
+  /**
+   * Takes an absent member out of the voters of the current group's free cluster, until that member returns. Without a
+   * quorum, or under a protocol with fixed members, this starts a new run.
+   */
+  continueWithout(member: string): Promise<void>;
   /** Starts or ends the current group's call for the teacher. */
   callTeacher(isCalling: boolean): Promise<void>;
   /**

@@ -232,6 +232,11 @@ export class Room {
     return this.#components.presence.getAvailability(node);
   }
 
+  /** Returns whether a tab has pressed Leave, and has not come back. */
+  hasLeft(node: NodeId): boolean {
+    return this.#components.roster.get(node)?.left === true && !this.reachability.isPresent(node);
+  }
+
   isUp(node: NodeId): boolean {
     return this.getAvailability(node) === 'up';
   }

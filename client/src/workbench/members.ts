@@ -71,7 +71,8 @@ function memberOf(
 }
 
 function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
-  const { voters, incoming, learners } = status;
+  const { voters, incoming, learners, newcomers } = status;
+  if (newcomers.includes(id)) return 'newcomer';
   if (learners.includes(id)) return 'learner';
   if (incoming.length === 0 || (voters.includes(id) && incoming.includes(id))) return 'voter';
   return voters.includes(id) ? 'leaving' : 'joining';

@@ -21,7 +21,8 @@ export const offline: typeof offlineText.value = {
 };
 
 export const membershipStatus: typeof membershipStatusText.value = {
-  learner: '학습자, 아직 투표권 없음',
+  newcomer: '합류 대기 중',
+  learner: '로그 따라잡는 중',
   joining: '투표 노드로 추가 중',
   leaving: '투표 노드에서 제외 중',
 };

@@ -18,7 +18,8 @@ export const offlineText = defineText('offline', {
 
 /** Labels for a node whose membership is changing. */
 export const membershipStatusText = defineText('membershipStatus', {
-  learner: 'learner, no vote yet',
+  newcomer: 'waiting to join',
+  learner: 'catching up',
   joining: 'becoming a voter',
   leaving: 'leaving the voters',
 });

@@ -13,13 +13,19 @@ const names = ['Teacher', 'Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Flo'];
 export type Attendance = {
   /** Whether the host is one of the students. Otherwise the host is a teacher. */
   readonly isStudyGroup?: boolean;
+  /** Whether the teacher has an assistant, whom the test must appoint co-host. */
+  readonly hasCoHost?: boolean;
   /** Whether the last student misses the start. */
   readonly hasLatecomer?: boolean;
+  /** The number of students who miss the start, if it is more than one. */
+  readonly latecomerCount?: number;
 };
 
 /** A simulated room with students whose phones lock and whose Wi-Fi stalls. */
 export class PhoneRoom extends SimulatedRoom {
   readonly teacher: VirtualTab | undefined;
+  /** The teacher and the assistant. */
+  readonly teachers: readonly VirtualTab[];
   /** The students who have arrived and not gone home. */
   readonly students: VirtualTab[];
   readonly latecomers: VirtualTab[];
@@ -33,13 +39,15 @@ export class PhoneRoom extends SimulatedRoom {
     studentCount: number,
     seed: number,
     maxDelayMs: number,
-    { isStudyGroup, hasLatecomer }: Attendance,
+    { isStudyGroup, hasCoHost, hasLatecomer, latecomerCount = Number(hasLatecomer ?? 0) }: Attendance,
   ) {
     const present = names.slice(isStudyGroup ? 1 : 0, studentCount + 1);
+    if (hasCoHost) present.splice(1, 0, 'Assistant');
     super(present.length, seed, { isFast: true, hasSpares: true, names: present });
     this.teacher = isStudyGroup ? undefined : this.host;
+    this.teachers = this.tabs.slice(0, -studentCount);
     this.students = this.tabs.slice(-studentCount);
-    this.latecomers = hasLatecomer ? this.students.splice(-1) : [];
+    this.latecomers = this.students.splice(studentCount - latecomerCount);
     const connect = this.server.connect.bind(this.server);
     this.server.connect = (socket) => {
       this.#sockets.set(socket.member.nodeId, socket);

@@ -32,7 +32,8 @@ export class Table {
   readonly recordListeners: ((page: Page, next: LabProgress) => void)[] = [];
   readonly #description: string;
   readonly #random: RandomState;
-  readonly #drivers = new WeakMap<Room, LabDriver>();
+  /** The driver of each page, with the serial number of its assignment. */
+  readonly #drivers = new WeakMap<Room, { readonly serial: number; readonly driver: LabDriver }>();
   readonly #names = new Map<string, string>();
   readonly #log: string[] = [];
   readonly #errors: unknown[] = [];
@@ -55,10 +56,15 @@ export class Table {
     const getRevision = ({ tab }: Page) => tab.room.document?.group?.lab?.revision ?? 0;
     return this.room.students
       .flatMap((tab) => {
-        const driver = tab.isOpen && !tab.isHidden ? this.#drivers.get(tab.room) : undefined;
+        const driver = tab.isOpen && !tab.isHidden ? this.#findDriver(tab) : undefined;
         return driver === undefined ? [] : { tab, driver };
       })
       .sort((a, b) => getRevision(b) - getRevision(a));
+  }
+
+  #findDriver({ room }: VirtualTab): LabDriver | undefined {
+    const { serial, driver } = this.#drivers.get(room) ?? {};
+    return serial === room.document?.groupWork?.assignment?.serial ? driver : undefined;
   }
 
   /** Returns the page of the student whose phone runs a node, if it is visible. */
@@ -98,7 +104,7 @@ export class Table {
     });
   }
 
-  /** Lets `turnMs` pass, and starts a driver on each page that has loaded. */
+  /** Lets `turnMs` pass, and starts a driver on each page that shows the lab. */
   async turn(): Promise<void> {
     const { room } = this;
     this.oracle.sample();
@@ -107,10 +113,12 @@ export class Table {
     for (const tab of room.students) {
       this.#names.set(tab.id, tab.name);
       for (const [slot, { id }] of tab.spares) this.#names.set(id, `${tab.name}+${slot}`);
-      if (!tab.isOpen || tab.isFrozen || this.#drivers.has(tab.room) || tab.quorate.status().group === null)
+      if (!tab.isOpen || tab.isFrozen || this.#findDriver(tab) || tab.quorate.status().group === null)
         continue;
+      const assignment = tab.room.document?.groupWork?.assignment;
+      if (assignment?.activity.kind !== 'lab') continue;
       const driver = driveLab(tab, this.lab);
-      this.#drivers.set(tab.room, driver);
+      this.#drivers.set(tab.room, { serial: assignment.serial, driver });
       const { record } = driver.store;
       driver.store.record = (next) => {
         for (const listener of this.recordListeners) listener({ tab, driver }, next);

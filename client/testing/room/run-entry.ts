@@ -9,6 +9,7 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     voters,
     servers: voters,
     retired: [],
+    excluded: [],
     observers: false,
     options: {},
     running: true,

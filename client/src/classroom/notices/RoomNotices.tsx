@@ -215,7 +215,8 @@ function NewRunNotice() {
     const timer = setTimeout(() => setShown(false), noticeMs);
     return () => clearTimeout(timer);
   }, [run]);
-  const by = getRoomInfo(room)?.lastStartedBy ?? null;
+  // The headline explains a run that has started by itself.
+  const by = getRoomInfo(room)?.turnover ? null : (getRoomInfo(room)?.lastStartedBy ?? null);
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;
   // The notice would cover the sentence about the first command.

@@ -9,16 +9,16 @@ import { Notice } from '../../ui/Notice.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
-import { actionText } from '../../workbench/actions/action.text.js';
-import { switchProtocol } from '../../workbench/actions/switch-protocol.js';
 import type { Feature } from '../../workbench/feature.js';
 import { getClusterMembers } from '../../workbench/members.js';
+import { continueWithout } from '../../workbench/membership/actions.js';
+import { membershipText } from '../../workbench/membership/text.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, showsLessonOrLab } from '../../workbench/stores/room.js';
 import { getInvitation } from '../lobby/invite/invite.js';
 import { sparesText } from './text.js';
 
-/** Moves spare nodes to tabs of their own, and offers a new run to people who arrive late. */
+/** Moves spare nodes to tabs of their own. */
 export const spares: Feature = {
   slots: {
     nodeActions: (_, { member }) => <ActionButton action={moveToTab(member)} />,
@@ -38,7 +38,6 @@ export const spares: Feature = {
       getCurrentGroup(room) !== null &&
       !showsLessonOrLab(room) && (
         <>
-          {getCurrentGroup(room)?.own && <NewcomerNotice />}
           <AbsentHolderNotice />
           <NextStepHint />
         </>
@@ -81,38 +80,8 @@ function MoveMenu({ spares }: { readonly spares: readonly Member[] }) {
   );
 }
 
-/** Time in which a run that nobody has used is replaced automatically. */
-const automaticStartMs = 3_000;
 /** Time to read the narration before a notice appears. */
 const noticeDelayMs = 3_000;
-
-function NewcomerNotice() {
-  const { cluster, roster } = useStores();
-  const { protocol, voters, incoming, learners } = cluster.status.value;
-  const servers = [...voters, ...incoming, ...learners];
-  const newcomers = roster.tabs.filter(
-    (tab) => !tab.holder && isTabResponding(tab) && !servers.includes(tab.id),
-  );
-  const isDue = useSustainedCondition(protocol !== null && newcomers.length > 0, automaticStartMs);
-  // A student who has returned without their disk gets another notice.
-  const hasReturned = voters.some((id) => roster.tab(id)?.replacedBy === roster.self?.id);
-  if (!isDue || protocol === null || hasReturned) return null;
-  const text = sparesText.value;
-  const names = newcomers.map(({ name }) => name).join(', ');
-  const isNewcomer = newcomers.some(({ self }) => self);
-  return (
-    <Notice key={names}>
-      <p>{isNewcomer ? text.ownArrival : text.newcomers(names)}</p>
-      <ActionButton
-        action={{
-          ...switchProtocol(protocol),
-          label: () => actionText.value.startOverWithEveryone,
-          kind: () => (isNewcomer ? 'plain' : 'main'),
-        }}
-      />
-    </Notice>
-  );
-}
 
 /** Explains why several nodes went down at once. A spare's own tab can reopen its holder's, which is in this browser. */
 function AbsentHolderNotice() {
@@ -144,7 +113,7 @@ function AbsentHolderNotice() {
         action={
           roster.self?.holder
             ? reopen
-            : { ...switchProtocol(protocol), label: () => text.startWithout(holder.name) }
+            : { ...continueWithout(holder), label: () => membershipText.value.startWithout(holder.name) }
         }
       />
     </Notice>

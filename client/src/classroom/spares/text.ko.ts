@@ -11,10 +11,5 @@ export const spares: typeof sparesText.value = {
   phoneHint: '이제 ‘초대’를 눌러 보세요. 친구의 휴대폰도 노드가 됩니다.',
   lost: (names, holder) => `${names} 노드는 ${holder} 님의 탭에서 실행되다가 함께 다운됐습니다.`,
   reopen: (holder) => `${holder} 탭 다시 열기`,
-  startWithout: (holder) => `${holder} 없이 새로 시작`,
   unused: '지금은 쓰이지 않는 예비 노드입니다. 탭을 닫아도 됩니다.',
-  ownArrival:
-    '실행 도중에 들어와서 제출만 할 수 있고 투표는 못 합니다. 새로 시작하면 모두의 로그가 지워집니다.',
-  newcomers: (names) =>
-    `${names}: 이번 실행에서는 제출만 하고 투표는 못 합니다. 새로 시작하면 로그가 지워집니다.`,
 };

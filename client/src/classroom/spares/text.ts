@@ -11,8 +11,5 @@ export const sparesText = defineText('spares', {
   phoneHint: 'Next, press Invite. Each friend’s phone becomes a node.',
   lost: (names: string, holder: string) => `${names} ran inside ${holder}’s tab, and went down with it.`,
   reopen: (holder: string) => `Reopen ${holder}’s tab`,
-  startWithout: (holder: string) => `Start over without ${holder}`,
   unused: 'The cluster does not need this spare node now. You can close the tab.',
-  ownArrival: 'You joined during a run, so you can submit but not vote. A new run erases everyone’s logs.',
-  newcomers: (names: string) => `${names} can submit, but can’t vote in this run. A new run erases the logs.`,
 });

@@ -68,6 +68,7 @@ export class RunObserver {
     const running = cluster.node(this.#self).up;
     return {
       ...membership,
+      newcomers: [],
       ...(running ? this.observed.memberStatus(membership) : emptyObservedStatus),
       digest: running ? (this.#applied.get(this.#self)?.[1] ?? null) : null,
       protocol,

@@ -21,7 +21,9 @@ type Column = { readonly index: number; readonly label: string; readonly width: 
 
 const bandGap = 12;
 const nameWidth = 68;
-const widths = { text: 72, shortText: 34, colour: 14 };
+const widths = { text: 72, shortText: 34, colour: 14, configuration: 52 };
+/** Number of entries at the end of a log among which configuration entries share columns. */
+const maxFolded = 64;
 /** Rows beyond this number get no space of their own where space is short. */
 const maxReservedRows = 5;
 /** Maximum number of columns in which only one other node has entries. */
@@ -37,7 +39,8 @@ export function measureClusterLogs(count: number): number {
  * Returns a `logs` panel that fits any run. A long log continues in further bands while there is space, and then
  * its older entries keep only their colours. If there are too many nodes, those with equal logs share a row.
  */
-export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
+export function clusterLogs({ rows: given, heading, columns }: ClusterLogs): Panel {
+  const { rows, getLabel } = foldConfigurations(given);
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
     const height = lineHeight + rows.length * maxRowHeight + bandGap;
@@ -51,7 +54,9 @@ export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
     const fitted = fitRows(filled, Math.max(1, Math.floor((box.height - lineHeight) / logRowHeight)));
     return logs({
       rows: fitted,
-      columns: shown.map(({ label }) => label),
+      columns: shown.map(({ index, label, width }) =>
+        columns || label === '' ? label : getLabel(index, width),
+      ),
       widths: shown.map(({ width }) => width),
       heading,
       nameWidth,
@@ -59,6 +64,56 @@ export function clusterLogs({ rows, heading, columns }: ClusterLogs): Panel {
     }).draw({ ...box, height: Math.min(box.height, lineHeight + fitted.length * maxRowHeight) });
   };
   return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
+}
+
+/**
+ * Gives consecutive configuration entries one column, which shows the last of them that each node has. A membership
+ * change takes three entries, so a few arrivals would otherwise push every command out of view.
+ */
+function foldConfigurations(given: ClusterLogs['rows']) {
+  const length = findLastColumn(given);
+  const before = Math.max(0, length - maxFolded);
+  const isConfiguration = (index: number): boolean => {
+    const cells = given.map((row) => row.getCell(index));
+    return (
+      cells.some((cell) => cell.isConfiguration) &&
+      cells.every(({ value, overwritten }) => value === undefined && overwritten === undefined)
+    );
+  };
+  /** The indexes in each column after `before`. */
+  const spans: number[][] = [];
+  for (let index = before + 1, wasFolded = false; index <= length; index += 1) {
+    const isFolded = isConfiguration(index);
+    if (isFolded && wasFolded) spans.at(-1)?.push(index);
+    else spans.push([index]);
+    wasFolded = isFolded;
+  }
+  const saved = length - before - spans.length;
+  const listIndexes = (column: number): readonly number[] =>
+    column <= before ? [column] : (spans[column - before - 1] ?? [column + saved]);
+  const countColumns = (entries: number): number =>
+    entries <= before
+      ? entries
+      : before + spans.filter(([first = 0]) => first <= entries).length + Math.max(0, entries - length);
+  return {
+    rows: given.map((row) => ({
+      ...row,
+      length: countColumns(row.length),
+      getCell(column: number): LogCell {
+        const indexes = listIndexes(column);
+        const cell = row.getCell(indexes.findLast((index) => index <= row.length) ?? indexes[0] ?? column);
+        return cell.isConfiguration
+          ? { ...cell, text: figureText.value.internalEntries.configuration }
+          : cell;
+      },
+    })),
+    getLabel(column: number, width: number): string {
+      const [first = column, ...rest] = listIndexes(column);
+      if (width < widths.shortText)
+        return rest.length === 0 && (first < 10 || column === 1) ? `${first}` : '';
+      return rest.length === 0 ? `${first}` : `${first}–${rest.at(-1)}`;
+    },
+  };
 }
 
 /** Divides the columns into at most `maxBands` bands. Only the first may have narrow ones. */
@@ -129,11 +184,11 @@ function describeColumn(rows: ClusterLogs['rows'], index: number, length: number
   const differs = isOverwritten || new Set(cells.flatMap(({ tone }) => tone ?? [])).size > 1;
   const hasValue = cells.some(({ tone }) => typeof tone === 'number');
   const textWidth = Math.max(0, ...cells.map(({ text = '' }) => estimateWidth(text))) + 9;
+  const isConfiguration = !hasValue && cells.some((cell) => cell.isConfiguration);
+  const usualWidth = isTight ? clamp(textWidth, widths.shortText, widths.text) : widths.text;
   return {
     index,
-    width:
-      (isTight ? clamp(textWidth, widths.shortText, widths.text) : widths.text) +
-      (isOverwritten ? overwrittenWidth : 0),
+    width: (isConfiguration ? widths.configuration : usualWidth) + (isOverwritten ? overwrittenWidth : 0),
     priority: [hasValue, differs, index === length].lastIndexOf(true),
   };
 }

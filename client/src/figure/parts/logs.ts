@@ -24,6 +24,8 @@ export type LogCell = {
   readonly isCommitted?: boolean;
   /** Whether the state machine has skipped the entry as a duplicate. */
   readonly isSkipped?: boolean;
+  /** Whether the entry changes the cluster's members. Consecutive ones can share a narrow column. */
+  readonly isConfiguration?: boolean;
   /** Draws a frame around the position that the step is about. */
   readonly isMarked?: boolean;
   /** The entry that was here before, shown struck out. */

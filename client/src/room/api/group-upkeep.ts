@@ -14,6 +14,7 @@ import { ClaimChecker } from '../groups/claim-checker.js';
 import { listPossibleSeats } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { listStudents } from './groups.js';
+import { isFreeCluster } from './table-voters.js';
 
 const checkEveryMs = 250;
 
@@ -86,9 +87,10 @@ function seatArrivals(room: Room): DocumentChange | null {
     return group === undefined ? [] : { node, group };
   });
   if (seats.length > 0) return { kind: 'seat', seats };
-  // The table is full. A member who has left would otherwise keep their seat until the next activity.
+  // A lab still names a player who has left, so it gives up their seat only for somebody who is waiting.
   const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
-  return arrivals.length > 0 && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
+  const isSeatFree = arrivals.length > 0 || isFreeCluster(room.document);
+  return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
 }
 
 /** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */

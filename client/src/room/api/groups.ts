@@ -2,6 +2,7 @@ import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import {
   addToStudyGroup,
   completeSeating,
@@ -10,6 +11,7 @@ import {
   moveToGroup,
 } from '../../api/seating.js';
 import type {
+  ClusterStatus,
   GroupActivity,
   GroupInfo,
   GroupLessonProgress,
@@ -25,9 +27,11 @@ import { type DocumentChangeKind, DocumentChangeSchema } from '../document/chang
 import { createPermissionDeniedError } from '../document/permissions.js';
 import { seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
+import { isResponding } from '../spares/request-spares.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import { startGroupRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
+import { isFreeCluster } from './table-voters.js';
 
 /** How long the start waits for students who are still connecting, in real ms. */
 const arrivalTimeoutMs = 5_000;
@@ -36,9 +40,11 @@ const arrivalPollMs = 100;
 /** Implements `window.quorate.groups`. */
 export class RoomGroupsApi implements GroupsApi {
   readonly #preconditions: RoomApiPreconditions;
+  readonly #readStatus: () => ClusterStatus;
 
-  constructor(preconditions: RoomApiPreconditions) {
+  constructor(preconditions: RoomApiPreconditions, readStatus: () => ClusterStatus) {
     this.#preconditions = preconditions;
+    this.#readStatus = readStatus;
   }
 
   list(): readonly GroupInfo[] {
@@ -138,13 +144,26 @@ export class RoomGroupsApi implements GroupsApi {
       room.document?.groupWork?.assignment?.serial === document.groupWork?.assignment?.serial;
     const wasCurrent = room.document?.runs.at(-1)?.id === document.runs.at(-1)?.id;
     await promisify((done) =>
-      startGroupRun(room, document, choice, (error) => {
+      startGroupRun(room, document, choice ?? {}, (error) => {
         // Members who ask for a plain new run at the same moment share one.
         const isShared = error?.code === 'conflict' && !choice && wasCurrent && isSameActivity();
         done(isShared ? null : error);
       }),
     );
     await restartCrashedNodesForNewRun(room, []);
+  }
+
+  async continueWithout(given: string): Promise<void> {
+    const { room, document, run } = this.#preconditions.requireRunControl();
+    if (!isFreeCluster(document) || !document.group?.members.includes(given))
+      throw new QuorateError('unknown-node', `${String(given)} is not a member of a group’s free cluster.`);
+    if (isResponding(room, given)) throw new QuorateError('not-allowed', 'That member is present.');
+    const hasQuorum = findVoterSetWithoutMajority(this.#readStatus(), (node) => room.isUp(node)) === null;
+    await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
+    // `RunUpkeep` would wait for the other absent voters to return.
+    if (hasQuorum) return;
+    const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
+    await promisify((done) => startGroupRun(room, document, next, done));
   }
 
   callTeacher(isCalling: boolean): Promise<void> {

@@ -12,7 +12,7 @@ import { GroupReportBuilder } from './group-report.js';
 import { maintainGroups } from './group-upkeep.js';
 import { requestMissingRecords } from './missing-records.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
-import { maintainGroupRun } from './run-upkeep.js';
+import { RunUpkeep } from './run-upkeep.js';
 import { readClusterStatus } from './status.js';
 
 type Monitoring = {
@@ -30,7 +30,7 @@ export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring 
   new SpareKeeper(room).start();
   requestMissingRecords(room);
   maintainGroups(room);
-  maintainGroupRun(room, observed);
+  new RunUpkeep(room, observed).start();
 
   const safety = new SafetyMonitor();
   const { buffer, evidence } = room.trace;

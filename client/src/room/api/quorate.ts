@@ -72,7 +72,7 @@ export class Quorate implements QuorateApi {
   readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#preconditions);
   readonly faults: FaultsApi = new RoomFaultsApi(this.#preconditions, this.byzantine);
   readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#preconditions);
-  readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions);
+  readonly groups: GroupsApi = new RoomGroupsApi(this.#preconditions, () => this.status());
   readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#preconditions);
   readonly speed: QuorateApi['speed'] = { set: (speed, run) => this.#setSpeed(speed, run) };
   readonly members: MembersApi = createMembersApi(this.#preconditions);

@@ -4,6 +4,7 @@ import { emptyObservedStatus } from '../monitor/observed-run.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
+import { listNewcomers } from './table-voters.js';
 
 /** Returns the status of the run in view, from the room's document and the nodes' summaries. */
 export function readClusterStatus(room: Room | null, observed: ObservedRuns | null): ClusterStatus {
@@ -22,6 +23,7 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
     isMember: isOurs && room?.nodeHandle !== null,
     running: run !== null && alive,
     ...membership,
+    newcomers: room && run ? listNewcomers(room, Object.values(membership).flat()) : [],
     nodes: seen?.nodes() ?? {},
     speed: run?.speed ?? room?.document?.speed ?? 1,
     paused: run?.paused ?? false,

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
-import { assertNoGroupWork, assertNothingRunning } from './activity-checks.js';
+import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
 import { applyAdmissionChange, unlistIdleSpares } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
@@ -99,6 +99,8 @@ function computeChangedFields(
       return { runs: limitGrowth(document, addServers(document, change)) };
     case 'retireServers':
       return { runs: retireServers(document, change) };
+    case 'exclude':
+      return { runs: excludeMember(document, change) };
     case 'pause':
       return { runs: pauseOrResume(document, change, requester) };
     case 'breakpoints':
@@ -270,6 +272,14 @@ function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'ret
   const run = requireRun(document, id);
   const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
   return updateRun(document.runs, id, { retired });
+}
+
+function excludeMember(document: RoomDocument, { run: id, node, isExcluded }: ChangeOf<'exclude'>): Runs {
+  const run = requireRun(document, id);
+  const excluded = requireGroup(document).members.filter((member) =>
+    member === node ? isExcluded : run.excluded.includes(member),
+  );
+  return updateRun(document.runs, id, { excluded });
 }
 
 function changeSpeed(

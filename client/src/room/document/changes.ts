@@ -60,6 +60,8 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
   /** Removes non-voting nodes from a run's active servers. */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
+  /** Records that a group continues without one of its members, or that the member has returned. */
+  v.object({ kind: v.literal('exclude'), run: RunIdSchema, node: NodeIdSchema, isExcluded: v.boolean() }),
   /**
    * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
    * again, or null for none.

@@ -53,6 +53,7 @@ const RevealedByzantineStrategySchema = v.object({
   strategy: v.picklist(byzantineBehaviourNames),
   ended: v.optional(v.boolean(), false),
 });
+const GroupMembersSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters), v.readonly());
 const protocolNames: readonly string[] = [...listProtocolNames(), 'custom'];
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
@@ -78,6 +79,10 @@ export const RunEntrySchema = v.object({
   observers: v.optional(v.boolean(), false),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
+  /** The members of a group who have left or been continued without. They are not voters until they return. */
+  excluded: v.optional(GroupMembersSchema, []),
+  /** Set if the run has started by itself, because these people joined or left the table. */
+  turnover: v.exactOptional(v.object({ joined: GroupMembersSchema, left: GroupMembersSchema })),
   /** The tab that requested the run. */
   startedBy: v.optional(NodeIdSchema),
   pausedBy: v.optional(v.nullable(NodeIdSchema)),
@@ -227,6 +232,8 @@ export function getRoomSettings(
   | 'signalingEnabled'
   | 'lastProtocol'
   | 'lastStartedBy'
+  | 'turnover'
+  | 'excluded'
   | 'pausedBy'
   | 'lesson'
   | 'groupWork'
@@ -240,6 +247,8 @@ export function getRoomSettings(
     signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
     lastStartedBy: document?.runs.at(-1)?.startedBy ?? null,
+    turnover: document?.runs.at(-1)?.turnover ?? null,
+    excluded: document?.runs.at(-1)?.excluded ?? [],
     pausedBy: document?.runs.at(-1)?.pausedBy ?? null,
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,
@@ -268,9 +277,10 @@ export function findActiveRunForNode(document: RoomDocument | null, node: NodeId
   return run && !isUnusedSpare(document, run, node) ? run : null;
 }
 
-/** Returns whether a node is a spare that has no server in a run. It then takes no part, not even as a client. */
+/** Returns whether a node is a spare that has no server in a run, or has been retired from it. It then takes no part, not even as a client. */
 export function isUnusedSpare(document: RoomDocument | null, run: RunEntry | null, node: NodeId): boolean {
-  return findSpare(document, node) !== undefined && !run?.servers.includes(node);
+  const isServer = run?.servers.includes(node) && !run.retired.includes(node);
+  return findSpare(document, node) !== undefined && !isServer;
 }
 
 export function nodeRunsServer(

@@ -25,6 +25,7 @@ const activityRoles = {
   stop: 'control',
   addServers: 'control',
   retireServers: 'control',
+  exclude: 'control',
   pause: 'control',
   breakpoints: 'control',
   breakpointHit: 'owner',
@@ -123,7 +124,7 @@ export function checkControlPermission(version: RoomDocumentVersion | null, node
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
 export function listNodesWithControlPermission(version: RoomDocumentVersion): readonly NodeId[] | null {
-  return canEveryoneControl(version) ? null : listControllers(version);
+  return canEveryoneControl(version) ? null : (listGroupNodes(version.document) ?? listSigners(version));
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */

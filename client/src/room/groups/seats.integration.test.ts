@@ -49,7 +49,7 @@ async function startClass(activity = raftActivity) {
 const lab = { kind: 'lab', id: 'crash-raft' } as const;
 
 describe('a student who returns without their key', () => {
-  test('gets their seat and name back, and votes only in the next run', async () => {
+  test('gets their seat and name back, and votes as a new node', async () => {
     const { sim, ada, jun, kim, teacher } = await startClass();
     const {
       id: former,
@@ -57,15 +57,15 @@ describe('a student who returns without their key', () => {
     } = ada;
     await sim.waitFor(teacher.members.rename(former, 'Ada'));
     await returnWithoutStorage(sim, ada, kim);
-    expect(ada.room.run).toEqual(run);
+    expect(ada.room.run).toMatchObject({ id: run?.id, voters: run?.voters });
     expect(teacher.room().removed).toEqual([]);
     for (const { quorate } of [ada, jun])
       expect(quorate.room().tabs.filter(({ name }) => name === 'Ada')).toMatchObject([
         { id: ada.id, presence: 'here' },
         { id: former, presence: 'crashed', replacedBy: ada.id },
       ]);
-    await sim.waitFor(ada.quorate.groups.restart());
-    expect(ada.room.run?.voters).toEqual([ada.id, jun.id, kim.id]);
+    sim.advanceUntil(() => ada.room.run?.retired.includes(former) === true);
+    expect(ada.quorate.status().voters).toEqual([ada.id, jun.id, kim.id]);
   });
 
   test('replaces their former tab in a room without groups, if the teacher confirms', async () => {

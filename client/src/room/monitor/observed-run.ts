@@ -37,6 +37,7 @@ export const idleStatus: ClusterStatus = {
   voters: [],
   incoming: [],
   learners: [],
+  newcomers: [],
   nodes: {},
   speed: 1,
   paused: false,
@@ -176,13 +177,16 @@ export class ObservedRun {
   }
 
   /**
-   * Returns the membership reported in the newest epoch, or `initial` if the protocol does not report one.
+   * Returns the membership in the most up-to-date log, as Raft compares logs, or `initial` if no node reports one. A
+   * node that has just joined or returned still has an old configuration.
    */
   membership(initial: readonly string[]): ObservedMembership {
-    const observation = this.#ownStatus?.observation ?? null;
-    const ownStatus = observation?.voters === undefined ? null : observation;
-    const isOwnNewer = ownStatus !== null && ownStatus.epoch > (this.#leader?.epoch ?? 0);
-    const reported = isOwnNewer ? ownStatus : (this.#leader ?? ownStatus);
+    const lastEpoch = ({ logEpochs }: Observation): number => logEpochs.at(-1)?.[1] ?? 0;
+    const [latest] = [...this.#newest.values()]
+      .flatMap(({ observation }) => (observation.voters === undefined ? [] : observation))
+      .sort((a, b) => lastEpoch(b) - lastEpoch(a) || b.lastIndex - a.lastIndex);
+    const leader = this.#leader;
+    const reported = leader !== null && leader.epoch >= (latest?.epoch ?? 0) ? leader : latest;
     return {
       voters: reported?.voters ?? initial,
       incoming: reported?.incoming ?? [],

@@ -4,7 +4,7 @@ import type { ObservedMembership, ObservedRun } from './observed-run.js';
 
 /**
  * Returns a run's current membership as reported by its leader. Any server can forge that report, so the
- * initial voters are returned if it is malformed, if it lists a node that is not one of the run's servers, or if
+ * voters that the document implies are returned if it is malformed, if it lists a node that is not one of the run's servers, or if
  * the protocol does not support membership changes.
  */
 export function getRunMembership(
@@ -12,10 +12,14 @@ export function getRunMembership(
     readonly protocol: string;
     readonly voters: readonly string[];
     readonly servers: readonly string[];
+    readonly retired?: readonly string[];
   } | null,
   observed: ObservedRun | null,
 ): ObservedMembership {
-  const initial = { voters: run?.voters ?? [], incoming: [], learners: [] };
+  const { servers = [], retired = [] } = run ?? {};
+  const assumed =
+    retired.length === 0 ? (run?.voters ?? []) : servers.filter((node) => !retired.includes(node));
+  const initial = { voters: assumed, incoming: [], learners: [] };
   if (observed === null || findManifest(run?.protocol ?? '')?.voters.canChange !== true) return initial;
   const reported = observed.membership(initial.voters);
   const { voters, incoming, learners } = reported;

@@ -1,6 +1,7 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import { isHostOrCoHost } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
+import { isUnusedSpare } from '../document/document.js';
 import { listGroupNodes, listSpares, spareNames } from '../document/groups/spares.js';
 import { createPermissionDeniedError } from '../document/permissions.js';
 import type { Room } from '../room.js';
@@ -65,10 +66,11 @@ export class SpareKeeper {
     return null;
   }
 
-  /** Changes with every run and activity, which ends a request. */
+  /** Changes with every activity, run and change of its servers, which ends a request. */
   get #occasion(): string {
     const { groupWork, runs } = this.#room.document ?? {};
-    return `${groupWork?.assignment?.serial} ${runs?.at(-1)?.id}`;
+    const { id, servers, retired } = runs?.at(-1) ?? {};
+    return [groupWork?.assignment?.serial, id, servers?.length, retired?.length].join();
   }
 
   #findNode(slot: number): NodeId {
@@ -87,7 +89,8 @@ export class SpareKeeper {
     // A lesson's runs can differ in size.
     if (document.lesson !== null && this.#running.has(slot)) return true;
     const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
-    return isRequested || document.runs.at(-1)?.servers.includes(this.#findNode(slot)) === true;
+    const node = this.#findNode(slot);
+    return isRequested || (node !== '' && !isUnusedSpare(document, document.runs.at(-1) ?? null, node));
   }
 
   #update(): void {

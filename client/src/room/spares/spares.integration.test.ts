@@ -11,7 +11,7 @@ import { listSpares } from '../document/groups/spares.js';
 import type { Signer } from '../document/signed.js';
 import { registerSpare } from './registration.js';
 
-const listVoters = (tab: VirtualTab) => tab.room.run?.voters ?? [];
+const listVoters = (tab: VirtualTab) => tab.quorate.status().voters;
 const listOpenSpares = ({ spares }: VirtualTab) => [...spares.values()].filter(({ isOpen }) => isOpen);
 const getSpare = ({ spares }: VirtualTab) => spares.get(0) ?? expect.fail('there is no spare');
 
@@ -31,7 +31,7 @@ async function startCluster(people: number): Promise<SimulatedRoom> {
     tab.open();
     sim.advanceUntil(() => listVoters(tab).includes(tab.id));
   }
-  sim.advance(1_000);
+  sim.advance(3_000);
   return sim;
 }
 
@@ -55,19 +55,6 @@ describe('a cluster without a teacher', () => {
     await commit(sim, sim.host);
   });
 
-  it('keeps a used run when someone joins, until a member starts another', async () => {
-    const sim = await startCluster(1);
-    const friend = sim.tab(1);
-    await commit(sim, sim.host);
-    friend.open();
-    sim.advance(5_000);
-    expect(listVoters(sim.host)).not.toContain(friend.id);
-    await sim.waitFor(friend.quorate.groups.restart());
-    expect(listVoters(friend)).toEqual(
-      [sim.host, friend, ...sim.host.spares.values()].slice(0, 4).map(({ id }) => id),
-    );
-  });
-
   it('restarts the spares with their disks when their holder reloads', async () => {
     const sim = await startCluster(1);
     await commit(sim, sim.host);
@@ -86,7 +73,6 @@ describe('a cluster without a teacher', () => {
     sim.advance(1_000);
     await sim.waitFor(jun.quorate.groups.restart({ protocol: 'pbft' }));
     await commit(sim, jun);
-    expect(listOpenSpares(jun)).toHaveLength(1);
     await joinLate(sim, fifth);
     await sim.waitFor(fifth.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
     sim.advanceUntil(() => jun.quorate.room().groupWork?.assignment?.activity.kind === 'lab', 500);
@@ -101,6 +87,8 @@ describe('a cluster without a teacher', () => {
     await joinLate(sim, lea);
     kim.close();
     sim.advance(1_000);
+    for (const { id } of [sim.host, jun, kim]) await sim.waitFor(lea.quorate.groups.continueWithout(id));
+    await sim.advanceWithPromises(5_000);
     await sim.waitFor(lea.quorate.groups.restart({ protocol: 'pbft' }));
     await commit(sim, lea);
     sim.host.open();

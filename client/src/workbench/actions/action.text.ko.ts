@@ -27,7 +27,6 @@ export const action: typeof actionText.value = {
   panels: '메시지, 저장소, 안전성…',
   protocol: (name) => `프로토콜: ${name}`,
   startOver: '처음부터 다시',
-  startOverWithEveryone: '모두 함께 새로 시작',
   erases: '모든 사람의 노드에서 데이터가 지워집니다.',
   eraseAndStart: (protocol) => `지우고 ${protocol} 시작`,
   shortcuts: {

@@ -28,7 +28,6 @@ export const actionText = defineText('action', {
   panels: 'Messages, store and safety…',
   protocol: (name: string) => `Protocol: ${name}`,
   startOver: 'Start over',
-  startOverWithEveryone: 'Start over with everyone',
   erases: 'This erases every node’s data, for everyone.',
   eraseAndStart: (protocol: string) => `Erase and start ${protocol}`,
   shortcuts: {

@@ -1,13 +1,16 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { supportsReconfiguration } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { rotateVoters } from '../../cluster/state/membership/voters.js';
 import { Submenu } from '../../ui/Menu.js';
-import { ActionButton } from '../actions/action.js';
+import { ActionButton, isActionAvailable } from '../actions/action.js';
+import { actionText } from '../actions/action.text.js';
 import { useStores } from '../stores/index.js';
 import {
   addVoter,
   cancelChange,
+  continueWithout,
   removeVoter,
   replaceVoter,
   rotateVotersTo,
@@ -48,6 +51,24 @@ export function MembershipMenu({ member }: { readonly member: Member }) {
       {others.map((tab) => (
         <ActionButton key={tab.id} action={addVoter(tab)} />
       ))}
+    </Submenu>
+  );
+}
+
+/** Takes an absent person out of a table's voters. It asks first if that needs a new run. */
+export function ContinueWithoutItem({ member }: { readonly member: Member }) {
+  const stores = useStores();
+  const { cluster, roster } = stores;
+  const action = continueWithout(member);
+  if (!isActionAvailable(action, stores)) return null;
+  const hasQuorum = findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) === null;
+  if (supportsReconfiguration(cluster) && hasQuorum) return <ActionButton action={action} />;
+  return (
+    <Submenu title={action.label(stores)}>
+      <p role="alert">{actionText.value.erases}</p>
+      <ActionButton action={{ ...action, kind: () => 'main' }}>
+        {membershipText.value.startWithout(member.name)}
+      </ActionButton>
     </Submenu>
   );
 }

@@ -5,7 +5,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { ActionButton } from '../actions/action.js';
 import { useStores } from '../stores/index.js';
-import { showsLessonOrLab } from '../stores/room.js';
+import { showsLessonOrLab, showsTable } from '../stores/room.js';
 import { offlineText } from '../text.js';
 import { canRestoreVoters, restoreVoters } from './actions.js';
 import { membershipText } from './text.js';
@@ -19,7 +19,8 @@ export function RejoinedVotersNotice() {
   const text = membershipText.value;
   const { status } = cluster;
   const rejoined = findRejoinedVoters(roster.tabs, status.value.voters);
-  if (rejoined.size === 0 || navigation.isProjector || showsLessonOrLab(room)) return null;
+  if (rejoined.size === 0 || navigation.isProjector || showsLessonOrLab(room) || showsTable(room))
+    return null;
   if (!canControl(cluster))
     return (
       [...rejoined.values()].some(({ self }) => self) && (

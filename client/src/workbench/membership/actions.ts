@@ -1,3 +1,4 @@
+import { isTabResponding } from '../../api/availability.js';
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo, QuorateApi } from '../../api/types.js';
 import { canControl, getRunId, supportsReconfiguration } from '../../cluster/cluster.js';
@@ -6,6 +7,7 @@ import { findRejoinedVoters } from '../../cluster/state/membership/rejoined-vote
 import { maxVoters, minVoters } from '../../cluster/state/membership/voters.js';
 import { type Action, controlRoom, controlRun } from '../actions/action.js';
 import type { Stores } from '../stores/index.js';
+import { getCurrentGroup, getRoomInfo } from '../stores/room.js';
 import { membershipText } from './text.js';
 
 export function rotateVotersTo(next: readonly string[]): Action {
@@ -38,6 +40,20 @@ export function replaceVoter(member: Member, next: NodeInfo): Action {
     ...changeVoters((voters) => [...voters.filter((id) => id !== member.id), next.id]),
     label: () => membershipText.value.replace(member.name, next.name),
     kind: () => 'main',
+  };
+}
+
+/** Takes an absent person out of a table's voters, until they return. */
+export function continueWithout({ id, name }: Pick<Member, 'id' | 'name'>): Action {
+  return {
+    label: () => membershipText.value.continueWithout(name),
+    isAvailable: ({ cluster, room, roster }) => {
+      const tab = roster.tab(id);
+      const isSeated =
+        getCurrentGroup(room)?.members.includes(id) && !getRoomInfo(room)?.excluded.includes(id);
+      return canControl(cluster) && isSeated === true && !(tab && isTabResponding(tab));
+    },
+    perform: controlRoom(({ groups }) => groups.continueWithout(id)),
   };
 }
 

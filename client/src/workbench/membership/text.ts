@@ -2,6 +2,8 @@ import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { pluralize } from '../../ui/text/sentence.js';
 
+type Who = readonly string[] | null;
+
 export const membershipText = defineText('membership', {
   button: 'Membership',
   transferLeadership: (name: string) => `Make ${name} leader`,
@@ -22,4 +24,37 @@ export const membershipText = defineText('membership', {
   restoreVoter: 'Restore as voter',
   stopFirst: 'Stop the run and start a new one to let every tab vote.',
   rotateVoters: 'Rotate voters',
+  continueWithout: (name: string) => `Continue without ${name}`,
+  startWithout: (name: string) => `Start over without ${name}`,
+  /** Sentences about a table's voters. A list of names is null if it is only the user. */
+  table: {
+    joined: (who: Who) =>
+      who === null
+        ? 'You have joined.'
+        : `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} joined.`,
+    isOut: (who: readonly string[]) => `The cluster continues without ${summarizeNames(who)}.`,
+    isBack: (who: Who) =>
+      who === null
+        ? 'You are back without your disk, as a new node.'
+        : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} back without a disk, as a new node.`,
+    noQuorum: (up: number, needed: number) =>
+      `Changing the voters needs a quorum: ${up} of ${needed} ${pluralize(up, 'is', 'are')} up.`,
+    noQuorumWhy:
+      'Reopen or restart a node. If someone is gone for good, tap their node to continue without them.',
+    noLeader: 'Changing the voters needs a leader.',
+    paused: 'The voters change once the cluster resumes.',
+    appending: (leader: string | null) => `${leader ?? 'Your node'} must commit the new configuration.`,
+    sendingLog: (leader: string | null) => `${leader ?? 'Your node'} is sending the log.`,
+    sendingLogWhy: 'A new node votes only once it has caught up, so that it cannot hold up commits.',
+    joint: 'The old and the new voters must both agree.',
+    jointWhy:
+      'This is joint consensus: until the change commits, every decision needs a majority of each set.',
+    voting: (who: Who, spares: number) =>
+      `${who === null ? 'You are now a voter' : `${summarizeNames(who)} ${pluralize(who.length, 'is now a voter', 'are now voters')}`}${spares === 0 ? '' : `, in place of ${spares === 1 ? 'a spare' : `${spares} spares`}`}.`,
+    keptLog: 'Raft changes its members through its own log, so no command is lost.',
+    restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
+    fixedMembers: (protocol: string) =>
+      `${protocol} has fixed members, so this is a new run with empty logs.`,
+    startedAgain: 'This is a new run with empty logs.',
+  },
 });

@@ -43,6 +43,16 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
   const own = report && source.figure.describeNode(report, source);
   const isByzantine = member.byzantineStrategies !== null;
   const actor = { id, name, isSelf, isByzantine, value: own?.value };
+  // A node without a vote has no role in the protocol, and never times out.
+  const { membershipRole } = member;
+  if ((membershipRole === 'newcomer' || membershipRole === 'learner') && isResponding(member))
+    return {
+      ...actor,
+      tone: own?.value === undefined ? undefined : getValueTone(own.value),
+      isTentative: own?.isTentative,
+      role: { text: membershipStatusText.value[membershipRole] },
+      status: describeFault(member, source),
+    };
   if (own === undefined || !isResponding(member)) {
     const isCrashed = look === 'crashed';
     const isBack =

@@ -17,6 +17,7 @@ const minDisplayMs = 1_300;
 
 /** The log of a node that has not reported, which must not look empty. */
 const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted' }) };
+const emptyLog: LogSource = { length: 0, getCell: () => ({}) };
 
 /** Returns the picture of the displayed run. */
 export function usePicture(): Picture {
@@ -32,7 +33,11 @@ export function getPicture(stores: Stores) {
   const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
   const rows = members.map((member) => {
     const report = findReport(member);
-    const log: LogSource = report ? figure.getLog(report, source) : unknownLog;
+    const log: LogSource = report
+      ? figure.getLog(report, source)
+      : member.membershipRole === 'newcomer'
+        ? emptyLog
+        : unknownLog;
     return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
   });
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
@@ -73,7 +78,7 @@ export function getPicture(stores: Stores) {
 function getSource(stores: Stores): PictureSource {
   const { cluster, viewStore, roster } = stores;
   const last = stores.commands.visibleLastMessage;
-  const { voters } = cluster.status.value;
+  const { voters, newcomers } = cluster.status.value;
   // Every tab learns a chosen value, and so many learners would take the acceptors' space.
   const hidesLearners = getProtocolKind(cluster) === 'decision';
   // The order of the voters changes from run to run, but that of the tabs does not.
@@ -88,7 +93,7 @@ function getSource(stores: Stores): PictureSource {
       stores.navigation.view.value === 'cluster' && findAgreementViolation(stores) !== null,
     faults: viewStore.faults.value,
     members: getClusterMembers(stores)
-      .filter(({ id, isSelf }) => !hidesLearners || isSelf || voters.includes(id))
+      .filter(({ id, isSelf }) => !hidesLearners || isSelf || [...voters, ...newcomers].includes(id))
       .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id)),
   };
 }

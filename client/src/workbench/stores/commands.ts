@@ -125,7 +125,7 @@ export class CommandStore {
       changedMs: this.#cluster.nowMs(),
     };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
-    (async () => (client ?? this.client()).submit(command))().then(
+    this.#send(() => (client ?? this.client()).submit(command)).then(
       (result) => {
         settle({ type: 'result', result });
       },
@@ -142,7 +142,7 @@ export class CommandStore {
         this.#lastMessage.value = { text, outcome, changedMs: this.#cluster.nowMs() };
     };
     this.#lastMessage.value = first;
-    this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
+    this.#send(() => this.#broadcastOrPropose(text)).then(settle, (error: unknown) =>
       settle({ type: 'error', message: formatErrorMessage(error) }),
     );
   }
@@ -182,6 +182,17 @@ export class CommandStore {
     const { isMember, running } = this.#cluster.status.value;
     if (isMember) return running ? null : text.crashed;
     return groupText.value.onlyWatches;
+  }
+
+  /** Sends a request, and sends it again if a friend's arrival has replaced the run before it got its result. */
+  async #send<Result>(request: () => Promise<Result>): Promise<Result> {
+    const { run } = this.#cluster.readStatus();
+    try {
+      return await request();
+    } catch (error) {
+      if (this.#cluster.readStatus().run === run || !this.#room?.api.room().turnover) throw error;
+      return this.#send(request);
+    }
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {

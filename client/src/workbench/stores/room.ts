@@ -63,6 +63,11 @@ export function showsLessonOrLab(room: OptionalRoom): boolean {
   return (getRoomLesson(room) ?? getCurrentGroup(room)?.lesson ?? getGroupLabId(room)) !== null;
 }
 
+/** Returns whether this tab displays a group's free cluster, whose voters are the people at its table. */
+export function showsTable(room: OptionalRoom): boolean {
+  return getCurrentGroup(room) !== null && getAssignment(room)?.activity.kind === 'protocol';
+}
+
 /** Returns the id of the lab that the displayed group is working on, or null if there is none. */
 export function getGroupLabId(room: OptionalRoom): string | null {
   const info = getRoomInfo(room);

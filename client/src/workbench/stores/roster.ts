@@ -24,13 +24,13 @@ export class Roster {
       return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
     });
     this.nodes = computed(() => {
-      const { voters, incoming, learners } = cluster.status.value;
+      const { voters, incoming, learners, newcomers } = cluster.status.value;
       const seen = [...viewStore.panels.value.nodes.keys()].sort();
       if (voters.length === 0) return seen;
       // Non-voters also take part in a broadcast and learn a chosen value.
       if (['broadcast', 'decision'].includes(getProtocolKind(cluster)))
-        return [...new Set([...voters, ...seen])];
-      return [...new Set([...voters, ...incoming, ...learners])];
+        return [...new Set([...voters, ...newcomers, ...seen])];
+      return [...new Set([...voters, ...incoming, ...learners, ...newcomers])];
     });
   }
 

@@ -2,17 +2,14 @@ import type { SeatClaim } from '../../../api/groups.js';
 import { findReturningStudent } from '../../../room/groups/seat-claims.js';
 import { Notice } from '../../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
-import { actionText } from '../../../workbench/actions/action.text.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import {
   canManageRoom,
   getCurrentGroup,
-  getGroupLabId,
   getOwnGroup,
   getRoomInfo,
   getTabs,
 } from '../../../workbench/stores/room.js';
-import { restartCluster } from '../actions.js';
 import { getMemberName } from '../names.js';
 import { formatClaimCode } from './claim-code.js';
 import { seatsText } from './text.js';
@@ -58,26 +55,16 @@ export function NamesakePrompt() {
   );
 }
 
-/** Explains to a student who has returned with a new key why their node does not vote, and offers a new run. */
+/** In a room without groups, explains to a student who has returned with a new key why their node does not vote. */
 export function EmptyDiskNotice() {
   const { cluster, room, roster } = useStores();
   const { voters, run } = cluster.status.value;
   const self = roster.self?.id ?? '';
-  // A lab explains this to the whole group.
-  if (getGroupLabId(room) !== null) return null;
+  if (getCurrentGroup(room) !== null) return null;
   if (voters.includes(self) || !voters.some((id) => roster.tab(id)?.replacedBy === self)) return null;
   return (
     <Notice key={run}>
       <p>{seatsText.value.emptyDisk}</p>
-      {getCurrentGroup(room) !== null && (
-        <ActionButton
-          action={{
-            ...restartCluster,
-            label: () => actionText.value.startOverWithEveryone,
-            kind: () => 'main',
-          }}
-        />
-      )}
     </Notice>
   );
 }

@@ -4,9 +4,9 @@ import type { NodeAppearance } from './node-appearance.js';
 
 /**
  * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
- * of voters.
+ * of voters. A `newcomer` has a seat at the table, but is not in the run's configuration yet.
  */
-export type MembershipRole = 'voter' | 'learner' | 'joining' | 'leaving';
+export type MembershipRole = 'voter' | 'newcomer' | 'learner' | 'joining' | 'leaving';
 
 /** The data that the screen displays for one node of the cluster. */
 export type Member = {

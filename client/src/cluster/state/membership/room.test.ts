@@ -22,6 +22,7 @@ const status: ClusterStatus = {
   voters: ['a', 'b', 'c'],
   incoming: [],
   learners: [],
+  newcomers: [],
   nodes: {},
   speed: 1,
   paused: false,

@@ -90,6 +90,7 @@ export function getEntryLog(
           text: `${id} ${kind ? figureText.value.internalEntries[kind] : unknownValue}`.trim(),
           tone: 'muted',
           isCommitted,
+          isConfiguration: kind === 'configuration',
         };
     return {
       ...cell,

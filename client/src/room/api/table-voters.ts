@@ -1,0 +1,46 @@
+import type { NodeId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { RoomDocument } from '../document/document.js';
+import { filledClusterSize, listSpares } from '../document/groups/spares.js';
+import type { Room } from '../room.js';
+import { isResponding } from '../spares/request-spares.js';
+
+/* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
+
+/** Returns whether a document is that of a group which experiments freely, outside a lab or a lesson. */
+export function isFreeCluster(document: RoomDocument | null): document is RoomDocument {
+  return document?.group !== undefined && document.groupWork?.assignment?.activity.kind === 'protocol';
+}
+
+/** Returns the members who have left, or without whom the group has continued, and who have not come back. */
+export function listExcluded(room: Room): NodeId[] {
+  const { group, runs } = room.document ?? {};
+  const recorded = runs?.at(-1)?.excluded ?? [];
+  return (group?.members ?? []).filter(
+    (node) => room.hasLeft(node) || (recorded.includes(node) && !isResponding(room, node)),
+  );
+}
+
+/** Returns the members who should be voters. An absent one is a crashed voter. */
+export function listPeople(room: Room): NodeId[] {
+  const excluded = listExcluded(room);
+  return room.document?.group?.members.filter((node) => !excluded.includes(node)) ?? [];
+}
+
+/** Returns the people who are present and are not among `servers`, in a free cluster. */
+export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] {
+  if (!isFreeCluster(room.document)) return [];
+  return listPeople(room).filter((node) => !servers.includes(node) && isResponding(room, node));
+}
+
+/** Returns the number of spare nodes that this many people need. Those who can tolerate a fault alone need none. */
+export function countSpares(protocol: string, people: number): number {
+  const fewest = findManifest(protocol)?.faultModel.maxByzantineNodes ? 4 : 3;
+  return people < fewest ? filledClusterSize - people : 0;
+}
+
+/** Chooses the person who runs new spares. Those of an earlier holder need not be registered again. */
+export function chooseHolder(room: Room, people: readonly NodeId[]): NodeId {
+  const present = people.filter((node) => isResponding(room, node));
+  return listSpares(room.document, present).at(-1)?.holder ?? present[0] ?? room.self;
+}

@@ -1,0 +1,135 @@
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { type Cluster, supportsReconfiguration } from '../../cluster/cluster.js';
+import type { ExplainedSentence, NarratedRun, Report } from '../../protocols/protocol-view.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { Stores } from '../stores/index.js';
+import { getCurrentGroup, getRoomInfo, showsTable } from '../stores/room.js';
+import { membershipText } from './text.js';
+
+/** The people by whom two sets of voters differ. */
+type Turnover = { readonly joined: readonly string[]; readonly left: readonly string[] };
+
+/** What a page has seen of a run's voters. Times are on the page's clock. */
+type History = {
+  readonly run: string | null;
+  readonly startedMs: number;
+  voters: readonly string[];
+  /** The latest completed change. */
+  change: (Turnover & { readonly spares: number; readonly seenMs: number }) | null;
+  /** The sentence about the change in progress. */
+  progress: { readonly text: string; readonly seenMs: number } | null;
+};
+
+/** How long the outcome of a change outranks the protocol's own steps, in ms. */
+const readingMs = 7_000;
+const histories = new WeakMap<Cluster, History>();
+
+/** Reports who is joining or leaving a table's cluster, what the change is waiting for, and its outcome. */
+export function listMembershipReports(stores: Stores, run: NarratedRun): readonly Report[] {
+  if (!showsTable(stores.room) || stores.viewStore.past.shown.value !== null) return [];
+  const history = followVoters(stores, run);
+  const progress = describeProgress(stores, run);
+  if (progress?.text !== history.progress?.text)
+    history.progress = progress && { text: progress.text, seenMs: run.nowMs };
+  if (progress !== null) return [{ ...progress, ...history.progress, isOngoing: true }];
+  const outcome = describeOutcome(stores, run, history);
+  return outcome === null ? [] : [outcome];
+}
+
+function followVoters({ cluster }: Stores, run: NarratedRun): History {
+  const { run: id, voters } = cluster.status.value;
+  const known = histories.get(cluster);
+  const history =
+    known?.run === id ? known : { run: id, startedMs: run.nowMs, voters, change: null, progress: null };
+  histories.set(cluster, history);
+  const added = voters.filter((node) => !history.voters.includes(node));
+  const removed = history.voters.filter((node) => !voters.includes(node));
+  const isSpare = (node: string): boolean => run.tabOf(node)?.holder !== undefined;
+  // Without a change in progress, the page has only just learned of an earlier one.
+  if (added.length + removed.length > 0 && history.progress !== null)
+    history.change = {
+      joined: added.filter((node) => !isSpare(node)),
+      left: removed.filter((node) => !isSpare(node)),
+      spares: removed.filter(isSpare).length,
+      seenMs: run.nowMs,
+    };
+  history.voters = voters;
+  return history;
+}
+
+function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence | null {
+  const { cluster, room, roster } = stores;
+  const text = membershipText.value.table;
+  const status = cluster.status.value;
+  const { voters, incoming, learners, newcomers, leader, paused, protocol } = status;
+  const isPerson = (node: string): boolean => run.tabOf(node)?.holder === undefined;
+  const isSeated = (node: string): boolean =>
+    getCurrentGroup(room)?.members.includes(node) === true && !getRoomInfo(room)?.excluded.includes(node);
+  const next = incoming.length > 0 ? incoming : learners;
+  const joining = next.filter((node) => isPerson(node) && !voters.includes(node));
+  const who = describeTurnover(stores, run, {
+    joined: joining.length > 0 ? joining : newcomers,
+    left: voters.filter((node) => isPerson(node) && !isSeated(node)),
+  });
+  if (who === '') return null;
+  const say = (step: string, why = ''): ExplainedSentence => ({ text: `${who} ${step}`, why });
+  if (paused) return say(text.paused);
+  if (!supportsReconfiguration(cluster)) return say(text.restartsSoon(getProtocolName(protocol ?? '')));
+  const stalled = findVoterSetWithoutMajority(status, (node) => roster.isUp(node));
+  if (stalled !== null)
+    return say(
+      text.noQuorum(stalled.filter((node) => roster.isUp(node)).length, run.quorum.needed),
+      text.noQuorumWhy,
+    );
+  if (leader === null) return say(text.noLeader);
+  const name = leader === run.self ? null : markUpNodeName(run.nameOf(leader));
+  if (incoming.length > 0) return say(text.joint, text.jointWhy);
+  return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending(name));
+}
+
+function describeOutcome(stores: Stores, run: NarratedRun, { change, startedMs }: History): Report | null {
+  const text = membershipText.value.table;
+  const turnover = getRoomInfo(stores.room)?.turnover ?? null;
+  const sinceMs = change?.seenMs ?? startedMs;
+  const { events, uncommitted } = run.state.narration;
+  // Whatever a user does next takes the headline at once.
+  const isSuperseded =
+    [...uncommitted.values()].some(({ seenMs }) => seenMs > sinceMs) ||
+    events.some(
+      (event) =>
+        event.seenMs > sinceMs &&
+        event.kind !== 'elected' &&
+        (event.kind !== 'crashed' || event.nodes.some((node) => run.status.voters.includes(node))),
+    );
+  if (isSuperseded || run.nowMs - sinceMs > readingMs) return null;
+  if (change !== null) {
+    const sentence =
+      change.joined.length > 0
+        ? text.voting(listNames(run, change.joined), change.spares)
+        : describeTurnover(stores, run, change);
+    return sentence === '' ? null : { text: sentence, why: text.keptLog, seenMs: run.nowMs };
+  }
+  const who = turnover === null ? '' : describeTurnover(stores, run, turnover);
+  const reason = supportsReconfiguration(stores.cluster)
+    ? text.startedAgain
+    : text.fixedMembers(getProtocolName(stores.cluster.status.value.protocol ?? ''));
+  return who === '' ? null : { text: `${who} ${reason}`, why: '', seenMs: run.nowMs };
+}
+
+/** Returns the sentence that says who has joined or, failing that, who is out. It is empty if nobody has. */
+function describeTurnover({ room }: Stores, run: NarratedRun, { joined, left }: Turnover): string {
+  const text = membershipText.value.table;
+  const { replaced = [], tabs = [] } = getRoomInfo(room) ?? {};
+  if (joined.length === 0) {
+    // The cluster's own list of tabs omits those who have lost their seats.
+    const names = left.map((node) => tabs.find(({ id }) => id === node)?.name ?? run.nameOf(node));
+    return left.length === 0 ? '' : text.isOut(names.map(markUpNodeName));
+  }
+  const isReturn = joined.every((node) => replaced.some((key) => key.by === node && left.includes(key.node)));
+  return text[isReturn ? 'isBack' : 'joined'](listNames(run, joined));
+}
+
+function listNames({ self, nameOf }: NarratedRun, nodes: readonly string[]): readonly string[] | null {
+  return nodes.length === 1 && nodes[0] === self ? null : nodes.map((node) => markUpNodeName(nameOf(node)));
+}

@@ -1,0 +1,283 @@
+import { assert } from '@quorate/shared/core';
+import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
+import { onTestFinished } from 'vitest';
+import { maxGroupMembers } from '../../src/api/seating.js';
+import type { GroupActivity } from '../../src/api/types.js';
+import { yieldToEventLoop } from '../../src/browser/event-loop.js';
+import { findLab } from '../../src/course/curriculum.js';
+import { Students } from '../lab-fuzzer/students.js';
+import { Table, turnMs } from '../lab-fuzzer/table.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { Ledger } from './ledger.js';
+
+const labId = 'get-the-message-through';
+const protocols = ['raft', 'raft', 'raft', 'pbft', 'zab', 'multi-paxos', 'paxos', 'gossip'];
+const stepCount = 30;
+/** Time in which a quiet table must settle. Links back off for 30 s, and each arrival takes a membership change. */
+const settleMs = 180_000;
+/** Time after which every page has noticed that a phone has come or gone. */
+const noticeMs = 35_000;
+const hourMs = 3_600_000;
+
+/**
+ * Plays a random evening at one table: people join, submit, close their tabs, lock their phones, leave, lose their
+ * Wi-Fi and change the protocol or the activity. Every third seed is a group in a class with a teacher and a co-host.
+ * Throws if a promise in `Ledger` is broken.
+ */
+export async function fuzzTable(seed: number): Promise<void> {
+  const lab = findLab(labId);
+  assert(lab !== undefined, `there is no lab ${labId}`);
+  const isStudyGroup = seed % 3 !== 0;
+  const table = new Table(lab, 6, seed, {
+    isStudyGroup,
+    hasCoHost: !isStudyGroup,
+    latecomerCount: 5 - (seed % 4),
+  });
+  onTestFinished(table.oracle.tap());
+  const evening = new Evening(table);
+  await evening.begin();
+  for (let step = 0; step < stepCount; step += 1) {
+    evening.act();
+    await evening.pass(table.pick([0, 500, 500, 2_000, 2_000, 6_000, 15_000]));
+  }
+  await evening.end();
+}
+
+class Evening {
+  readonly #table: Table;
+  readonly #ledger: Ledger;
+  #players: Students;
+  /** The phones that are out of the Wi-Fi's range. */
+  readonly #offline = new Set<VirtualTab>();
+  /** When each phone last came back. */
+  readonly #backAtMs = new Map<VirtualTab, number>();
+  #writes = 0;
+
+  constructor(table: Table) {
+    this.#table = table;
+    this.#ledger = new Ledger(table);
+    this.#players = new Students(table);
+  }
+
+  async begin(): Promise<void> {
+    const table = this.#table;
+    const { room } = table;
+    const { groups, speed, members } = room.host.quorate;
+    for (const { id } of room.teachers.slice(1)) await room.waitFor(members.appoint(id));
+    await room.waitFor(speed.set(table.pick([1 / 10, 1 / 40])));
+    await room.waitFor(groups.split(maxGroupMembers, { includesHost: room.teacher === undefined }));
+    await room.waitFor(groups.start(this.#chooseFreeActivity('raft')));
+    await this.pass(table.pick([500, 5_000]));
+  }
+
+  async pass(ms: number): Promise<void> {
+    const table = this.#table;
+    for (let left = ms; left > 0; left -= turnMs) {
+      // People can talk for as long as they like here. The lab fuzzer looks for dead ends.
+      table.disturbedAtMs = table.nowMs;
+      if (table.pages.length > 0) this.#players.play();
+      await table.turn();
+      this.#answerSeatQuestions();
+      this.#ledger.checkPages();
+    }
+    await yieldToEventLoop();
+  }
+
+  /** A class asks a newcomer whether an absent student's seat is theirs. Friends are never asked. */
+  #answerSeatQuestions(): void {
+    const { room, nowMs } = this.#table;
+    if (room.teacher === undefined || nowMs % 3_000 >= turnMs) return;
+    for (const tab of room.students)
+      if (tab.isOpen && !tab.isFrozen && tab.quorate.status().group === null)
+        this.#table.act(() => tab.quorate.groups.claimSeat(null));
+  }
+
+  act(): void {
+    const table = this.#table;
+    const { students, teachers } = table.room;
+    const isAtHand = (tab: VirtualTab): boolean => tab.isOpen && !table.away.has(tab);
+    const person = table.pick([...students, ...students, ...teachers]);
+    const accidents = [this.#close, this.#lock, this.#lock, this.#loseWifi, this.#loseWifi, this.#skewClock];
+    const others = [
+      this.#join,
+      this.#join,
+      this.#join,
+      this.#joinTogether,
+      this.#leave,
+      this.#continueWithout,
+    ];
+    const presses = [this.#submit, this.#submit, this.#submit, this.#submit, this.#press, this.#press];
+    if (isAtHand(person)) table.pick([...accidents, ...others, ...presses]).call(this, person);
+    else if (table.chance(0.3)) this.#join();
+  }
+
+  /** Waits for everyone to come back, and checks the outcome. */
+  async end(): Promise<void> {
+    const table = this.#table;
+    const { room } = table;
+    table.talksUntilMs = Number.POSITIVE_INFINITY;
+    while (table.away.size > 0) await this.pass(turnMs);
+    table.note('the network is quiet');
+    for (const tab of room.students) tab.open();
+    const untilMs = table.nowMs + settleMs;
+    for (let calm = 0; calm < 8 && table.nowMs < untilMs; ) {
+      await this.pass(2_000);
+      calm = this.#ledger.listProblems().length === 0 ? calm + 1 : 0;
+    }
+    const problems = new Set(this.#ledger.listProblems());
+    if (problems.size > 0) table.fail([...problems].join('; '));
+    else await this.#checkStore(table.pick(room.students));
+    await table.turn();
+  }
+
+  async #checkStore({ quorate, room }: VirtualTab): Promise<void> {
+    const table = this.#table;
+    const { run, protocol } = quorate.status();
+    const isFree = room.document?.groupWork?.assignment?.activity.kind === 'protocol';
+    if (!isFree || findManifest(protocol ?? '')?.kind !== 'log') return;
+    let paths: readonly string[] | undefined;
+    table.act(async () => {
+      const result = await quorate.client.submit({ op: 'list', path: '/' });
+      if (result.ok && result.op === 'list') paths = result.paths;
+    });
+    for (let ms = 0; ms < settleMs && paths === undefined; ms += turnMs) await this.pass(turnMs);
+    if (paths === undefined) return table.fail(`nothing commits in ${run}`);
+    for (const path of this.#ledger.listCommitted(run))
+      if (!paths.includes(path)) table.fail(`${run} has lost ${path}`);
+  }
+
+  #keepAway(tab: VirtualTab, event: string, ms: number, onReturn: () => void): void {
+    const table = this.#table;
+    table.note(`${tab.name} ${event} for ${ms} ms`);
+    table.away.add(tab);
+    table.room.clock.after(ms, () => {
+      table.away.delete(tab);
+      this.#backAtMs.set(tab, table.nowMs);
+      onReturn();
+    });
+  }
+
+  #join(): void {
+    const table = this.#table;
+    const tab = table.room.latecomers.shift();
+    if (tab === undefined) return;
+    table.note(`${tab.name} joins`);
+    table.room.students.push(tab);
+    this.#backAtMs.set(tab, table.nowMs);
+    tab.open();
+  }
+
+  #joinTogether(): void {
+    this.#join();
+    this.#join();
+  }
+
+  #close(tab: VirtualTab): void {
+    const table = this.#table;
+    const how = table.pick(['close', 'kill'] as const);
+    tab[how]();
+    this.#keepAway(tab, `${how}s the tab`, table.pick([1_000, 8_000, 40_000]), () => tab.open());
+  }
+
+  #lock(tab: VirtualTab): void {
+    const table = this.#table;
+    const ms = table.pick([3_000, 30_000, 90_000]);
+    table.room.lock(tab, ms > 10_000 && table.chance(0.5));
+    this.#keepAway(tab, 'locks', ms, () => table.room.unlock(tab));
+  }
+
+  /** The person does not notice, and keeps pressing buttons. */
+  #loseWifi(tab: VirtualTab): void {
+    const table = this.#table;
+    const ms = table.pick([25_000, 60_000]);
+    const isMissed = this.#hasCompany(tab);
+    table.room.disconnect(tab, ms);
+    this.#offline.add(tab);
+    this.#keepAway(tab, 'loses the Wi-Fi', ms, () => this.#offline.delete(tab));
+    for (const afterMs of [table.pick([0, 300, 2_000]), table.pick([3_500, 8_000, 20_000])])
+      table.room.clock.after(afterMs, () => this.#press(tab, isMissed));
+  }
+
+  /** Returns whether a tab has been linked for a while to another that can make the same changes. */
+  #hasCompany(tab: VirtualTab): boolean {
+    const { room, away, nowMs } = this.#table;
+    const isSteady = (each: VirtualTab): boolean =>
+      each.isOpen && !away.has(each) && nowMs - (this.#backAtMs.get(each) ?? -noticeMs) >= noticeMs;
+    const peers = room.teachers.includes(tab) ? room.teachers : room.students;
+    return (
+      isSteady(tab) &&
+      peers.some((each) => each !== tab && isSteady(each) && tab.room.reachability.peers.has(each.id))
+    );
+  }
+
+  #skewClock(tab: VirtualTab): void {
+    const offsetMs = this.#table.pick([-26, -2, -0.01, 0.01, 2, 26]) * hourMs;
+    this.#table.note(`${tab.name}’s clock is off by ${offsetMs} ms`);
+    tab.setClockOffset(offsetMs);
+  }
+
+  /** Somebody must see the goodbye, or the others rightly keep a crashed voter. */
+  #leave(tab: VirtualTab): void {
+    const table = this.#table;
+    const { students, latecomers, clock } = table.room;
+    if (!students.includes(tab) || !this.#hasCompany(tab) || table.away.size > 0) return;
+    this.#ledger.departures += 1;
+    students.splice(students.indexOf(tab), 1);
+    tab.room.leave();
+    this.#keepAway(tab, 'leaves', 2_000, () => latecomers.push(tab));
+    clock.after(500, () => tab.kill());
+  }
+
+  #continueWithout(tab: VirtualTab): void {
+    const table = this.#table;
+    const absent = table.room.students.find((each) => table.away.has(each));
+    if (absent === undefined) return;
+    table.note(`${tab.name} continues without ${absent.name}`);
+    this.#ledger.departures += 1;
+    table.act(() => tab.quorate.groups.continueWithout(absent.id));
+  }
+
+  #submit(tab: VirtualTab): void {
+    const { run, protocol } = tab.quorate.status();
+    const question = `word/${this.#writes++ % 4}`;
+    const path = `/word-${this.#writes}`;
+    const isFree = tab.room.document?.groupWork?.assignment?.activity.kind === 'protocol';
+    this.#table.note(`${tab.name} ${isFree ? `submits ${path}` : `answers ${question}`}`);
+    this.#table.act(async () => {
+      if (!isFree) {
+        await tab.quorate.groups.answer(question, 'a');
+        return this.#ledger.recordAnswer(tab, question);
+      }
+      if (run === null || findManifest(protocol ?? '')?.kind !== 'log') return;
+      await tab.quorate.client.submit({ op: 'put', path, value: 'pizza' });
+      this.#ledger.recordCommit({ run, path });
+    });
+  }
+
+  /** Changes the protocol or the activity. In a class, only teachers choose the activity. */
+  #press(tab: VirtualTab, isMissed = false): void {
+    const table = this.#table;
+    const { teacher, teachers } = table.room;
+    if (!tab.isOpen) return;
+    const { groups } = tab.quorate;
+    const isFree = tab.room.document?.groupWork?.assignment?.activity.kind === 'protocol';
+    const mayAssign = teacher === undefined || teachers.includes(tab);
+    const assigns = mayAssign && (!isFree || teachers.includes(tab) || table.chance(0.3));
+    if (!assigns && !isFree) return this.#submit(tab);
+    const free = this.#chooseFreeActivity(table.pick(protocols));
+    const activity: GroupActivity = assigns && isFree ? { kind: 'lab', id: labId } : free;
+    table.note(
+      `${tab.name} ${assigns ? 'assigns' : 'switches to'} ${activity === free ? free.protocol : 'the lab'}`,
+    );
+    table.act(async () => {
+      await (assigns ? groups.start(activity) : groups.restart(free));
+      table.note(`${tab.name}’s press is acknowledged`);
+      if (tab.isOpen) this.#ledger.recordChoice(tab, isMissed && this.#offline.has(tab));
+      if (assigns) this.#players = new Students(table);
+    });
+  }
+
+  #chooseFreeActivity(protocol: string) {
+    return { kind: 'protocol', protocol, options: getTextbookOptions(protocol) } as const;
+  }
+}

@@ -1,0 +1,154 @@
+import { getOwn } from '@quorate/shared/core';
+import { getMinFaultTolerantVoterCount } from '../../src/cluster/state/membership/voters.js';
+import type { Table } from '../lab-fuzzer/table.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+
+/** An action that its author's page has confirmed. */
+type Acknowledged = {
+  readonly author: VirtualTab;
+  readonly description: string;
+  readonly atMs: number;
+  /** Returns whether a page's state has the action's effect, or has rightly moved past it. */
+  readonly isKept: (tab: VirtualTab) => boolean;
+};
+
+type Commit = { readonly run: string; readonly path: string };
+
+const getSerial = ({ room }: VirtualTab) => room.document?.groupWork?.assignment?.serial;
+
+/** Records what the people at a table have been promised, and checks their pages against it. */
+export class Ledger {
+  /** The number of times that somebody has left or has been continued without. */
+  departures = 0;
+  readonly #table: Table;
+  readonly #commits: Commit[] = [];
+  readonly #answers: Acknowledged[] = [];
+  /** The latest change of the protocol or the activity. */
+  #choice: Acknowledged | null = null;
+  /** The runs and assignments that were made on a phone without Wi-Fi, while the others were there. */
+  readonly #stale = new Map<string | number, VirtualTab>();
+  /** When each person was last told that a change of theirs was lost. */
+  readonly #notifiedAtMs = new Map<VirtualTab, number>();
+  readonly #noticeCounts = new WeakMap<object, number>();
+  /** What each person's page has shown. */
+  readonly #rounds = new Map<string, number>();
+  readonly #runs = new Map<VirtualTab, { readonly id: string; readonly serial: number | undefined }>();
+  readonly #solved = new Set<number>();
+
+  constructor(table: Table) {
+    this.#table = table;
+  }
+
+  recordCommit(commit: Commit): void {
+    this.#commits.push(commit);
+  }
+
+  recordAnswer(author: VirtualTab, question: string): void {
+    const [serial, node] = [getSerial(author), author.id];
+    const isKept = (tab: VirtualTab): boolean =>
+      getSerial(tab) !== serial ||
+      tab.room.document?.group?.answers.some((each) => each.node === node && each.question === question) ===
+        true;
+    this.#answers.push({ author, description: question, atMs: this.#table.nowMs, isKept });
+  }
+
+  /** Records a new run or activity. `isStale` means that the others must never see it. */
+  recordChoice(author: VirtualTab, isStale: boolean): void {
+    const { run, document } = author.room;
+    const { serial, activity } = document?.groupWork?.assignment ?? {};
+    if (isStale) this.#stale.set(run?.id ?? serial ?? '', author);
+    const protocol = activity?.kind === 'protocol' ? (run?.protocol ?? activity.protocol) : undefined;
+    const isKept = (tab: VirtualTab): boolean =>
+      tab.room.document?.groupWork?.assignment?.activity.kind === activity?.kind &&
+      (protocol === undefined || tab.room.run?.protocol === protocol);
+    this.#choice = { author, description: protocol ?? 'the lab', atMs: this.#table.nowMs, isKept };
+  }
+
+  /** Checks what must hold at all times. Call it in every turn. */
+  checkPages(): void {
+    const table = this.#table;
+    for (const tab of table.room.openTabs) {
+      const { document, run } = tab.room;
+      const serial = getSerial(tab);
+      this.#followNotices(tab);
+      const author = this.#stale.get(run?.id ?? '') ?? this.#stale.get(serial ?? '');
+      if (author !== undefined && author !== tab)
+        table.fail(`${author.name}’s press without Wi-Fi has reached ${tab.name}`);
+      const before = this.#runs.get(tab);
+      if (run !== null) this.#runs.set(tab, { id: run.id, serial });
+      const previous = document?.runs.at(-2);
+      const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
+      if (isReplaced && this.departures === 0 && this.#commits.some((commit) => commit.run === previous.id))
+        table.fail(`an arrival has erased the log of ${previous.id}`);
+      if (document?.groupWork?.assignment?.activity.kind !== 'lab' || document.group === undefined) continue;
+      const { round = 1, solved = [] } = document.group.lab ?? {};
+      const page = `${tab.id} ${serial}`;
+      if (round < (this.#rounds.get(page) ?? 1)) table.fail(`${tab.name} has gone back to round ${round}`);
+      this.#rounds.set(page, round);
+      for (const each of solved) this.#solved.add(each);
+    }
+  }
+
+  #followNotices(tab: VirtualTab): void {
+    const count = tab.room
+      .info()
+      .rejectedUpdates.reduce((sum, { kind, count }) => sum + (kind === 'older' ? 0 : count), 0);
+    if (count > (this.#noticeCounts.get(tab.room) ?? 0)) this.#notifiedAtMs.set(tab, this.#table.nowMs);
+    this.#noticeCounts.set(tab.room, count);
+  }
+
+  /** Returns what does not hold yet, once everyone is back and the network is quiet. */
+  listProblems(): readonly string[] {
+    const { students } = this.#table.room;
+    const closed = students.filter((tab) => !tab.isOpen || tab.room.document?.group === undefined);
+    if (closed.length > 0) return closed.map(({ name }) => `${name} has no seat`);
+    const states = students.map(({ room }) =>
+      JSON.stringify([room.roomVersion?.digest, room.document?.group, room.document?.runs]),
+    );
+    if (new Set(states).size > 1) return ['the tabs have not converged'];
+    return students.flatMap((tab) => [...this.#listLosses(tab), ...this.#listWrongVoters(tab)]);
+  }
+
+  #listLosses(tab: VirtualTab): readonly string[] {
+    const { students, teachers } = this.#table.room;
+    const lost = [...this.#answers, ...(this.#choice === null ? [] : [this.#choice])].filter(
+      ({ author, atMs, isKept }) =>
+        [...students, ...teachers].includes(author) &&
+        !isKept(tab) &&
+        (this.#notifiedAtMs.get(author) ?? -1) < atMs,
+    );
+    const { group, groupWork } = tab.room.document ?? {};
+    const unsolved =
+      groupWork?.assignment?.activity.kind === 'lab'
+        ? [...this.#solved].filter((round) => !group?.lab?.solved?.includes(round))
+        : [];
+    return [
+      ...lost.map(({ author, description }) => `${author.name}’s ${description} has vanished unreported`),
+      ...unsolved.map((round) => `round ${round} is no longer solved`),
+    ];
+  }
+
+  #listWrongVoters(tab: VirtualTab): readonly string[] {
+    const { room } = this.#table;
+    if (tab.room.document?.groupWork?.assignment?.activity.kind !== 'protocol') return [];
+    const { protocol, voters, incoming, learners, nodes } = tab.quorate.status();
+    if (protocol === null) return ['the table has no run'];
+    const people = room.students.map(({ id }) => id);
+    const spares = room.tabs.flatMap((each) => [...each.spares.values()].filter(({ isOpen }) => isOpen));
+    const size = people.length < getMinFaultTolerantVoterCount(protocol) ? 4 : people.length;
+    const wanted = [...people, ...spares.map(({ id }) => id)];
+    return [
+      ...wanted.flatMap((node) => (voters.includes(node) ? [] : `${node} is running but not a voter`)),
+      ...voters.flatMap((node) =>
+        wanted.includes(node) && getOwn(nodes, node) ? [] : `the voter ${node} is not running`,
+      ),
+      ...[...incoming, ...learners].map((node) => `${node} is still in a membership change`),
+      ...(voters.length === size ? [] : [`${people.length} people have ${voters.length} voters`]),
+    ];
+  }
+
+  /** Returns the paths that were committed in a run. */
+  listCommitted(run: string | null): readonly string[] {
+    return this.#commits.flatMap((commit) => (commit.run === run ? commit.path : []));
+  }
+}

@@ -1,0 +1,202 @@
+import { getTextbookOptions } from '@quorate/shared/manifest';
+import { describe, expect, test } from 'vitest';
+import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
+import { returnWithoutStorage } from '../simulated-room/groups.js';
+import { getTabByIndex } from '../simulated-room/room-helpers.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+
+/** Opens a cluster without a teacher, in slow motion. Of its five people, the first `size` are there. */
+async function openTable(size: number, protocol = 'raft') {
+  const room = new PhoneRoom(5, 1, 30, { isStudyGroup: true, latecomerCount: 5 - size });
+  const { groups, speed } = room.host.quorate;
+  await room.waitFor(speed.set(1 / 10));
+  await room.waitFor(groups.split(9, { includesHost: true }));
+  await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getTextbookOptions(protocol) }));
+  const listNodes = () => room.tabs.flatMap((tab) => [tab, ...tab.spares.values()]);
+  const nameOf = (node: string) => room.tabs.find(({ id }) => id === node)?.name ?? 'spare';
+  const table = {
+    room,
+    ada: room.tab(0),
+    bo: room.tab(1),
+    cy: room.tab(2),
+    di: room.tab(3),
+    ed: room.tab(4),
+    put: (tab: VirtualTab, value: string) =>
+      room.waitFor(tab.quorate.submit({ op: 'put', path: '/lunch', value })),
+    get: (tab: VirtualTab) => room.waitFor(tab.quorate.submit({ op: 'get', path: '/lunch' })),
+    /** Waits until every awake page has these voters, and no other node is running. */
+    expectVoters(...names: string[]): void {
+      const describePage = ({ quorate }: VirtualTab): string => {
+        const { voters, incoming, learners } = quorate.status();
+        const surplus = listNodes().filter(({ id, isOpen }) => isOpen && !voters.includes(id));
+        const others = [...incoming, ...learners, ...surplus.map(({ id }) => id)];
+        return [...voters.map(nameOf).sort(), ...others.map((node) => `not yet ${nameOf(node)}`)].join();
+      };
+      const read = () => [...new Set(room.openTabs.filter((tab) => !tab.isFrozen).map(describePage))];
+      for (let ms = 0; ms < 60_000 && read().join(' ') !== names.join(); ms += 100) room.advance(100);
+      expect(read()).toEqual([names.join()]);
+    },
+    leave(tab: VirtualTab): void {
+      tab.room.leave();
+      room.advance(200);
+      tab.kill();
+    },
+  };
+  room.advanceUntil(() => room.openTabs.every((tab) => tab.room.run !== null));
+  return table;
+}
+
+describe('under Raft', () => {
+  test('friends who join one by one become voters of the same run, and the spares leave', async () => {
+    const { room, ada, bo, cy, di, ed, put, get, expectVoters } = await openTable(1);
+    await put(ada, 'pizza');
+    const { run } = ada.quorate.status();
+    bo.open();
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    cy.open();
+    expectVoters('Ada', 'Bo', 'Cy');
+    di.open();
+    ed.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+    ada.close();
+    room.advance(1_000);
+    expect(await get(ed)).toMatchObject({ value: 'pizza' });
+    expect(ed.quorate.status().run).toBe(run);
+  });
+
+  test('an empty log is replaced by a new run, so that the first command is at index 1', async () => {
+    const { ada, bo, put, expectVoters } = await openTable(1);
+    bo.open();
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    await put(bo, 'pizza');
+    expect(ada.quorate.status().lastIndex).toBe(1);
+    expect(ada.quorate.room().turnover).toEqual({ joined: [bo.id], left: [] });
+  });
+
+  test('a friend waits while there is no quorum, and is added once there is one', async () => {
+    const { room, ada, bo, cy, di, put, get, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    bo.close();
+    cy.close();
+    di.open();
+    room.advance(30_000);
+    expect(ada.quorate.status().newcomers).toEqual([di.id]);
+    bo.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+    expect(await get(di)).toMatchObject({ value: 'pizza' });
+  });
+
+  test('a friend is added although the coordinator’s node is cut off', async () => {
+    const { room, ada, di, put, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([ada.id], ['*'])));
+    di.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  });
+
+  test('a friend who closes the tab while catching up does not block the next', async () => {
+    const { room, ada, di, ed, put, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    di.open();
+    room.advanceUntil(() => ada.quorate.status().learners.length > 0);
+    di.close();
+    ed.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Ed');
+    di.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+  });
+
+  test('spares take the place of a friend who leaves, and the log is kept', async () => {
+    const { ada, bo, cy, put, get, leave, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    leave(cy);
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    expect(ada.quorate.room().group?.members).toEqual([ada.id, bo.id]);
+    cy.open();
+    expectVoters('Ada', 'Bo', 'Cy');
+    expect(await get(cy)).toMatchObject({ value: 'pizza' });
+  });
+
+  test('a new run starts if the holder of the spares leaves with the quorum', async () => {
+    const { ada, bo, put, leave, expectVoters } = await openTable(2);
+    await put(ada, 'pizza');
+    leave(ada);
+    expectVoters('Bo', 'spare', 'spare', 'spare');
+    expect(bo.quorate.room().turnover).toEqual({ joined: [], left: [ada.id] });
+  });
+
+  test('a friend who returns without a disk replaces their old node, which never votes again', async () => {
+    const { room, ada, cy, put, get, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    await returnWithoutStorage(room, cy);
+    expectVoters('Ada', 'Bo', 'Cy');
+    expect(await get(cy)).toMatchObject({ value: 'pizza' });
+  });
+});
+
+test.each(['pbft', 'zab', 'multi-paxos', 'paxos', 'gossip'])(
+  'under %s, a friend’s arrival starts a new run at the same speed',
+  async (protocol) => {
+    const { room, ada, ed, expectVoters } = await openTable(4, protocol);
+    room.advance(3_000);
+    ed.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+    expect(ada.room.run).toMatchObject({ protocol, speed: 1 / 10, turnover: { joined: [ed.id], left: [] } });
+  },
+);
+
+test('a new run waits for the command in flight', async () => {
+  const { room, ada, ed, put, expectVoters } = await openTable(4, 'pbft');
+  await room.waitFor(ada.quorate.speed.set(1 / 40));
+  room.clock.after(1_500, () => ed.open());
+  expect(await put(ada, 'pizza')).toMatchObject({ ok: true });
+  expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+});
+
+describe('an absent person', () => {
+  test.each(['close', 'lock'] as const)(
+    'is a crashed voter in a new run after a %s, and returns to it',
+    async (how) => {
+      const { room, bo, put, expectVoters } = await openTable(4);
+      const absent = getTabByIndex(room.students, 0);
+      if (how === 'close') absent.close();
+      else room.lock(absent, true);
+      room.advance(25_000);
+      await room.waitFor(bo.quorate.groups.restart({ protocol: 'pbft' }));
+      expectVoters('Ada', 'Bo', 'Cy', 'Di');
+      const { run } = bo.quorate.status();
+      if (how === 'close') absent.open();
+      else room.unlock(absent);
+      room.advance(20_000);
+      await put(absent, 'tea');
+      expect(absent.quorate.status().run).toBe(run);
+    },
+  );
+
+  test('stays out of later runs once the group continues without them, until they return', async () => {
+    const { room, ada, di, put, get, expectVoters } = await openTable(4);
+    await put(ada, 'pizza');
+    await expect(ada.quorate.groups.continueWithout(di.id)).rejects.toMatchObject({ code: 'not-allowed' });
+    di.close();
+    room.advance(1_000);
+    await room.waitFor(ada.quorate.groups.continueWithout(di.id));
+    expectVoters('Ada', 'Bo', 'Cy');
+    expect(await get(ada)).toMatchObject({ value: 'pizza' });
+    await room.waitFor(ada.quorate.groups.restart({ protocol: 'zab' }));
+    expectVoters('Ada', 'Bo', 'Cy');
+    di.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  });
+
+  test('is left out by a new run if the group continues without a quorum', async () => {
+    const { room, ada, cy, di, put, expectVoters } = await openTable(4);
+    await put(ada, 'pizza');
+    cy.close();
+    di.close();
+    room.advance(1_000);
+    await room.waitFor(ada.quorate.groups.continueWithout(di.id));
+    expectVoters('Ada', 'Bo', 'Cy');
+    expect(await put(ada, 'tea')).toMatchObject({ ok: true });
+  });
+});
