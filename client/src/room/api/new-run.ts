@@ -25,6 +25,7 @@ export function startGroupRun(
   document: RoomDocument,
   choice: RunChoice,
   done: DoneCallback,
+  isAutomatic = false,
 ): void {
   requireGroup(document);
   const activity = document.groupWork?.assignment?.activity;
@@ -47,7 +48,7 @@ export function startGroupRun(
     );
     if (run instanceof QuorateError) return done(run);
     const entry = { ...run, excluded, ...(choice.turnover && { turnover: choice.turnover }) };
-    room.change({ kind: 'start', run: entry, replaces: document.runs.length > 0 }, done);
+    room.change({ kind: 'start', run: entry, replaces: document.runs.length > 0 }, done, { isAutomatic });
   };
   if (count === 0) start();
   else

@@ -87,7 +87,7 @@ export class RunUpkeep {
     const { document, run } = room;
     if (this.#isBusy || !isFreeCluster(document) || room.groupSync.coordinator !== room.self) return;
     if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
-    if (document.runs.length === 0) return this.#perform((done) => startGroupRun(room, document, {}, done));
+    if (document.runs.length === 0) return this.#perform((done) => startGroupRun(room, document, {}, done, true));
     if (run === null) return;
     const excluded = listExcluded(room);
     const changed = document.group?.members.find(
@@ -193,7 +193,7 @@ export class RunUpkeep {
     const isQuiet = this.#nowMs - difference.pendingAtMs >= waitMs.outcome;
     if (!isQuiet && this.#nowMs - difference.sinceMs < waitMs.command) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined, left } };
-    this.#perform((done) => startGroupRun(room, document, next, done));
+    this.#perform((done) => startGroupRun(room, document, next, done, true));
   }
 
   /** Returns the spares that the run should have. If some are not running, it requests them and returns null. */
@@ -263,7 +263,7 @@ export class RunUpkeep {
   }
 
   #change(change: DocumentChange): void {
-    this.#perform((done) => this.#room.change(change, done));
+    this.#perform((done) => this.#room.change(change, done, { isAutomatic: true }));
   }
 
   #perform(step: (done: DoneCallback) => void): void {

@@ -18,6 +18,9 @@ const activityControls: readonly DocumentChangeKind[] = [
 const controls: ReadonlySet<DocumentChangeKind> = new Set([
   ...activityControls,
   'stop',
+  'addServers',
+  'retireServers',
+  'exclude',
   'pause',
   'breakpoints',
   'faults',
