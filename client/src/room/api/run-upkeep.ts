@@ -87,7 +87,8 @@ export class RunUpkeep {
     const { document, run } = room;
     if (this.#isBusy || !isFreeCluster(document) || room.groupSync.coordinator !== room.self) return;
     if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
-    if (document.runs.length === 0) return this.#perform((done) => startGroupRun(room, document, {}, done, true));
+    if (document.runs.length === 0)
+      return this.#perform((done) => startGroupRun(room, document, {}, done, true));
     if (run === null) return;
     const excluded = listExcluded(room);
     const changed = document.group?.members.find(

@@ -11,7 +11,6 @@ import {
   type Witnesses,
 } from '../document/proposal.js';
 import type { RoomDocuments } from '../document/room-documents.js';
-import type { GroupSync } from '../groups/group-sync.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
@@ -49,7 +48,7 @@ export type ProposalsDependencies = {
   readonly roster: Roster;
   readonly reachability: Reachability;
   readonly controlPlane: Pick<ControlPlane, 'send'>;
-  readonly groupSync: Pick<GroupSync, 'sendDocument'>;
+  readonly groupSync: { sendDocument(peer: NodeId): void };
 };
 
 /**

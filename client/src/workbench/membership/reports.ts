@@ -84,7 +84,9 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
     );
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
-    return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : { text: who, why: '' };
+    return voters.every((node) => !roster.isUp(node) || node in status.nodes)
+      ? say(text.noLeader)
+      : { text: who, why: '' };
   const name = leader === run.self ? null : markUpNodeName(run.nameOf(leader));
   if (incoming.length > 0) return say(text.joint, text.jointWhy);
   return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending(name));
