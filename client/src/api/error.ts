@@ -73,3 +73,20 @@ export class QuorateError extends Error {
     if (node !== undefined) this.node = node;
   }
 }
+
+/** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
+export function mapError<Result>(
+  code: QuorateErrorCode,
+  errorClass: new (...args: never[]) => Error,
+  make: () => Result,
+): Result {
+  try {
+    return make();
+  } catch (error) {
+    throw error instanceof errorClass ? new QuorateError(code, error.message) : error;
+  }
+}
+
+export function createNotPlayerError(node: string): QuorateError {
+  return new QuorateError('bad-fault', `This tab does not play ${node} by hand.`);
+}

@@ -12,7 +12,7 @@ import {
 } from '@quorate/shared/store';
 import { maxPayloadPreviewLength } from '@quorate/shared/trace';
 import { decodePayloadForDisplay, decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
-import { QuorateError } from './error.js';
+import { mapError, QuorateError } from './error.js';
 import { OperationHistory, toCheckableCommand } from './operation-history.js';
 import { toResultBytesOrError } from './request-errors.js';
 import type {
@@ -25,7 +25,6 @@ import type {
   WatchEvent,
   WatchOptions,
 } from './types.js';
-import { mapError } from './validation.js';
 
 /** A client request, encoded for a node's runtime. */
 export type EncodedRequest = { readonly kind: 'propose' | 'read'; readonly operation: Uint8Array };

@@ -1,10 +1,4 @@
-import {
-  type AnyProtocolManifest,
-  minClusterSpeed,
-  type NodeId,
-  OptionsError,
-  serverInstanceName,
-} from '@quorate/shared/core';
+import { minClusterSpeed, type NodeId, OptionsError, serverInstanceName } from '@quorate/shared/core';
 import {
   anyNodeWildcard,
   type ByzantineFault,
@@ -19,7 +13,6 @@ import {
   parseByzantineFault,
   parseFault,
 } from '@quorate/shared/faults';
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import {
   type Breakpoint,
   breakpointSchema,
@@ -29,24 +22,11 @@ import {
   pauseTriggers,
 } from '@quorate/shared/runtime';
 import * as v from 'valibot';
-import { QuorateError } from './error.js';
+import { mapError, QuorateError } from './error.js';
 import { maxVoters } from './limits.js';
-import type { Fault as FaultInput, ManualStepRequest, QuorateErrorCode, StartOptions } from './types.js';
+import type { Fault as FaultInput, ManualStepRequest, StartOptions } from './types.js';
 
 /* Validates the arguments of API calls, in a room and in a simulation. Scripts can pass values of any type. */
-
-/** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
-export function mapError<Result>(
-  code: QuorateErrorCode,
-  errorClass: new (...args: never[]) => Error,
-  make: () => Result,
-): Result {
-  try {
-    return make();
-  } catch (error) {
-    throw error instanceof errorClass ? new QuorateError(code, error.message) : error;
-  }
-}
 
 export function parseFaultOrThrow(fault: unknown): Fault {
   return mapError('bad-fault', FaultError, () => parseFault(fault));
@@ -65,17 +45,6 @@ export function parseByzantineFaultOrThrow(fault: unknown): ByzantineFault {
 
 export function checkProtocolOptions(parse: () => unknown): unknown {
   return mapError('bad-options', OptionsError, parse);
-}
-
-/**
- * Looks up a protocol's description (its manifest) by name. Throws a `QuorateError` with code
- * `unknown-protocol` if there is none.
- */
-export function requireProtocol(name: string | undefined): AnyProtocolManifest {
-  const found = findManifest(name ?? '');
-  if (found !== null) return found;
-  const known = listProtocolNames().join(', ');
-  throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
 }
 
 /**
@@ -203,8 +172,4 @@ export function parseManualChoice(voters: readonly string[], choice: unknown): M
     'bad-fault',
     "Give {phase: 'PrePrepare'|'Prepare'|'Commit', to, request: 0|1|null}.",
   );
-}
-
-export function createNotPlayerError(node: string): QuorateError {
-  return new QuorateError('bad-fault', `This tab does not play ${node} by hand.`);
 }

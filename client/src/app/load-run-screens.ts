@@ -18,6 +18,7 @@ export function loadRunScreens(room: RoomSignals | null): void {
     ([screens]) => {
       if (room !== null) screens.enableRedaction(() => room.info.value?.hiddenWords);
       screens.reserveValueTones(() => room?.info.value?.presets?.values);
+      room?.api.enableCommands(screens.createCommands);
       room?.api.enableMonitoring(screens.startMonitoring);
       loadedReducers.value = screens.reducers;
       features.value = screens.allFeatures;

@@ -1,6 +1,7 @@
 /* The entry point of the lazy chunk, which has everything that a tab does not need in order to join a room. */
 
 export { reserveValueTones } from '../figure/value-tone.js';
+export { createCommands } from '../room/api/commands.js';
 export { startMonitoring } from '../room/api/monitoring.js';
 export { enableRedaction } from '../ui/redaction/redact.js';
 export { reducers } from '../workbench/reducers.js';

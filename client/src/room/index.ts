@@ -1,8 +1,8 @@
 export { Admission, verifyPolicy } from './admission/admission.js';
 export { StoredHoldersSchema } from './admission/ticket-holders.js';
 export { promisify } from './api/async-commands.js';
-export { checkDisplayName } from './api/checks.js';
 export { createConsoleApi } from './api/console.js';
+export { checkDisplayName } from './api/display-name.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './document/groups/group-report.js';

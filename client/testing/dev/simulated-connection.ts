@@ -3,6 +3,7 @@ import { QuorateError } from '../../src/api/error.js';
 import { parseRoomCode } from '../../src/app/connection/validation.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { runInRealTime } from '../../src/cluster/real-time.js';
+import { createCommands } from '../../src/room/api/commands.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
@@ -74,6 +75,7 @@ export class SimulatedConnection implements RoomConnection {
   constructor(tabs: number, studentIndex = 2) {
     this.#tabs = tabs;
     this.#studentIndex = studentIndex;
+    this.quorate.enableCommands(createCommands);
     this.quorate.enableMonitoring(startMonitoring);
   }
 

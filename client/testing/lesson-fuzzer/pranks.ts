@@ -1,5 +1,5 @@
 import { encodeBroadcast, encodeProposal } from '../../src/api/node-client.js';
-import { requireProtocol } from '../../src/api/validation.js';
+import { requireProtocol } from '../../src/api/require-protocol.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /** What a modified tab can do to its own node, whatever the rules. Call one repeatedly to affect every run. */

@@ -11,6 +11,7 @@ import {
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
+import { createCommands } from '../../src/room/api/commands.js';
 import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
 import { authoring } from '../../src/room/document/authoring.js';
@@ -260,6 +261,7 @@ export class VirtualTab {
       else server.leave(serverConnection, false);
     });
     const quorate = new Quorate();
+    quorate.enableCommands(createCommands);
     quorate.enableMonitoring(startMonitoring);
     this.#page = { scheduler, ports, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);

@@ -3,7 +3,7 @@ import type { NodeId, ProtocolKind } from '@quorate/shared/core';
 import { type Fault, type FaultWithId, getSupportedStrategies } from '@quorate/shared/faults';
 import { maxBreakpoints, type RequestResult } from '@quorate/shared/runtime';
 import type { SimulationAction } from '@quorate/shared/simulator';
-import { QuorateError } from '../../api/error.js';
+import { createNotPlayerError, QuorateError } from '../../api/error.js';
 import {
   type EncodedRequest,
   encodeBroadcast,
@@ -16,7 +16,6 @@ import { toResultBytesOrError } from '../../api/request-errors.js';
 import type { BreakpointsApi, ByzantineApi, ClientApi, FaultsApi } from '../../api/types.js';
 import {
   checkFaultCount,
-  createNotPlayerError,
   isByzantineFault,
   listBreakpointNodes,
   listFaultNodes,

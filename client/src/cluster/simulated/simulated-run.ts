@@ -2,7 +2,8 @@ import type { AnyProtocol, NodeId, RunId } from '@quorate/shared/core';
 import { findProtocol } from '@quorate/shared/registry';
 import { ClusterHistory, createSimulatedIdentity, type SimulatedIdentity } from '@quorate/shared/simulator';
 import { QuorateError } from '../../api/error.js';
-import { checkProtocolOptions, parseSpeed, requireProtocol, validateVoters } from '../../api/validation.js';
+import { requireProtocol } from '../../api/require-protocol.js';
+import { checkProtocolOptions, parseSpeed, validateVoters } from '../../api/validation.js';
 
 /** The room code that simulated nodes include in the data that they sign. */
 export const simulatedRoomCode = 'simulation';

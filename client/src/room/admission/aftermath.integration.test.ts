@@ -3,7 +3,7 @@ import { maxBreakpoints } from '@quorate/shared/runtime';
 import { expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { requireProtocol } from '../../api/validation.js';
+import { requireProtocol } from '../../api/require-protocol.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { BreakpointEntry, RunEntry } from '../document/document.js';

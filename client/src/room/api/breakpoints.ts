@@ -1,22 +1,18 @@
 import type { Breakpoint } from '@quorate/shared/runtime';
-import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
+import type { BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
 import { listActiveRuns } from '../document/document.js';
 import { changeRoomDocument, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
-/** Implements `window.quorate.breakpoints`. Like faults, breakpoints are published in the room document. */
-export class RoomBreakpointsApi implements BreakpointsApi {
+/** Implements the commands of `window.quorate.breakpoints`. Like faults, breakpoints are published in the room document. */
+export class RoomBreakpointsApi implements Omit<BreakpointsApi, 'list'> {
   readonly #preconditions: RoomApiPreconditions;
   #count = 0;
 
   constructor(preconditions: RoomApiPreconditions) {
     this.#preconditions = preconditions;
-  }
-
-  list(runId?: string): readonly BreakpointInfo[] {
-    return this.#preconditions.requireRun(runId).run.breakpoints;
   }
 
   async add(given: Breakpoint, runId?: string): Promise<string> {

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { DisplayNameSchema, describeValidationIssues } from '@quorate/shared/wire';
+import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { StartOptions, SuggestedCommandValues, TabInfo } from '../../api/types.js';
@@ -33,13 +33,6 @@ export function checkVoters(room: Room, given: StartOptions['voters'], min: numb
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
   const nodes = { known: tabs.map((tab) => tab.id), present: room.reachability.inOrderOfJoining(present) };
   return validateVoters(given, nodes, min, limit);
-}
-
-/** Validates and normalises a display name. Throws `bad-name`; scripts can pass a value of any type. */
-export function checkDisplayName(given: string): string {
-  const name = v.safeParse(DisplayNameSchema, given);
-  if (name.success) return name.output;
-  throw new QuorateError('bad-name', `The ${describeValidationIssues(name.issues, 'name')}.`);
 }
 
 /** Validates a lesson's progress. Throws `bad-options`; scripts can pass a value of any type. */

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { requireProtocol } from '../../api/require-protocol.js';
 import {
   addToStudyGroup,
   completeSeating,
@@ -13,7 +14,6 @@ import {
 import type {
   ClusterStatus,
   GroupActivity,
-  GroupInfo,
   GroupLessonProgress,
   GroupsApi,
   GroupWork,
@@ -21,10 +21,9 @@ import type {
   SeatingOptions,
   TabInfo,
 } from '../../api/types.js';
-import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
+import { checkProtocolOptions } from '../../api/validation.js';
 import { requireGroupWork } from '../document/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
 import { seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { isResponding } from '../spares/request-spares.js';
@@ -37,18 +36,14 @@ import { isFreeCluster } from './table-voters.js';
 const arrivalTimeoutMs = 5_000;
 const arrivalPollMs = 100;
 
-/** Implements `window.quorate.groups`. */
-export class RoomGroupsApi implements GroupsApi {
+/** Implements the commands of `window.quorate.groups`. */
+export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   readonly #preconditions: RoomApiPreconditions;
   readonly #readStatus: () => ClusterStatus;
 
   constructor(preconditions: RoomApiPreconditions, readStatus: () => ClusterStatus) {
     this.#preconditions = preconditions;
     this.#readStatus = readStatus;
-  }
-
-  list(): readonly GroupInfo[] {
-    return this.#preconditions.room?.groupReports.list() ?? [];
   }
 
   async split(how: number | readonly (readonly string[])[], options?: SeatingOptions): Promise<void> {
@@ -85,7 +80,7 @@ export class RoomGroupsApi implements GroupsApi {
 
   async answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void> {
     const room = this.#preconditions.requireRoom();
-    const group = this.list().find(({ members }) => members.includes(claim?.seat ?? ''));
+    const group = room.groupReports.list().find(({ members }) => members.includes(claim?.seat ?? ''));
     const holders = room.isSigner ? room.holders.listIds() : [];
     const isDeserted = !group?.members.some((node) => room.reachability.isPresent(node));
     const checkpoint = (isDeserted && group?.report?.lab) || null;
@@ -123,18 +118,6 @@ export class RoomGroupsApi implements GroupsApi {
 
   moveTo(round: number): Promise<void> {
     return this.#change('moveGroups', { round });
-  }
-
-  show(number?: number): void {
-    const room = this.#preconditions.requireRoom();
-    if (number === undefined) return room.openGroup(null);
-    if (!room.isSigner && room.nodeHandle !== null) throw createPermissionDeniedError();
-    const groups = room.document?.groupWork?.assignment ? this.list() : [];
-    if (!groups.some((group) => group.number === number))
-      throw new QuorateError('no-group', `Group ${String(number)} is not working.`);
-    if (groups.some((group) => group.own && group.number !== number))
-      throw new QuorateError('not-allowed', 'A member of one group cannot open another.');
-    room.openGroup(number);
   }
 
   async restart(choice?: Parameters<GroupsApi['restart']>[0]): Promise<void> {

@@ -1,25 +1,19 @@
 import { QuorateError } from '../../api/error.js';
-import type { MemberInfo, MembersApi } from '../../api/types.js';
+import type { MembersApi } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
-import { findSpare, listSpares } from '../document/groups/spares.js';
-import { checkDocumentChangePermission, createPermissionDeniedError } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
-import { assertNameIsFree, checkDisplayName } from './checks.js';
+import { assertNameIsFree } from './checks.js';
+import { checkDisplayName } from './display-name.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
-/** Implements `window.quorate.members`. */
-export function createMembersApi(preconditions: RoomApiPreconditions): MembersApi {
+/** Implements the commands of `window.quorate.members`. */
+export function createMembersApi(preconditions: RoomApiPreconditions): Omit<MembersApi, 'list' | 'waiting'> {
   const change = (given: DocumentChange) => changeRoomDocument(preconditions.requireRoom(), given);
-  const requireSigner = (): Room => {
-    const room = preconditions.requireRoom();
-    if (!room.isSigner) throw createPermissionDeniedError();
-    return room;
-  };
+  const requireSigner = (): Room => preconditions.requireSigner();
   const listHolders = () => requireSigner().holders.listIds();
   return {
-    list: () => listMembers(requireSigner()),
     lock: async () => change({ kind: 'lock', holders: listHolders() }),
     unlock: async () => change({ kind: 'unlock' }),
     appoint: async (node) => {
@@ -55,10 +49,6 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
       const spares = dismissed.length > 0 ? listIdleSpares(requireSigner()) : [];
       await change({ kind: 'remove', nodes: [...spares, ...nodes], holders: listHolders() });
     },
-    waiting: () =>
-      requireSigner()
-        .waiting.list()
-        .map(({ nodeId: id, name, watch }) => ({ id, name, watching: watch })),
     admit: async (node) => {
       if (
         !requireSigner()
@@ -70,36 +60,6 @@ export function createMembersApi(preconditions: RoomApiPreconditions): MembersAp
     },
     readmit: async (node) => change({ kind: 'admit', node: preconditions.requireRemovedTab(node) }),
   };
-}
-
-function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: string): boolean {
-  if (!policy.charter.coHosts.includes(node)) return node !== policy.host;
-  return (
-    roomVersion?.document.groupWork?.includesHost === true &&
-    checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null
-  );
-}
-
-function findConfirmer({ document }: Room, node: string): string | null {
-  const confirmer = document?.replaced.findLast(({ by }) => by === node)?.confirmedBy;
-  return confirmer === undefined ? null : getCurrentKey(document, confirmer);
-}
-
-function listMembers(room: Room): MemberInfo[] {
-  const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
-  return room.holders
-    .list()
-    .filter(({ nodeId }) => !findSpare(room.document, nodeId))
-    .map(({ nodeId: id, name, watch, admittedMs }) => ({
-      id,
-      name: names.get(id) ?? name,
-      watching: watch,
-      admittedMs: admittedMs === 0 ? null : admittedMs,
-      connected: room.reachability.isPresent(id),
-      removable: isRemovable(room, id),
-      spares: listSpares(room.document, [id]).filter(({ node }) => room.reachability.isPresent(node)).length,
-      confirmedBy: findConfirmer(room, id),
-    }));
 }
 
 function listIdleSpares({ document, run }: Room): string[] {

@@ -1,6 +1,7 @@
 import type { AnyProtocolManifest } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
+import { requireProtocol } from '../../api/require-protocol.js';
+import { checkProtocolOptions } from '../../api/validation.js';
 import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';

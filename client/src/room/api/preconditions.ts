@@ -20,6 +20,13 @@ export class RoomApiPreconditions {
     return this.room;
   }
 
+  /** Returns the room. Throws `not-host` unless this tab is the host or a co-host. */
+  requireSigner(): Room {
+    const room = this.requireRoom();
+    if (!room.isSigner) throw createPermissionDeniedError();
+    return room;
+  }
+
   /** Returns the room and its document. Throws `not-host` if this tab may not control the cluster. */
   requireControl(): RoomWithDocument {
     const room = this.requireRoom();

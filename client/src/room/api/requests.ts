@@ -2,8 +2,16 @@ import type { ProtocolKind } from '@quorate/shared/core';
 import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { type EncodedRequest, NodeClient, type RequestTarget } from '../../api/node-client.js';
-import { requireProtocol } from '../../api/validation.js';
+import {
+  type EncodedRequest,
+  encodeBroadcast,
+  encodeProposal,
+  encodeSubmission,
+  NodeClient,
+  type RequestTarget,
+} from '../../api/node-client.js';
+import { requireProtocol } from '../../api/require-protocol.js';
+import type { Command, Json } from '../../api/types.js';
 import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
@@ -18,8 +26,20 @@ export class RoomRequests extends NodeClient {
     this.#preconditions = preconditions;
   }
 
+  submitAt(node: string, command: Command, runId?: string): Promise<void> {
+    return this.#sendAt(node, (kind) => encodeSubmission(kind, command), runId);
+  }
+
+  broadcastAt(node: string, value: Json, runId?: string): Promise<void> {
+    return this.#sendAt(node, (kind) => encodeBroadcast(kind, node, value), runId);
+  }
+
+  proposeAt(node: string, value: Json, runId?: string): Promise<void> {
+    return this.#sendAt(node, (kind) => encodeProposal(kind, value), runId);
+  }
+
   /** Makes any node send a request, and resolves once that node has the result. */
-  async sendAt(node: string, encode: (kind: ProtocolKind) => EncodedRequest, runId?: string): Promise<void> {
+  async #sendAt(node: string, encode: (kind: ProtocolKind) => EncodedRequest, runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
     const { kind, operation } = encode(requireProtocol(run.protocol).kind);
     const action = { kind, operation: new Uint8Array(operation) };

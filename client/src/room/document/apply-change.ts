@@ -2,9 +2,10 @@ import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core'
 import { maxFaults } from '@quorate/shared/faults';
 import { computeEncodedLength, countHostAppointees, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { QuorateError } from '../../api/error.js';
+import { mapError, QuorateError } from '../../api/error.js';
+import { requireProtocol } from '../../api/require-protocol.js';
 import { findGroupOf } from '../../api/seating.js';
-import { mapError, requireProtocol, validateVoters } from '../../api/validation.js';
+import { validateVoters } from '../../api/validation.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
 import { applyAdmissionChange, unlistIdleSpares } from './admission-changes.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';

@@ -5,10 +5,9 @@ import {
   type ByzantineStrategy,
   type ManualChoice,
 } from '@quorate/shared/faults';
-import { QuorateError } from '../../api/error.js';
+import { createNotPlayerError, QuorateError } from '../../api/error.js';
 import type { StudentTask } from '../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
-import { createNotPlayerError } from '../../api/validation.js';
 import type { Listeners } from '../../net/index.js';
 import { FairTaskQueue } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';

@@ -1,0 +1,266 @@
+import type { AdminAction } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import { QuorateError } from '../../api/error.js';
+import type { LessonView } from '../../api/lessons.js';
+import { toResultBytesOrError } from '../../api/request-errors.js';
+import { requireProtocol } from '../../api/require-protocol.js';
+import type {
+  BreakpointsApi,
+  LessonProgress,
+  ManualStepRequest,
+  StartOptions,
+  StudentPermissions,
+  SuggestedCommandValues,
+} from '../../api/types.js';
+import { parseSpeed, validateStepInput } from '../../api/validation.js';
+import type { RequestOutcome } from '../../node/index.js';
+import type { NodeAction } from '../control-plane/remote-command.js';
+import { assertNothingRunning } from '../document/activity-checks.js';
+import type { DocumentChange } from '../document/changes.js';
+import {
+  findActiveRun,
+  isParticipant,
+  type RunEntry,
+  studentPermissionLevels,
+} from '../document/document.js';
+import { findSpare, spareNames } from '../document/groups/spares.js';
+import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
+import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
+import type { Room } from '../room.js';
+import { isResponding, listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+import {
+  changeRoomDocument,
+  promisify,
+  restartCrashedNodes,
+  restartCrashedNodesForNewRun,
+  sendNodeCommand,
+} from './async-commands.js';
+import { checkLessonData, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
+import { buildNewRunEntry } from './new-run.js';
+import type { RoomApiPreconditions } from './preconditions.js';
+import { changeVotersAndUpdateServers } from './server-rights.js';
+import { onReconfigurationStalled } from './stalled-reconfiguration.js';
+import { waitForLeader } from './wait-for-leader.js';
+
+/** Implements the top-level commands of `window.quorate`. */
+export class ClusterCommands {
+  readonly #preconditions: RoomApiPreconditions;
+  readonly #breakpoints: Pick<BreakpointsApi, 'clear'>;
+  readonly #getObserved: () => ObservedRuns | null;
+
+  constructor(
+    preconditions: RoomApiPreconditions,
+    breakpoints: Pick<BreakpointsApi, 'clear'>,
+    getObserved: () => ObservedRuns | null,
+  ) {
+    this.#preconditions = preconditions;
+    this.#breakpoints = breakpoints;
+    this.#getObserved = getObserved;
+  }
+
+  async start(given: StartOptions): Promise<string> {
+    const { room, document } = this.#preconditions.requireControl();
+    // Scripts can pass a value of any type.
+    const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
+    assertNothingRunning(document);
+    const found = requireProtocol(protocol);
+    const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
+    const run = buildNewRunEntry(room, document, found, { voters: chosen, options });
+    await restartCrashedNodesForNewRun(room, chosen);
+    await changeRoomDocument(room, { kind: 'start', run });
+    return run.id;
+  }
+
+  async provideSpares(
+    count: number,
+    holder = this.#preconditions.requireRoom().self,
+  ): Promise<readonly string[]> {
+    const { room } = this.#preconditions.requireControl();
+    if (!Number.isInteger(count) || count < 1 || count > spareNames.length)
+      throw new QuorateError('bad-options', `Pass a number from 1 to ${spareNames.length}.`);
+    await promisify((done) => requestSpares(room, holder, count, done));
+    return listLinkedSpares(room, holder, count);
+  }
+
+  async stop(runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'stop', run: run.id });
+  }
+
+  async reconfigure(given: readonly string[], runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    const found = findManifest(run.protocol);
+    if (found === null || !Array.isArray(given))
+      throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
+    // Two voters tolerate no crash, but are a valid step between one and three.
+    const voters = checkVoters(room, given, 1, found.voters.max);
+    await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));
+  }
+
+  /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
+  async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
+    const before = getRunMembership(run, this.#getObserved()?.of(run.id) ?? null).voters;
+    const newcomers = voters.filter((id) => !before.includes(id));
+    const cancel = (): void => {
+      // The original request reports whether it was cancelled or had progressed too far.
+      this.#control(room, run, { kind: 'reconfigure', voters: before }).catch(() => undefined);
+    };
+    const stopWatching = onReconfigurationStalled(room, voters, newcomers, cancel);
+    try {
+      await this.#control(room, run, { kind: 'reconfigure', voters });
+    } finally {
+      stopWatching();
+    }
+  }
+
+  async transferLeadership(to: string, runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    await this.#control(room, run, { kind: 'transferLeadership', to });
+  }
+
+  async setLesson(given: LessonProgress | null): Promise<void> {
+    await this.#change({
+      kind: 'setLesson',
+      lesson: given === null ? null : checkLessonData(LessonProgressSchema, given),
+    });
+  }
+
+  async setLessonView(view: LessonView): Promise<void> {
+    const reached = this.#preconditions.requireRoom().info().lesson?.scenes.length ?? 0;
+    await this.#change({ kind: 'setLessonView', view: checkLessonData(LessonViewSchema, view), reached });
+  }
+
+  async setStudentPermissions(given: StudentPermissions): Promise<void> {
+    const permissions = studentPermissionLevels.find((right) => right === given);
+    if (permissions === undefined)
+      throw new QuorateError('bad-options', `Use one of: ${studentPermissionLevels.join(', ')}.`);
+    await this.#change({ kind: 'setStudentPermissions', permissions });
+  }
+
+  async recordParticipation(wanted: boolean): Promise<void> {
+    await this.#change({ kind: 'recordParticipation', wanted: wanted === true });
+  }
+
+  async setPresets(given: SuggestedCommandValues): Promise<void> {
+    await this.#change({
+      kind: 'setPresets',
+      presets: validatePresetsOrHiddenWord(PresetValuesSchema, given),
+    });
+  }
+
+  async hideWord(word: string): Promise<void> {
+    await this.#change({ kind: 'hideWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
+  }
+
+  async showWord(word: string): Promise<void> {
+    await this.#change({ kind: 'showWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
+  }
+
+  async endRoom(): Promise<void> {
+    await this.#change({ kind: 'end' });
+  }
+
+  async crash(node?: string): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    await sendNodeCommand(room, node ?? room.self, 'crash');
+  }
+
+  async restart(node?: string): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    const spare = findSpare(room.document, node ?? '');
+    // A spare whose own tab has closed returns to its holder's.
+    if (spare && !isResponding(room, spare.node)) await this.provideSpares(spare.slot + 1, spare.holder);
+    else await sendNodeCommand(room, node ?? room.self, 'restart');
+  }
+
+  async reveal(node: string, runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRun(runId);
+    const target = this.#preconditions.requireTab(node);
+    await promisify((done) => room.byzantine.reveal(run, target, done));
+  }
+
+  async clearFaults(runId?: string): Promise<void> {
+    const { room } = this.#preconditions.requireControl();
+    const run = runId === undefined ? room.runInView : this.#preconditions.requireRunControl(runId).run;
+    if (run !== null && run.faults.length > 0)
+      await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
+    if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
+    if (run !== null && run.breakpoints.length > 0) await this.#breakpoints.clear(run.id);
+    if (run !== null && findActiveRun(room.document, run.id)?.paused === true)
+      await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
+    await restartCrashedNodes(room, () => true);
+  }
+
+  async pause(runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: true, until: null });
+  }
+
+  async resume(runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
+  }
+
+  async stopSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: false });
+  }
+
+  async resumeSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: true });
+  }
+
+  async step(next: ManualStepRequest, runId?: string): Promise<void> {
+    const { room, run } = this.#preconditions.requireRunControl(runId);
+    const step = validateStepInput(next);
+    if ('until' in step) {
+      const committed = this.#getObserved()?.of(run.id)?.committed ?? 0;
+      return changeRoomDocument(room, {
+        kind: 'pause',
+        run: run.id,
+        paused: false,
+        until: step.until,
+        committed,
+      });
+    }
+    if (!run.paused)
+      throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
+    if (!isParticipant(room.document, step.node))
+      throw new QuorateError('unknown-node', `${step.node} is not part of that run.`);
+    await sendNodeCommand(room, step.node, step.step);
+  }
+
+  #change(change: DocumentChange): Promise<void> {
+    return changeRoomDocument(this.#preconditions.requireRoom(), change);
+  }
+
+  /** Requests a membership or leader change. A tab outside the run forwards it to the run's leader. */
+  async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
+    if (room.nodeHandle === null)
+      throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
+    if (!isParticipant(room.document, room.self)) {
+      const leader = () => this.#getObserved()?.of(run.id)?.clusterStatus(null).leader ?? null;
+      return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
+    }
+    room.links.ensureServerLinks();
+    const { nodeHandle: handle } = room;
+    const result = toResultBytesOrError(
+      await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)),
+    );
+    if (result instanceof QuorateError) throw result;
+  }
+
+  async setSpeed(given: number, runId?: string): Promise<void> {
+    const speed = parseSpeed(given);
+    const { room } = this.#preconditions.requireControl();
+    if (runId !== undefined) this.#preconditions.requireRun(runId);
+    await changeRoomDocument(room, { kind: 'speed', speed });
+  }
+}
+
+function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
+  return action.kind === 'reconfigure'
+    ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
+    : { kind: 'control', run, action };
+}
