@@ -1,4 +1,5 @@
 import { majority } from '@quorate/shared/core';
+import { affectsLink, type FaultWithId } from '@quorate/shared/faults';
 import type { ClusterStatus } from './types.js';
 
 /**
@@ -12,4 +13,14 @@ export function findVoterSetWithoutMajority(
   const lacksMajority = (set: readonly string[]): boolean =>
     set.length > 0 && set.filter(isPresent).length < majority(set.length);
   return [voters, incoming].find(lacksMajority) ?? null;
+}
+
+/** Returns whether a fault cuts the link between a leader and a node in either direction. */
+export function isLinkCut(faults: readonly FaultWithId[], leader: string | null, node: string): boolean {
+  return faults.some(
+    ({ fault }) =>
+      leader !== null &&
+      fault.kind === 'cut' &&
+      (affectsLink(fault, leader, node) || affectsLink(fault, node, leader)),
+  );
 }

@@ -121,6 +121,9 @@ class Evening {
     for (const tab of room.students) tab.open();
     const untilMs = table.nowMs + settleMs;
     for (let calm = 0; calm < 8 && table.nowMs < untilMs; ) {
+      // A lab's goal may have asked for a crash.
+      for (const tab of room.nodeTabs)
+        if (tab.isOpen && tab.room.nodeHandle?.alive === false) table.act(() => tab.quorate.restart());
       await this.pass(2_000);
       calm = this.#ledger.listProblems().length === 0 ? calm + 1 : 0;
     }

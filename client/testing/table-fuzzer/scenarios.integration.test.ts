@@ -2,7 +2,7 @@ import { getTextbookOptions } from '@quorate/shared/manifest';
 import { describe, expect, test } from 'vitest';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
-import { returnWithoutStorage } from '../simulated-room/groups.js';
+import { raftActivity, returnWithoutStorage } from '../simulated-room/groups.js';
 import { getTabByIndex } from '../simulated-room/room-helpers.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
@@ -93,6 +93,33 @@ describe('under Raft', () => {
     await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([ada.id], ['*'])));
     di.open();
     expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  });
+
+  test('a friend whose links are cut does not block the next', async () => {
+    const { room, ada, di, ed, put, expectVoters } = await openTable(3);
+    await put(ada, 'pizza');
+    di.open();
+    room.advanceUntil(() => ada.quorate.status().newcomers.length > 0);
+    await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([di.id], ['*'])));
+    ed.open();
+    room.advanceUntil(() => ada.quorate.status().voters.includes(ed.id));
+    await room.waitFor(ada.quorate.faults.set([]));
+    expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+  });
+
+  test('a word that commits while spares start for a new run is kept', async () => {
+    const { room, ada, cy, put, get, leave, expectVoters } = await openTable(3);
+    room.advanceUntil(() => ada.quorate.status().leader !== null);
+    await room.waitFor(ada.quorate.transferLeadership(ada.id));
+    const { isCut } = room.network;
+    const isPerson = (node: string) => room.tabs.some(({ id }) => id === node);
+    room.network.isCut = (one, other) => !isPerson(one) || !isPerson(other);
+    leave(cy);
+    room.advance(2_000);
+    await put(ada, 'pizza');
+    room.network.isCut = isCut;
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    expect(await get(ada)).toMatchObject({ value: 'pizza' });
   });
 
   test('a friend who closes the tab while catching up does not block the next', async () => {
@@ -186,6 +213,25 @@ describe('an absent person', () => {
     await room.waitFor(ada.quorate.groups.restart({ protocol: 'zab' }));
     expectVoters('Ada', 'Bo', 'Cy');
     di.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  });
+
+  test('stays out although the coordinator reloads, and after a lab', async () => {
+    const { room, ada, ed, expectVoters } = await openTable(5, 'pbft');
+    room.lock(ed);
+    room.advance(6_000);
+    await room.waitFor(ada.quorate.groups.continueWithout(ed.id));
+    room.advanceUntil(() => ada.quorate.status().voters.length === 4);
+    const { run } = ada.quorate.status();
+    ada.close();
+    ada.open();
+    room.advance(10_000);
+    expect(ada.quorate.status().run).toBe(run);
+    ed.kill();
+    for (const activity of [{ kind: 'lab', id: 'crash-raft' } as const, raftActivity]) {
+      await room.waitFor(ada.quorate.groups.start(activity));
+      room.advance(3_000);
+    }
     expectVoters('Ada', 'Bo', 'Cy', 'Di');
   });
 

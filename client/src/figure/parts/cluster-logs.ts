@@ -70,7 +70,7 @@ export function clusterLogs({ rows: given, heading, columns }: ClusterLogs): Pan
  * Gives consecutive configuration entries one column, which shows the last of them that each node has. A membership
  * change takes three entries, so a few arrivals would otherwise push every command out of view.
  */
-function foldConfigurations(given: ClusterLogs['rows']) {
+export function foldConfigurations(given: ClusterLogs['rows']) {
   const length = findLastColumn(given);
   const before = Math.max(0, length - maxFolded);
   const isConfiguration = (index: number): boolean => {

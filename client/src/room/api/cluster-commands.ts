@@ -1,3 +1,4 @@
+import { isFreeCluster } from './table-voters.js';
 import type { AdminAction } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
@@ -94,6 +95,8 @@ export class ClusterCommands {
     const found = findManifest(run.protocol);
     if (found === null || !Array.isArray(given))
       throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
+    if (isFreeCluster(room.document))
+      throw new QuorateError('unsupported', 'A group’s voters are its members. To go on without an absent one: quorate.groups.continueWithout(id).');
     // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
     await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));

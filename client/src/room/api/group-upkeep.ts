@@ -14,7 +14,6 @@ import { ClaimChecker } from '../groups/claim-checker.js';
 import { listPossibleSeats } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { listStudents } from './groups.js';
-import { isFreeCluster } from './table-voters.js';
 
 const checkEveryMs = 250;
 
@@ -89,7 +88,7 @@ function seatArrivals(room: Room): DocumentChange | null {
   if (seats.length > 0) return { kind: 'seat', seats };
   // A lab still names a player who has left, so it gives up their seat only for somebody who is waiting.
   const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
-  const isSeatFree = arrivals.length > 0 || isFreeCluster(room.document);
+  const isSeatFree = arrivals.length > 0 || work.assignment?.activity.kind === 'protocol';
   return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
 }
 

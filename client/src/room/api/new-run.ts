@@ -20,13 +20,15 @@ type RunChoice = Partial<Pick<RunEntry, 'protocol' | 'options' | 'turnover'>>;
 /**
  * Replaces the run of this tab's group, by default with one of the assigned protocol. Every member is a voter, even an
  * absent one. If they are too few to tolerate a fault, one of them adds spare nodes. Throws if `choice` is invalid.
+ *
+ * A run that nobody has requested passes `isStillDue`, because the group keeps working while the spares start.
  */
 export function startGroupRun(
   room: Room,
   document: RoomDocument,
   choice: RunChoice,
   done: DoneCallback,
-  isAutomatic = false,
+  isStillDue?: () => boolean,
 ): void {
   requireGroup(document);
   const activity = document.groupWork?.assignment?.activity;
@@ -43,13 +45,16 @@ export function startGroupRun(
   const start = (): void => {
     if (identifyRun(room.document) !== identifyRun(document))
       return done(new QuorateError('conflict', 'Another member has just started a run.'));
+    if (isStillDue?.() === false) return done(null);
     const voters = [...people, ...listLinkedSpares(room, holder, count)];
     const run = catchQuorateError(() =>
       buildNewRunEntry(room, room.document ?? document, protocol, { voters, options: wanted.options }),
     );
     if (run instanceof QuorateError) return done(run);
     const entry = { ...run, excluded, ...(choice.turnover && { turnover: choice.turnover }) };
-    room.change({ kind: 'start', run: entry, replaces: document.runs.length > 0 }, done, { isAutomatic });
+    room.change({ kind: 'start', run: entry, replaces: document.runs.length > 0 }, done, {
+      isAutomatic: isStillDue !== undefined,
+    });
   };
   if (count === 0) start();
   else

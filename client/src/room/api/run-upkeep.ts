@@ -1,7 +1,7 @@
 import { hasPendingRequest, isLeader, type NodeId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
-import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import { findSpare, listSpares } from '../document/groups/spares.js';
@@ -12,7 +12,14 @@ import type { Room } from '../room.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { startGroupRun } from './new-run.js';
-import { chooseHolder, countSpares, isFreeCluster, listExcluded, listPeople } from './table-voters.js';
+import {
+  chooseHolder,
+  countSpares,
+  isAtTable,
+  isFreeCluster,
+  listExcluded,
+  listPeople,
+} from './table-voters.js';
 
 /** Durations in real ms. */
 const waitMs = {
@@ -33,7 +40,7 @@ type Plan = {
   readonly run: RunEntry;
   readonly seen: ObservedRun | null;
   readonly membership: ObservedMembership;
-  /** The people who should be voters now. One who is down cannot catch up, and is added on returning. */
+  /** The people who should be voters now. One who cannot catch up would block the others, and is added later. */
   readonly people: readonly NodeId[];
   readonly joined: readonly NodeId[];
   readonly left: readonly NodeId[];
@@ -88,7 +95,7 @@ export class RunUpkeep {
     if (this.#isBusy || !isFreeCluster(document) || room.groupSync.coordinator !== room.self) return;
     if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
     if (document.runs.length === 0)
-      return this.#perform((done) => startGroupRun(room, document, {}, done, true));
+      return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
     if (run === null) return;
     const excluded = listExcluded(room);
     const changed = document.group?.members.find(
@@ -104,9 +111,12 @@ export class RunUpkeep {
     const plan = this.#plan(run);
     if (!this.#isDue(plan)) return;
     if (!this.#needsNewRun(plan)) this.#reconfigure(plan);
-    else if (plan.joined.length + plan.left.length > 0) this.#restart(document, plan);
-    // A run that is only short of spares is not worth replacing before they have started.
-    else if (this.#findSpares(plan) !== null) this.#restart(document, plan);
+    else if (plan.joined.length + plan.left.length > 0) this.#restart(document, plan, plan.joined);
+    else {
+      // A run that is only short of spares is not worth replacing before they have started.
+      const added = this.#findSpares(plan)?.filter((node) => !plan.spares.includes(node));
+      if (added !== undefined) this.#restart(document, plan, added);
+    }
   }
 
   #plan(run: RunEntry): Plan {
@@ -114,9 +124,13 @@ export class RunUpkeep {
     const seen = this.#observed.of(run.id);
     const membership = getRunMembership(run, seen);
     const voters = membership.incoming.length > 0 ? membership.incoming : membership.voters;
-    const people = listPeople(room).filter((node) => voters.includes(node) || room.isUp(node));
+    const leader = seen?.clusterStatus(null).leader ?? null;
+    const canChange = findManifest(run.protocol)?.voters.canChange === true;
+    const canCatchUp = (node: NodeId): boolean => room.isUp(node) && !isLinkCut(run.faults, leader, node);
+    const people = listPeople(room).filter(
+      (node) => voters.includes(node) || (isAtTable(room, node) && (!canChange || canCatchUp(node))),
+    );
     const count = countSpares(run.protocol, people.length);
-    const leader = seen?.clusterStatus(null).leader;
     // Removing the leader would cost an election.
     const rank = (node: NodeId): number => Number(node !== leader) + Number(!room.isUp(node));
     const spares = listSpares(room.document, people)
@@ -164,13 +178,11 @@ export class RunUpkeep {
     if (findManifest(run.protocol)?.voters.canChange !== true) return true;
     if (joined.length + left.length + missingSpares === 0 && membership.incoming.length === 0) return false;
     const summaries = seen?.nodes() ?? {};
-    const listIndexes = (node: NodeId) =>
-      room.isUp(node) ? summaries[node]?.observation.lastIndex : undefined;
     // Every committed entry is in the log of some member of a majority.
     const isEmpty =
       run.faults.length + run.revealed.length === 0 &&
       Object.values(summaries).every(({ observation }) => observation.lastIndex === 0) &&
-      findVoterSetWithoutMajority(membership, (node) => listIndexes(node) === 0) === null;
+      findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && node in summaries) === null;
     // A configuration that names a retired server is out of date, and says nothing about the quorum.
     const isCurrent = [...membership.voters, ...membership.incoming].every(
       (node) => !run.retired.includes(node),
@@ -185,16 +197,24 @@ export class RunUpkeep {
     return isEmpty || isQuorumLost;
   }
 
-  #restart(document: RoomDocument, { run, seen, joined, left }: Plan): void {
+  #restart(document: RoomDocument, { run, left }: Plan, joined: readonly NodeId[]): void {
     const room = this.#room;
-    const difference = this.#difference;
-    const summaries = Object.entries(seen?.nodes() ?? {});
-    if (summaries.some(([node, { observation }]) => room.isUp(node) && hasPendingRequest(observation)))
-      difference.pendingAtMs = this.#nowMs;
-    const isQuiet = this.#nowMs - difference.pendingAtMs >= waitMs.outcome;
-    if (!isQuiet && this.#nowMs - difference.sinceMs < waitMs.command) return;
+    const isDue = (): boolean =>
+      room.run !== null &&
+      !room.run.paused &&
+      this.#needsNewRun(this.#plan(room.run)) &&
+      !this.#awaitsCommand(run);
     const next = { protocol: run.protocol, options: run.options, turnover: { joined, left } };
-    this.#perform((done) => startGroupRun(room, document, next, done, true));
+    if (isDue()) this.#perform((done) => startGroupRun(room, document, next, done, isDue));
+  }
+
+  /** Returns whether a new run should still wait for a command that is in flight or has just completed. */
+  #awaitsCommand({ id }: RunEntry): boolean {
+    const [room, difference, nowMs] = [this.#room, this.#difference, this.#nowMs];
+    const summaries = Object.entries(this.#observed.of(id)?.nodes() ?? {});
+    if (summaries.some(([node, { observation }]) => room.isUp(node) && hasPendingRequest(observation)))
+      difference.pendingAtMs = nowMs;
+    return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.command;
   }
 
   /** Returns the spares that the run should have. If some are not running, it requests them and returns null. */

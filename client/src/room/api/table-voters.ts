@@ -12,12 +12,17 @@ export function isFreeCluster(document: RoomDocument | null): document is RoomDo
   return document?.group !== undefined && document.groupWork?.assignment?.activity.kind === 'protocol';
 }
 
+/** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */
+export function isAtTable(room: Room, node: NodeId): boolean {
+  return isResponding(room, node) && (node === room.self || room.reachability.peers.has(node));
+}
+
 /** Returns the members who have left, or without whom the group has continued, and who have not come back. */
 export function listExcluded(room: Room): NodeId[] {
   const { group, runs } = room.document ?? {};
-  const recorded = runs?.at(-1)?.excluded ?? [];
+  const recorded = runs?.at(-1)?.excluded ?? room.groupSync.earlierAbsentees;
   return (group?.members ?? []).filter(
-    (node) => room.hasLeft(node) || (recorded.includes(node) && !isResponding(room, node)),
+    (node) => room.hasLeft(node) || (recorded.includes(node) && !isAtTable(room, node)),
   );
 }
 
@@ -30,7 +35,7 @@ export function listPeople(room: Room): NodeId[] {
 /** Returns the people who are present and are not among `servers`, in a free cluster. */
 export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] {
   if (!isFreeCluster(room.document)) return [];
-  return listPeople(room).filter((node) => !servers.includes(node) && isResponding(room, node));
+  return listPeople(room).filter((node) => !servers.includes(node) && isAtTable(room, node));
 }
 
 /** Returns the number of spare nodes that this many people need. Those who can tolerate a fault alone need none. */

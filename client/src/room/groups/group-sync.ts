@@ -71,6 +71,11 @@ export class GroupSync {
       : { ...group, own: group.members.includes(self), coordinator: this.coordinator };
   }
 
+  /** The members without whom the group was continuing in its previous activity. */
+  get earlierAbsentees(): readonly NodeId[] {
+    return this.#replica?.earlierAbsentees ?? [];
+  }
+
   /** True if this tab reports to the teacher, because no member before it both responds and can do so. */
   get isReporter(): boolean {
     const isAble = (node: NodeId): boolean => this.#responds(node) && !this.#unableToReport.has(node);
@@ -88,8 +93,8 @@ export class GroupSync {
   }
 
   /**
-   * True if this tab is in a group but appears to have lost its network. It must not change the group's document
-   * then, because its versions could later replace the progress that the other members have made.
+   * True if this tab is in a group but appears to have lost its network. It takes no automatic steps then, because
+   * every other member would seem to be absent.
    */
   get isCutOff(): boolean {
     const { self, mesh, document, roster, reachability } = this.#context;

@@ -1,5 +1,6 @@
-import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import { type Cluster, supportsReconfiguration } from '../../cluster/cluster.js';
+import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun, Report } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
@@ -68,10 +69,9 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
     getCurrentGroup(room)?.members.includes(node) === true && !getRoomInfo(room)?.excluded.includes(node);
   const next = incoming.length > 0 ? incoming : learners;
   const joining = next.filter((node) => isPerson(node) && !voters.includes(node));
-  const who = describeTurnover(stores, run, {
-    joined: joining.length > 0 ? joining : newcomers,
-    left: voters.filter((node) => isPerson(node) && !isSeated(node)),
-  });
+  const joined = joining.length > 0 ? joining : newcomers;
+  const left = voters.filter((node) => isPerson(node) && !isSeated(node));
+  const who = describeTurnover(stores, run, { joined, left });
   if (who === '') return null;
   const say = (step: string, why = ''): ExplainedSentence => ({ text: `${who} ${step}`, why });
   if (paused) return say(text.paused);
@@ -89,6 +89,11 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
       : { text: who, why: '' };
   const name = leader === run.self ? null : markUpNodeName(run.nameOf(leader));
   if (incoming.length > 0) return say(text.joint, text.jointWhy);
+  const isBlocked = (node: string): boolean =>
+    !roster.isUp(node) || isLinkCut(cluster.faults.value, leader, node);
+  if (joined.length > 0 && joined.every(isBlocked)) return say(text.unreachable);
+  if (joined.length + learners.length === 0 && voters.length - left.length < minVoters)
+    return say(text.startingSpares);
   return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending(name));
 }
 
@@ -114,7 +119,9 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change, startedMs }
         : describeTurnover(stores, run, change);
     return sentence === '' ? null : { text: sentence, why: text.keptLog, seenMs: run.nowMs };
   }
-  const who = turnover === null ? '' : describeTurnover(stores, run, turnover);
+  // A page that opens later must not call the logs empty.
+  const isUsed = Object.values(run.status.nodes).some(({ decided }) => decided.length > 0);
+  const who = turnover === null || isUsed ? '' : describeTurnover(stores, run, turnover);
   const reason = supportsReconfiguration(stores.cluster)
     ? text.startedAgain
     : text.fixedMembers(getProtocolName(stores.cluster.status.value.protocol ?? ''));

@@ -36,6 +36,8 @@ export const membership: typeof membershipText.value = {
     noQuorumWhy:
       '탭을 다시 열거나 노드를 재시작하세요. 돌아오지 않을 사람은 노드를 눌러 빼고 계속할 수 있습니다.',
     noLeader: '구성을 바꾸려면 리더가 필요합니다.',
+    unreachable: '리더가 아직 새 노드에 닿지 못합니다.',
+    startingSpares: '예비 노드가 먼저 시작되어야 합니다.',
     paused: '클러스터를 재개하면 구성이 바뀝니다.',
     appending: (leader) => `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 새 구성을 커밋해야 합니다.`,
     sendingLog: (leader) => `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 로그를 보내는 중입니다.`,

@@ -38,10 +38,12 @@ export const membershipText = defineText('membership', {
         ? 'You are back without your disk, as a new node.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} back without a disk, as a new node.`,
     noQuorum: (up: number, needed: number) =>
-      `Changing the voters needs a quorum: ${up} of ${needed} ${pluralize(up, 'is', 'are')} up.`,
+      `Changing the voters needs a quorum of ${needed}, with only ${up} up.`,
     noQuorumWhy:
       'Reopen or restart a node. If someone is gone for good, tap their node to continue without them.',
     noLeader: 'Changing the voters needs a leader.',
+    unreachable: 'The leader cannot reach the new node yet.',
+    startingSpares: 'Spare nodes must start first.',
     paused: 'The voters change once the cluster resumes.',
     appending: (leader: string | null) => `${leader ?? 'Your node'} must commit the new configuration.`,
     sendingLog: (leader: string | null) => `${leader ?? 'Your node'} is sending the log.`,

@@ -1,3 +1,4 @@
+import { foldConfigurations } from '../../figure/parts/cluster-logs.js';
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
@@ -64,6 +65,7 @@ export function LogsPicture() {
 /** The nodes and their logs as a table for screen readers. Preact would rewrite an empty string in every render. */
 function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: Picture }) {
   const text = pictureText.value;
+  const logs = foldConfigurations(rows).rows;
   return (
     <div class="visually-hidden">
       <table>
@@ -86,7 +88,7 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
                   [role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '),
                 ) || null}
               </td>
-              <td>{(rows[i] && describeLog(rows[i])) || null}</td>
+              <td>{(logs[i] && describeLog(logs[i])) || null}</td>
             </tr>
           ))}
         </tbody>

@@ -43,6 +43,8 @@ export type SentMessage = {
 };
 
 const maxSentCommands = 5;
+/** Age in ms beyond which a request is not sent again, because its author no longer expects it. */
+const resendMs = 20_000;
 
 /** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
 export class CommandStore {
@@ -186,12 +188,15 @@ export class CommandStore {
 
   /** Sends a request, and sends it again if a friend's arrival has replaced the run before it got its result. */
   async #send<Result>(request: () => Promise<Result>): Promise<Result> {
-    const { run } = this.#cluster.readStatus();
+    const [before, sentMs] = [this.#cluster.readStatus(), this.#cluster.nowMs()];
     try {
       return await request();
     } catch (error) {
-      if (this.#cluster.readStatus().run === run || !this.#room?.api.room().turnover) throw error;
-      return this.#send(request);
+      const { run, protocol } = this.#cluster.readStatus();
+      const isContinued =
+        run !== before.run && protocol === before.protocol && this.#room?.api.room().turnover;
+      if (!isContinued || this.#cluster.nowMs() - sentMs > resendMs) throw error;
+      return request();
     }
   }
 

@@ -40,6 +40,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   override readonly key: GroupKey;
   /** The room's current version, which determines who may sign. The owner keeps it up to date. */
   room: RoomDocumentVersion;
+  /** The members without whom the group was continuing in the last activity that it played before this document. */
+  readonly earlierAbsentees: readonly NodeId[];
   protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: StoredGroupDocument;
   readonly #self: NodeId;
@@ -77,6 +79,13 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
       isCurrent ? own.stored.changes : [],
     );
     this.#stored = own?.stored ?? noGroupDocument;
+    this.earlierAbsentees =
+      known
+        .flatMap(({ version: { document } }) => {
+          const absent = document.lab === null ? document.runs.at(-1)?.excluded : document.lab.absent;
+          return absent === undefined ? [] : [absent];
+        })
+        .at(-1) ?? [];
     this.#self = options.self;
     this.#lab = lab;
     this.key = key;
