@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import type { Panel } from '../figure.js';
 import { type ClusterActor, cluster } from './cluster.js';
-import { clusterLogs, measureClusterLogs } from './cluster-logs.js';
+import { clusterLogs, foldConfigurations, measureClusterLogs } from './cluster-logs.js';
 import { voteCount } from './details.js';
 
 const phone = { x: 0, y: 0, width: 366, height: 320 };
@@ -97,4 +97,23 @@ test('keeps an overwritten entry legible after later entries', () => {
 test('still shows the other logs if one node reports a huge log', () => {
   const rows = [createRow('Ada', 1), createRow('Jun', 1), createRow('Eve', 2 ** 40)];
   expect(listTexts(clusterLogs({ heading: '', rows }))).toContain('1');
+});
+
+test('gives consecutive configuration entries one column, which shows the last that each node has', () => {
+  const log = [
+    { value: 'pizza' },
+    ...[true, true, false].map((isCommitted) => ({ isConfiguration: true, isCommitted })),
+  ];
+  const createRow = (length: number) => ({
+    name: '',
+    length,
+    getCell: (index: number) => log.slice(0, length)[index - 1] ?? {},
+  });
+  const { rows, getLabel } = foldConfigurations([4, 3, 1].map(createRow));
+  expect(rows.map(({ length, getCell }) => [length, getCell(2).isCommitted])).toEqual([
+    [2, false],
+    [2, true],
+    [1, undefined],
+  ]);
+  expect([1, 2, 3].map((column) => getLabel(column, 72))).toEqual(['1', '2–4', '5']);
 });

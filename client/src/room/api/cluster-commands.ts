@@ -1,4 +1,3 @@
-import { isFreeCluster } from './table-voters.js';
 import type { AdminAction } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
@@ -43,6 +42,7 @@ import { buildNewRunEntry } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
+import { isFreeCluster } from './table-voters.js';
 import { waitForLeader } from './wait-for-leader.js';
 
 /** Implements the top-level commands of `window.quorate`. */
@@ -96,7 +96,10 @@ export class ClusterCommands {
     if (found === null || !Array.isArray(given))
       throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
     if (isFreeCluster(room.document))
-      throw new QuorateError('unsupported', 'A group’s voters are its members. To go on without an absent one: quorate.groups.continueWithout(id).');
+      throw new QuorateError(
+        'unsupported',
+        'A group’s voters are its members. To go on without an absent one: quorate.groups.continueWithout(id).',
+      );
     // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
     await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));

@@ -1,9 +1,9 @@
-import { foldConfigurations } from '../../figure/parts/cluster-logs.js';
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Places } from '../../figure/figure.js';
 import type { LogSource } from '../../figure/parts/cluster-logs.js';
+import { foldConfigurations } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
 import { fontSize } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
