@@ -141,7 +141,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/document/document-replica',
-        find: 'this.#reapplyLostChanges(before, version);',
+        find: 'if (!isRestored(own)) this.#reapply(own, version);',
         replace: ';',
       },
     ],

@@ -188,7 +188,7 @@ export class CommandStore {
 
   /** Sends a request, and sends it again if a friend's arrival has replaced the run before it got its result. */
   async #send<Result>(request: () => Promise<Result>): Promise<Result> {
-    const [before, sentMs] = [this.#cluster.readStatus(), this.#cluster.nowMs()];
+    const [before, sentMs] = [this.#cluster.status.peek(), this.#cluster.nowMs()];
     try {
       return await request();
     } catch (error) {
