@@ -160,7 +160,7 @@ describe('cluster operations in a room', () => {
     sim.advanceUntil(() => waitForLeader(sim, tabs) === successor);
   });
 
-  test("the host can reconfigure a group's cluster without being a member of it", async () => {
+  test("the host can transfer a group's leadership without being a member, but cannot take a member's vote", async () => {
     const sim = createSimulatedRoom(6, 21);
     const { host, tabs } = sim;
     const members = tabsExcept(tabs, host).toReversed();
@@ -168,10 +168,14 @@ describe('cluster operations in a room', () => {
     await startGroups(sim, [members]);
     host.quorate.groups.show(1);
     sim.advanceUntil(() => host.quorate.status().run !== null);
-    await sim.waitFor(host.quorate.reconfigure(ids.slice(0, 4)));
-    // The host learns of the new configuration from the voters' next summaries.
-    sim.advanceUntil(() => host.quorate.status().voters.length === 4);
-    expect(host.quorate.status().voters.toSorted()).toEqual(ids.slice(0, 4).toSorted());
+    await expect(sim.waitFor(host.quorate.reconfigure(ids.slice(0, 4)))).rejects.toMatchObject({
+      code: 'unsupported',
+    });
+    sim.advanceUntil(() => host.quorate.status().leader !== null);
+    const successor = ids.find((id) => id !== host.quorate.status().leader) ?? '';
+    await sim.waitFor(host.quorate.transferLeadership(successor));
+    // The host learns of the new leader from the voters' next summaries.
+    sim.advanceUntil(() => host.quorate.status().leader === successor);
   });
 
   test('rejects unauthorised or invalid requests to reconfigure or to transfer leadership', async () => {
