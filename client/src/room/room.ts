@@ -217,6 +217,7 @@ export class Room {
       ...getRoomSettings(this.document),
       version: document.room.version?.document.version ?? 0,
       group: this.groupSync.info(),
+      excluded: this.groupSync.excluded,
       ...fromRecords,
       removed: this.holders
         .completeRemoved(fromRecords.removed)

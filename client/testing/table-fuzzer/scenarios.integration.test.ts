@@ -231,6 +231,7 @@ describe('an absent person', () => {
     for (const activity of [{ kind: 'lab', id: 'crash-raft' } as const, raftActivity]) {
       await room.waitFor(ada.quorate.groups.start(activity));
       room.advance(3_000);
+      expect(ada.quorate.room().excluded).toEqual([ed.id]);
     }
     expectVoters('Ada', 'Bo', 'Cy', 'Di');
   });

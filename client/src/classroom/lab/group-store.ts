@@ -13,6 +13,8 @@ export function identifyGroupWork({ group, groupWork }: RoomInfo): string {
 /** Returns a store that keeps a lab in the document of the group that this tab displays now. */
 export function createGroupStore({ api, info }: RoomSignals): LabStore {
   const work = identifyGroupWork(api.room());
+  const { excluded: absent } = api.room();
+  const start = absent.length === 0 ? initialProgress : { ...initialProgress, absent };
   return {
     read: () => {
       // The room's signals are throttled, and a driver must see its own latest change.
@@ -20,7 +22,7 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
       const group = identifyGroupWork(room) === work ? room.group : null;
       const assignment = room.groupWork?.assignment;
       return {
-        progress: group?.lab ?? initialProgress,
+        progress: group?.lab ?? start,
         members: group?.members ?? [],
         answers: group?.answers ?? [],
         rank: group && findRank(room),

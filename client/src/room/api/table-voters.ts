@@ -19,9 +19,8 @@ export function isAtTable(room: Room, node: NodeId): boolean {
 
 /** Returns the members who have left, or without whom the group has continued, and who have not come back. */
 export function listExcluded(room: Room): NodeId[] {
-  const { group, runs } = room.document ?? {};
-  const recorded = runs?.at(-1)?.excluded ?? room.groupSync.earlierAbsentees;
-  return (group?.members ?? []).filter(
+  const recorded = room.groupSync.excluded;
+  return (room.document?.group?.members ?? []).filter(
     (node) => room.hasLeft(node) || (recorded.includes(node) && !isAtTable(room, node)),
   );
 }

@@ -233,7 +233,6 @@ export function getRoomSettings(
   | 'lastProtocol'
   | 'lastStartedBy'
   | 'turnover'
-  | 'excluded'
   | 'pausedBy'
   | 'lesson'
   | 'groupWork'
@@ -248,7 +247,6 @@ export function getRoomSettings(
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
     lastStartedBy: document?.runs.at(-1)?.startedBy ?? null,
     turnover: document?.runs.at(-1)?.turnover ?? null,
-    excluded: document?.runs.at(-1)?.excluded ?? [],
     pausedBy: document?.runs.at(-1)?.pausedBy ?? null,
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,

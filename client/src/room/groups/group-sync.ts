@@ -71,9 +71,11 @@ export class GroupSync {
       : { ...group, own: group.members.includes(self), coordinator: this.coordinator };
   }
 
-  /** The members without whom the group was continuing in its previous activity. */
-  get earlierAbsentees(): readonly NodeId[] {
-    return this.#replica?.earlierAbsentees ?? [];
+  /** See `RoomInfo.excluded`. Until an activity has a run, they are those of the previous activity. */
+  get excluded(): readonly NodeId[] {
+    return (
+      this.#context.document.version?.document.runs.at(-1)?.excluded ?? this.#replica?.earlierAbsentees ?? []
+    );
   }
 
   /** True if this tab reports to the teacher, because no member before it both responds and can do so. */

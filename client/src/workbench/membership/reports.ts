@@ -23,7 +23,7 @@ type History = {
 };
 
 /** How long the outcome of a change outranks the protocol's own steps, in ms. */
-const readingMs = 7_000;
+const readingMs = 12_000;
 const histories = new WeakMap<Cluster, History>();
 
 /** Reports who is joining or leaving a table's cluster, what the change is waiting for, and its outcome. */
@@ -63,13 +63,18 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   const { cluster, room, roster } = stores;
   const text = membershipText.value.table;
   const status = cluster.status.value;
-  const { voters, incoming, learners, newcomers, leader, paused, protocol } = status;
+  const { voters, incoming, learners, newcomers, paused, protocol, nodes } = status;
+  // A new node learns of the leader only with its first entries.
+  const leader =
+    status.leader ??
+    voters.find((node) => roster.isUp(node) && nodes[node]?.observation.leader === node) ??
+    null;
   const isPerson = (node: string): boolean => run.tabOf(node)?.holder === undefined;
   const isSeated = (node: string): boolean =>
     getCurrentGroup(room)?.members.includes(node) === true && !getRoomInfo(room)?.excluded.includes(node);
   const next = incoming.length > 0 ? incoming : learners;
   const joining = next.filter((node) => isPerson(node) && !voters.includes(node));
-  const joined = joining.length > 0 ? joining : newcomers;
+  const joined = (joining.length > 0 ? joining : newcomers).filter((node) => run.tabOf(node));
   const left = voters.filter((node) => isPerson(node) && !isSeated(node));
   const who = describeTurnover(stores, run, { joined, left });
   if (who === '') return null;
@@ -94,7 +99,7 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   if (joined.length > 0 && joined.every(isBlocked)) return say(text.unreachable);
   if (joined.length + learners.length === 0 && voters.length - left.length < minVoters)
     return say(text.startingSpares);
-  return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending(name));
+  return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending);
 }
 
 function describeOutcome(stores: Stores, run: NarratedRun, { change, startedMs }: History): Report | null {

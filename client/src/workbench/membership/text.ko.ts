@@ -39,7 +39,7 @@ export const membership: typeof membershipText.value = {
     unreachable: '리더가 아직 새 노드에 닿지 못합니다.',
     startingSpares: '예비 노드가 먼저 시작되어야 합니다.',
     paused: '클러스터를 재개하면 구성이 바뀝니다.',
-    appending: (leader) => `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 새 구성을 커밋해야 합니다.`,
+    appending: '리더가 구성을 바꾸는 중입니다.',
     sendingLog: (leader) => `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 로그를 보내는 중입니다.`,
     sendingLogWhy: '새 노드는 커밋을 늦추지 않도록 로그를 따라잡은 뒤에 투표합니다.',
     joint: '이전 구성과 새 구성이 모두 동의해야 합니다.',

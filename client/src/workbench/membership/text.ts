@@ -45,7 +45,7 @@ export const membershipText = defineText('membership', {
     unreachable: 'The leader cannot reach the new node yet.',
     startingSpares: 'Spare nodes must start first.',
     paused: 'The voters change once the cluster resumes.',
-    appending: (leader: string | null) => `${leader ?? 'Your node'} must commit the new configuration.`,
+    appending: 'The leader is changing the voters.',
     sendingLog: (leader: string | null) => `${leader ?? 'Your node'} is sending the log.`,
     sendingLogWhy: 'A new node votes only once it has caught up, so that it cannot hold up commits.',
     joint: 'The old and the new voters must both agree.',
