@@ -55,7 +55,7 @@ export function maintainGroups(room: Room): void {
 /** A claim ends when the seat's student returns. It could otherwise be confirmed during their next reload. */
 function declineObsoleteClaim({ document, isActingHost, reachability }: Room): DocumentChange | null {
   const claim = document?.groupWork?.claims?.find(
-    ({ seat }) => seat !== null && reachability.isConfirmed(seat),
+    ({ seat }) => seat !== null && reachability.isConfirmed(seat) && !reachability.isLingering(seat),
   );
   return isActingHost && claim?.seat
     ? {

@@ -40,7 +40,7 @@ export class ClaimChecker {
 
   #checkAbsence(seat: NodeId | null): QuorateError | null {
     const { reachability } = this.#room;
-    if (seat === null) return null;
+    if (seat === null || reachability.isLingering(seat)) return null;
     if (!reachability.hasMemberList && !reachability.isInScope(seat))
       return new QuorateError('unreachable', 'The server is not connected.');
     return reachability.isPresent(seat) ? new QuorateError('not-allowed', 'That student is present.') : null;

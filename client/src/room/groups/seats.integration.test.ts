@@ -191,6 +191,25 @@ describe('a claim', () => {
     },
   );
 
+  test('is accepted while the teacher still has a silent link to the closed tab', async () => {
+    const { sim, ada } = await startClass();
+    const { room, mesh } = sim.host;
+    const seat = ada.id;
+    sim.advanceUntil(() => room.reachability.peers.has(seat));
+    ada.kill();
+    sim.advanceUntil(() => mesh.links().get(seat)?.state === 'silent');
+    const claim = {
+      kind: 'answerClaim',
+      claim: { node: 'new', seat },
+      isConfirmed: true,
+      holders: [],
+      checkpoint: null,
+    } as const;
+    expect(room.lazyCommands.checkClaim(claim, sim.host.id)).toMatchObject({ code: 'not-allowed' });
+    room.setMembers(room.reachability.members.filter(({ nodeId }) => nodeId !== seat));
+    expect(room.lazyCommands.checkClaim(claim, sim.host.id)).toBeNull();
+  });
+
   test('cannot take the seat of a student who has come back', async () => {
     const { sim, ada, jun, newcomer, outsider, teacher, forge, claim, confirmation, firstSeat } =
       await startClass(lab);

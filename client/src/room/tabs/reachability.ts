@@ -142,6 +142,12 @@ export class Reachability {
     );
   }
 
+  /** Returns whether only a silent link keeps a tab present. Its page has closed without a goodbye. */
+  isLingering(node: NodeId): boolean {
+    const isListed = !this.hasMemberList || this.#members.some(({ nodeId }) => nodeId === node);
+    return !isListed && this.#context.mesh.links().get(node)?.state === 'silent';
+  }
+
   /**
    * The names of tabs that the signaling server lists but to which no connection could be made. They are
    * missing from the room's tab list, because their status records never arrived.
