@@ -120,12 +120,12 @@ class Evening {
     table.note('the network is quiet');
     for (const tab of room.students) tab.open();
     const untilMs = table.nowMs + settleMs;
-    for (let calm = 0; calm < 8 && table.nowMs < untilMs; ) {
+    for (let settled = 0; settled < 8 && table.nowMs < untilMs; ) {
       // A lab's goal may have asked for a crash.
       for (const tab of room.nodeTabs)
         if (tab.isOpen && tab.room.nodeHandle?.alive === false) table.act(() => tab.quorate.restart());
       await this.pass(2_000);
-      calm = this.#ledger.listProblems().length === 0 ? calm + 1 : 0;
+      settled = this.#ledger.listProblems().length === 0 ? settled + 1 : 0;
     }
     const problems = new Set(this.#ledger.listProblems());
     if (problems.size > 0) table.fail([...problems].join('; '));

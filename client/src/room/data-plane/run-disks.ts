@@ -5,7 +5,7 @@ import type { RoomDocumentVersion } from '../document/signed.js';
 export const maxKeptRuns = 8;
 
 /**
- * Decides when a node ends a run, which deletes the run's data and bars the node from it for good. A version that
+ * Decides when a node ends a run, which deletes the run's data and bars the node from it permanently. A version that
  * has stopped a run can lose a conflict, and the node then needs its data to continue that run.
  *
  * `kept` lists the runs whose data the node has, with the most recently active one last.

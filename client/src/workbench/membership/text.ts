@@ -40,7 +40,7 @@ export const membershipText = defineText('membership', {
     noQuorum: (up: number, needed: number) =>
       `Changing the voters needs a quorum of ${needed}, with only ${up} up.`,
     noQuorumWhy:
-      'Reopen or restart a node. If someone is gone for good, tap their node to continue without them.',
+      'Reopen or restart a node. If someone will not return, tap their node to continue without them.',
     noLeader: 'Changing the voters needs a leader.',
     unreachable: 'The leader cannot reach the new node yet.',
     startingSpares: 'Spare nodes must start first.',
