@@ -84,8 +84,15 @@ function RenameForm({ tab }: { readonly tab: TabInfo }) {
   const text = roomControlText.value;
   const [name, setName] = useState(tab.name);
   const rename = async (): Promise<void> => {
-    await requireRoom(room).api.members.rename(tab.id, name);
-    if (tab.self && tab.host) saveHostName(name);
+    const isOwnHost = tab.self && tab.host;
+    // The page shows the new name before the change is on disk, and may be closed in between.
+    if (isOwnHost) saveHostName(name);
+    try {
+      await requireRoom(room).api.members.rename(tab.id, name);
+    } catch (error) {
+      if (isOwnHost) saveHostName(tab.name);
+      throw error;
+    }
   };
   return (
     <form
