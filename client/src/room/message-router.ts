@@ -22,6 +22,7 @@ const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
   'tab',
   'command',
   'commandReply',
+  'commandExpired',
   'proposal',
   'proposalReply',
   'group',
@@ -83,6 +84,7 @@ export class MessageRouter {
     } else {
       groupSync.linkLost(peer);
       this.#otherVersions.delete(peer);
+      this.#components.clocks.forget(peer);
       commands.linkLost(peer);
       this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
@@ -190,6 +192,7 @@ export class MessageRouter {
         return dataPlane.peers.channels.receive(from, message.id);
       case 'command':
       case 'commandReply':
+      case 'commandExpired':
         commands.receive(from, message);
         break;
       case 'breakpointHit':

@@ -4,6 +4,7 @@ import { TicketHolders } from './admission/ticket-holders.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import { createGossipOverlayEnvironment } from './control-plane/lazy-overlay.js';
+import { PeerClocks } from './control-plane/peer-clocks.js';
 import { Proposals } from './control-plane/proposals.js';
 import { RoomQuotas } from './control-plane/room-quotas.js';
 import { SignedRecords } from './control-plane/signed-records.js';
@@ -63,13 +64,20 @@ export function createRoomComponents(options: RoomOptions) {
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
   const links = new RoomLinks({ ...base, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync({ ...base, controlPlane });
-  const proposals = new Proposals({ ...base, controlPlane, groupSync });
+  const clocks = new PeerClocks(scheduler);
+  const proposals = new Proposals({
+    ...base,
+    controlPlane,
+    groupSync,
+    clocks,
+    pingServer: options.pingServer,
+  });
   const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.
   const transport = { controlPlane, trace, tunnels, links };
   const dataPlane = new DataPlane({ ...base, ...transport, createNode, presence, saver });
-  const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane });
+  const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane, clocks });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...base, settings, saver, commands });
   const answers = new PollAnswers({ ...base, presence, saver, commands });
@@ -98,6 +106,7 @@ export function createRoomComponents(options: RoomOptions) {
     records,
     antiEntropy,
     groupSync,
+    clocks,
     proposals,
     groupReports,
     dataPlane,
@@ -117,7 +126,7 @@ function createDocuments(
   const { scheduler, verify } = options.page;
   const witnesses: Witnesses = {
     now: () => scheduler.now(),
-    isAlone: (key) => getWitnesses().isAlone(key),
+    isSoleSigner: () => getWitnesses().isSoleSigner(),
     propose: (proposal, done) => getWitnesses().propose(proposal, done),
   };
   const replicaOptions = {

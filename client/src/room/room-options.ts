@@ -87,6 +87,8 @@ export type RoomOptions = {
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   /** Connects to or disconnects from the signaling server. */
   readonly setSignalingEnabled: (wanted: boolean) => void;
+  /** Calls `onReply` if the signaling server replies to a request that is sent now. */
+  readonly pingServer: (onReply: () => void) => void;
   readonly byzantine: PersistedRoomState['byzantine'];
   readonly answers: PersistedRoomState['answers'];
   readonly groups: PersistedRoomState['groups'];

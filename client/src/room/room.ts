@@ -292,6 +292,13 @@ export class Room {
     (group ?? room).confirm(done);
   }
 
+  /** Signs the room's or the group's document again, unchanged. See `reaffirmAfterBreaks`. */
+  reaffirm(scope: 'room' | 'group', done: DoneCallback): void {
+    const replica = this.#components.document[scope];
+    if (replica === null) done(null);
+    else replica.change({ kind: 'reaffirm' }, this.self, done);
+  }
+
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
   sendCommand(node: NodeId, action: NodeAction, done: DoneCallback): void {
     this.#components.commands.sendToNode(node, action, done);

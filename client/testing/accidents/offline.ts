@@ -68,6 +68,69 @@ export const offlinePresses: Scenarios = {
   'refuses every press of an offline co-host in a class without groups': (seed) =>
     pressOffline(seed, 'class'),
 
+  'refuses every press of a friend who goes offline while the others are away': async (seed) => {
+    const { room, wait, between, pick, shuffleStudents } = await seatAtCluster(seed, 'friends');
+    const [unlucky, ...others] = shuffleStudents();
+    const before = describeActivity(unlucky);
+    for (const tab of others) room.lock(tab);
+    await wait(pick([1_000, 6_000, 25_000]));
+    room.disconnect(unlucky, 40_000);
+    await wait(between(0, 10_000));
+    const presses = listControls(unlucky, 'friends').map(press);
+    await wait(10_000);
+    for (const tab of others) room.unlock(tab);
+    await wait(65_000);
+    expect(presses.map(({ state }) => state)).toEqual(presses.map(() => 'refused'));
+    expect(room.students.map(describeActivity)).toEqual(room.students.map(() => before));
+  },
+
+  'keeps a lab that its only teacher has ended offline': async (seed) => {
+    const { room, idle, between, shuffleStudents } = await seatAtLab(2 * seed + 1);
+    const [student] = shuffleStudents();
+    const before = describeActivity(student);
+    room.disconnect(room.host, 40_000);
+    await idle(between(0, 25_000));
+    const result = press(() => room.host.quorate.groups.stop());
+    await idle(75_000);
+    expect([result.state, describeActivity(student)]).toEqual(['refused', before]);
+  },
+
+  'ignores the commands to other nodes that a stall has delayed': async (seed) => {
+    const { room, wait, pick, shuffleStudents } = await seatAtCluster(seed, 'friends');
+    const [unlucky, friend, other] = shuffleStudents();
+    await room.waitFor(unlucky.quorate.groups.restart({ protocol: 'pbft' }));
+    if (pick([true, false])) await room.waitFor(unlucky.quorate.restart(friend.id));
+    room.stall(unlucky, 14_000);
+    const crash = press(() => unlucky.quorate.crash(friend.id));
+    press(() => unlucky.quorate.byzantine.add(other.id, 'colluding'));
+    await wait(30_000);
+    expect([crash.state, friend.room.nodeHandle?.alive]).toEqual(['refused', true]);
+    expect(other.room.info().byzantineNodes).toEqual([]);
+  },
+
+  'ignores a student’s request to the teacher that a stall has delayed': async (seed) => {
+    const { room, wait } = await seatAtCluster(seed, 'class');
+    const student = required(room.students[1]);
+    room.stall(student, 14_000);
+    const cut = press(() => student.quorate.faults.add({ kind: 'cut', from: student.id, to: '*' }));
+    await wait(30_000);
+    expect([cut.value, room.host.room.run?.faults]).toMatchObject([{ code: 'unreachable' }, []]);
+  },
+
+  'drops a change of protocol whose author goes away while its spare starts': async (seed) => {
+    const { room, wait, pick } = await seatAtCluster(seed, 'friends', 3);
+    const author = pick(room.students);
+    const before = describeActivity(author);
+    const result = press(() => author.quorate.groups.restart({ protocol: 'pbft' }));
+    while (author.room.document?.spares.length === 0) await wait(1);
+    if (seed % 2) room.disconnect(author, 25_000);
+    else room.lock(author);
+    await wait(25_000);
+    room.unlock(author);
+    await wait(45_000);
+    expect([result.state, describeActivity(author)]).toEqual(['refused', before]);
+  },
+
   'applies a press promptly or never, whenever the network stalls': async (seed) => {
     const { room, wait, shuffleStudents } = await seatAtCluster(seed, seed % 2 ? 'group' : 'friends');
     const [unlucky, friend] = shuffleStudents();

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { raftActivity } from '../simulated-room/groups.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import {
   broadcastLab,
   getLab,
@@ -15,8 +16,71 @@ import {
   startLab,
 } from './setup.js';
 
+/** A friend presses a button while all other phones are locked, and locks theirs before the others continue. */
+async function pressAlone(seed: number, action: (tab: VirtualTab) => Promise<unknown>): Promise<void> {
+  const { room, put, get, wait, pick, shuffleStudents, wake } = await seatAtCluster(seed, 'friends');
+  const [author, ...others] = shuffleStudents();
+  const [friend] = others;
+  for (const tab of others) room.lock(tab, true);
+  await wait(25_000);
+  await room.waitFor(action(author));
+  await wait(3_000);
+  room.lock(author, true);
+  await wait(pick([0, 30_000]));
+  for (const tab of others) wake(tab);
+  await wait(40_000);
+  expect((await put(friend, 'tea')).state).toBe('done');
+  wake(author);
+  await wait(40_000);
+  expect(haveConverged(room.students)).toBe(true);
+  expect(await get(author)).toMatchObject({ value: 'tea' });
+  expect(room.students.filter(isNotified).map(({ name }) => name)).toEqual([author.name]);
+}
+
 /** Phones that sleep while the others continue. */
 export const sleepingPhones: Scenarios = {
+  'keeps the others’ run when a friend who changed the protocol alone returns': (seed) =>
+    pressAlone(seed, ({ quorate }) => quorate.groups.restart({ protocol: 'zab' })),
+  'keeps the others’ run when a friend who started a lab alone returns': (seed) => pressAlone(seed, startLab),
+
+  'follows a friend who changed the protocol alone and is still there': async (seed) => {
+    const { room, wait, shuffleStudents, wake } = await seatAtCluster(seed, 'friends');
+    const [author, ...others] = shuffleStudents();
+    for (const tab of others) room.lock(tab, true);
+    await wait(25_000);
+    await room.waitFor(author.quorate.groups.restart({ protocol: 'zab' }));
+    for (const tab of others) wake(tab, 20_000);
+    await wait(55_000);
+    expect(room.students.map((tab) => tab.room.run?.protocol)).toEqual(['zab', 'zab', 'zab', 'zab']);
+  },
+
+  'keeps the lab of two friends when the other two have only woken up in between': async (seed) => {
+    const { room, wait, shuffleStudents, wake } = await seatAtCluster(seed, 'friends');
+    const [a, b, c, d] = shuffleStudents();
+    for (const tab of [c, d]) room.lock(tab, true);
+    await wait(20_000);
+    await room.waitFor(a.quorate.groups.start(broadcastLab));
+    for (const tab of [a, b]) room.lock(tab, true);
+    await wait(20_000);
+    for (const tab of [c, d]) wake(tab);
+    await wait(40_000);
+    for (const tab of [a, b]) wake(tab);
+    await wait(40_000);
+    expect(haveConverged(room.students)).toBe(true);
+    expect(c.room.document?.groupWork?.assignment?.activity).toMatchObject(broadcastLab);
+  },
+
+  'drops a press whose phone locks before it is signed': async (seed) => {
+    const { room, wait, shuffleStudents } = await seatAtCluster(seed, 'friends');
+    const [author, friend] = shuffleStudents();
+    const result = press(() => author.quorate.pause());
+    room.lock(author);
+    await wait(15_000);
+    room.unlock(author);
+    await wait(10_000);
+    expect([result.state, friend.room.run?.paused]).toEqual(['refused', false]);
+  },
+
   'stays in its round when a phone wakes last and presses Start': async (seed) => {
     const { table, room, idle, playUntil, driverOf, between, pick, shuffleStudents } = await seatAtLab(seed);
     const [sleeper, ...others] = shuffleStudents();

@@ -67,6 +67,7 @@ export class PhoneRoom extends SimulatedRoom {
       this.network.latencyMs = () => sampleDelay('link', from, to);
     };
     this.relay.delayMs = ({ from, to }) => sampleDelay('signal', from, to);
+    this.server.roundTripMs = (node) => sampleDelay('ping', node);
     for (const tab of this.tabs) if (!this.latecomers.includes(tab)) tab.open();
     this.advance(3_000);
   }

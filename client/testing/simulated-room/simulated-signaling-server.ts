@@ -42,6 +42,8 @@ export type VirtualServerConnection = {
  * `VirtualSignalingServer` does that.
  */
 export class SimulatedSignalingServer {
+  /** Returns how long a member's ping takes if it is sent now. */
+  roundTripMs: (node: NodeId) => number = () => 2 * delayMs;
   readonly #clock: Scheduler;
   readonly #random: () => number;
   /** The connected members, in join order. */
@@ -77,6 +79,13 @@ export class SimulatedSignalingServer {
   connect(connection: VirtualServerConnection): void {
     this.#pages.set(connection.member.nodeId, connection);
     this.presentPolicy(connection.credentials.policy);
+  }
+
+  /** Replies to a member, unless its connection ends first. */
+  ping(node: NodeId, onReply: () => void): void {
+    this.#clock.after(this.roundTripMs(node), () => {
+      if (this.#isUp && this.#connections.has(node)) onReply();
+    });
   }
 
   /** Asks the host and co-hosts for a ticket. */

@@ -471,6 +471,7 @@ export class VirtualTab {
         ? null
         : (listener) => ports.createNodeHandle(this.#generation, listener, this.loadProgram),
       setSignalingEnabled,
+      pingServer: (onReply) => this.#environment.server.ping(this.id, scheduler.guard(onReply)),
       save: ({ version, tabs, ...secrets }, done) => {
         if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
           this.#activeVersion = version;

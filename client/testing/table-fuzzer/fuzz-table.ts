@@ -21,7 +21,7 @@ const hourMs = 3_600_000;
 
 /**
  * Plays a random evening at one table: people join, submit, close their tabs, lock their phones, leave, lose their
- * Wi-Fi and change the protocol or the activity. Every third seed is a group in a class with a teacher and a co-host.
+ * Wi-Fi and change the protocol or the activity. Every third seed is a group in a class, usually with a co-host.
  * Throws if a promise in `Ledger` is broken.
  */
 export async function fuzzTable(seed: number): Promise<void> {
@@ -30,7 +30,7 @@ export async function fuzzTable(seed: number): Promise<void> {
   const isStudyGroup = seed % 3 !== 0;
   const table = new Table(lab, 6, seed, {
     isStudyGroup,
-    hasCoHost: !isStudyGroup,
+    hasCoHost: !isStudyGroup && seed % 9 !== 6,
     latecomerCount: 5 - (seed % 4),
   });
   onTestFinished(table.oracle.tap());
@@ -105,6 +105,7 @@ class Evening {
       this.#joinTogether,
       this.#leave,
       this.#continueWithout,
+      this.#takeBreak,
     ];
     const presses = [this.#submit, this.#submit, this.#submit, this.#submit, this.#press, this.#press];
     if (isAtHand(person)) table.pick([...accidents, ...others, ...presses]).call(this, person);
@@ -189,16 +190,25 @@ class Evening {
     this.#keepAway(tab, 'locks', ms, () => table.room.unlock(tab));
   }
 
+  /** Everyone else locks their phone. The one who stays presses a button, with or without Wi-Fi. */
+  #takeBreak(tab: VirtualTab): void {
+    const table = this.#table;
+    for (const other of table.room.students)
+      if (other !== tab && other.isOpen && !table.away.has(other)) this.#lock(other);
+    this.#keepAway(tab, 'waits', table.pick([2_000, 20_000]), () =>
+      table.pick([this.#loseWifi, this.#press]).call(this, tab),
+    );
+  }
+
   /** The person does not notice, and keeps pressing buttons. */
   #loseWifi(tab: VirtualTab): void {
     const table = this.#table;
     const ms = table.pick([25_000, 60_000]);
-    const isMissed = this.#hasCompany(tab);
     table.room.disconnect(tab, ms);
     this.#offline.add(tab);
     this.#keepAway(tab, 'loses the Wi-Fi', ms, () => this.#offline.delete(tab));
     for (const afterMs of [table.pick([0, 300, 2_000]), table.pick([3_500, 8_000, 20_000])])
-      table.room.clock.after(afterMs, () => this.#press(tab, isMissed));
+      table.room.clock.after(afterMs, () => this.#press(tab));
   }
 
   /** Returns whether a tab has been linked for a while to another that can make the same changes. */
@@ -258,7 +268,7 @@ class Evening {
   }
 
   /** Changes the protocol or the activity. In a class, only teachers choose the activity. */
-  #press(tab: VirtualTab, isMissed = false): void {
+  #press(tab: VirtualTab): void {
     const table = this.#table;
     const { teacher, teachers } = table.room;
     if (!tab.isOpen) return;
@@ -272,10 +282,14 @@ class Evening {
     table.note(
       `${tab.name} ${assigns ? 'assigns' : 'switches to'} ${activity === free ? free.protocol : 'the lab'}`,
     );
+    const seated = tab.room.document?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+    const mustFail = this.#offline.has(tab) && seated.some((node) => node !== tab.id);
     table.act(async () => {
       await (assigns ? groups.start(activity) : groups.restart(free));
       table.note(`${tab.name}’s press is acknowledged`);
-      if (tab.isOpen) this.#ledger.recordChoice(tab, isMissed && this.#offline.has(tab));
+      if (mustFail && this.#offline.has(tab))
+        table.fail(`${tab.name}’s press has taken effect without Wi-Fi`);
+      if (tab.isOpen) this.#ledger.recordChoice(tab);
       if (assigns) this.#players = new Students(table);
     });
   }

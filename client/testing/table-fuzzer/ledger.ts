@@ -25,8 +25,6 @@ export class Ledger {
   readonly #answers: Acknowledged[] = [];
   /** The latest change of the protocol or the activity. */
   #choice: Acknowledged | null = null;
-  /** The runs and assignments that were made on a phone without Wi-Fi, while the others were there. */
-  readonly #stale = new Map<string | number, VirtualTab>();
   /** When each person was last told that a change of theirs was lost. */
   readonly #notifiedAtMs = new Map<VirtualTab, number>();
   readonly #noticeCounts = new WeakMap<object, number>();
@@ -52,11 +50,10 @@ export class Ledger {
     this.#answers.push({ author, description: question, atMs: this.#table.nowMs, isKept });
   }
 
-  /** Records a new run or activity. `isStale` means that the others must never see it. */
-  recordChoice(author: VirtualTab, isStale: boolean): void {
+  /** Records a new run or activity. */
+  recordChoice(author: VirtualTab): void {
     const { run, document } = author.room;
-    const { serial, activity } = document?.groupWork?.assignment ?? {};
-    if (isStale) this.#stale.set(run?.id ?? serial ?? '', author);
+    const { activity } = document?.groupWork?.assignment ?? {};
     const protocol = activity?.kind === 'protocol' ? (run?.protocol ?? activity.protocol) : undefined;
     const isKept = (tab: VirtualTab): boolean =>
       tab.room.document?.groupWork?.assignment?.activity.kind === activity?.kind &&
@@ -71,9 +68,6 @@ export class Ledger {
       const { document, run } = tab.room;
       const serial = getSerial(tab);
       this.#followNotices(tab);
-      const author = this.#stale.get(run?.id ?? '') ?? this.#stale.get(serial ?? '');
-      if (author !== undefined && author !== tab)
-        table.fail(`${author.name}’s press without Wi-Fi has reached ${tab.name}`);
       const before = this.#runs.get(tab);
       if (run !== null) this.#runs.set(tab, { id: run.id, serial });
       const previous = document?.runs.at(-2);

@@ -109,6 +109,7 @@ export function createBrowserRoom(
     signer: claim === null ? null : signer,
     createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),
+    pingServer: (onReply) => signaling.ping(onReply),
     ...options,
   });
 }

@@ -246,6 +246,11 @@ export class SignalingClient {
     this.roundTripMs = performance.now() - startMs;
   }
 
+  /** Calls `onReply` if the server replies on the current connection. Nothing is queued while offline. */
+  ping(onReply: () => void): void {
+    if (this.state === 'online') this.#connection.socket.emit('ping', {}, onReply);
+  }
+
   /**
    * Returns this connection as a `SignalingTransport`, through which tabs exchange WebRTC offers and answers.
    * Messages that cannot reach the server or the peer are handed back through `onUndelivered`. Other failures

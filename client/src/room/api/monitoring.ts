@@ -3,6 +3,7 @@ import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
+import { reaffirmAfterBreaks } from '../groups/reaffirm.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Room } from '../room.js';
@@ -30,6 +31,7 @@ export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring 
   new SpareKeeper(room).start();
   requestMissingRecords(room);
   maintainGroups(room);
+  reaffirmAfterBreaks(room);
   new RunUpkeep(room, observed).start();
 
   const safety = new SafetyMonitor();

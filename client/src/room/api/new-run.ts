@@ -56,11 +56,12 @@ export function startGroupRun(
       isAutomatic: isStillDue !== undefined,
     });
   };
-  if (count === 0) start();
-  else
-    requestSpares(room, holder, count, (error) =>
-      error?.code === 'no-spares' && people.length < protocol.voters.min ? done(error) : start(),
-    );
+  if (count === 0) return start();
+  requestSpares(room, holder, count, (error) => {
+    const isTooSmall = error?.code === 'no-spares' && people.length < protocol.voters.min;
+    if (isTooSmall || error?.code === 'unreachable') done(error);
+    else start();
+  });
 }
 
 function identifyRun(document: RoomDocument | null): string {

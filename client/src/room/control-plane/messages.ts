@@ -19,7 +19,7 @@ import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 24;
+export const controlPlaneVersion = 25;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -38,6 +38,10 @@ const CommandErrorSchema = v.object({
 export const maxRequestedRecords = 16;
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
+/** When the sender stops waiting, on the receiver's monotonic clock. See `PeerClocks`. */
+const deadlineMs = v.pipe(v.number(), v.finite());
+/** The time on the sender's monotonic clock. */
+const nowMs = v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER));
 
 type ProposedVersion =
   | { readonly key: null; readonly signed: SignedDocument | null }
@@ -53,7 +57,7 @@ const ProposedVersionSchema: v.GenericSchema<unknown, ProposedVersion> = v.union
  * - `hello` is the first message on a link.
  * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
  * - `requestRecords` asks for the records of a group's absent nodes. The reply is a `sync`.
- * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
+ * - `command` is a remote command to the linked tab, and `commandReply` or `commandExpired` is its reply.
  * - `proposal` asks a witness to adopt a version before its author does, and `proposalReply` is the verdict.
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
@@ -116,8 +120,7 @@ const ControlMessageSchema = v.variant('type', [
     id: commandId,
     /** A hash of the version that the proposal follows. */
     base: CounterSchema,
-    /** When the author stops waiting, on the receiver's monotonic clock. Null until a reply has shown that clock. */
-    deadlineMs: v.nullable(v.pipe(v.number(), v.finite())),
+    deadlineMs,
     content: ProposedVersionSchema,
   }),
   v.object({
@@ -125,8 +128,7 @@ const ControlMessageSchema = v.variant('type', [
     id: commandId,
     /** `differs` means that the sender has another version, which it has sent just before. */
     verdict: v.picklist(['accepted', 'differs', 'expired']),
-    /** The time on the sender's monotonic clock. */
-    nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER)),
+    nowMs,
   }),
   v.object({
     type: v.literal('groupReport'),
@@ -151,7 +153,13 @@ const ControlMessageSchema = v.variant('type', [
   v.object({ type: v.literal('requestSummaries') }),
   /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
-  v.object({ type: v.literal('command'), id: commandId, command: RemoteCommandSchema }),
+  v.object({
+    type: v.literal('command'),
+    id: commandId,
+    command: RemoteCommandSchema,
+    deadlineMs: v.exactOptional(deadlineMs),
+  }),
+  v.object({ type: v.literal('commandExpired'), id: commandId, nowMs }),
   v.object({ type: v.literal('breakpointHit'), run: RunIdSchema, breakpoint: BreakpointIdSchema }),
   v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
   v.object({

@@ -16,6 +16,7 @@ import type { Roster } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
 import type { ControlPlane } from './control-plane.js';
 import type { ControlMessage } from './messages.js';
+import type { PeerClocks } from './peer-clocks.js';
 import type { RoomQuotas } from './room-quotas.js';
 
 const checkEveryMs = 250;
@@ -33,6 +34,7 @@ type Verdict = Message<'proposalReply'>['verdict'];
 
 type Pending = {
   readonly proposal: Proposal;
+  readonly startMs: number;
   /** The witnesses that have been asked and have not replied. */
   readonly awaited: Set<NodeId>;
   refusals: number;
@@ -44,6 +46,8 @@ export type ProposalsDependencies = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly mesh: Pick<Mesh, 'links'>;
   readonly quotas: RoomQuotas;
+  readonly clocks: PeerClocks;
+  readonly pingServer: (onReply: () => void) => void;
   readonly document: RoomDocuments;
   readonly roster: Roster;
   readonly reachability: Reachability;
@@ -59,8 +63,6 @@ export class Proposals implements Witnesses {
   readonly #context: ProposalsDependencies;
   /** Each replica makes one change at a time, which bounds this map. */
   readonly #pending = new Map<number, Pending>();
-  /** For each linked witness, a lower bound of its monotonic time minus this page's. */
-  readonly #clockOffsetsMs = new Map<NodeId, number>();
   #lastId = 0;
 
   constructor(context: ProposalsDependencies) {
@@ -71,44 +73,43 @@ export class Proposals implements Witnesses {
     return this.#context.scheduler.now();
   }
 
-  isAlone(key: GroupKey | null): boolean {
-    const { mesh } = this.#context;
-    if (this.#isSoleSigner(key)) return true;
-    const mayAnswer = (node: NodeId): boolean => {
-      const link = mesh.links().get(node);
-      return isWorkingLinkState(link?.state) || (link?.state !== 'silent' && !link?.problem);
-    };
-    return !this.#expectsAnswer(key) && !this.#listPeople(key).some(mayAnswer);
+  isSoleSigner(): boolean {
+    const { self, document } = this.#context;
+    const { version, workingGroups } = document;
+    const members = workingGroups?.flatMap((group) => group.members) ?? [];
+    return version !== null && [...listSigners(version), ...members].every((node) => node === self);
   }
 
   propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void {
-    const { scheduler } = this.#context;
-    const { key, deadlineMs, isOutdated } = proposal;
+    const { scheduler, pingServer } = this.#context;
+    const { deadlineMs, isOutdated } = proposal;
     this.#lastId += 1;
-    const [id, startMs] = [this.#lastId, this.now()];
+    const id = this.#lastId;
     const finish = (outcome: ProposalOutcome): void => {
       cancel();
       this.#pending.delete(id);
       done(outcome);
     };
+    const ask = (count: number): void => {
+      this.#askWitnesses(id, pending, count);
+      if (!this.#seemsAlone(pending)) return;
+      // A socket looks connected for many seconds after the network has gone, so only a reply counts.
+      pingServer(() => {
+        if (this.#pending.has(id) && this.now() < deadlineMs && this.#seemsAlone(pending)) finish('alone');
+      });
+    };
     const check = (): void => {
       if (this.now() >= deadlineMs) return finish('unanswered');
-      const waitedMs = this.now() - startMs;
       // A witness that has yet to reply may have accepted the proposal.
-      if (isOutdated() && (pending.awaited.size === 0 || waitedMs >= 2 * checkEveryMs))
+      if (isOutdated() && (pending.awaited.size === 0 || this.now() - pending.startMs >= 2 * checkEveryMs))
         return finish('outdated');
-      if (
-        this.isAlone(key) ||
-        (waitedMs >= hiddenTimeoutMs && !this.#expectsAnswer(key) && pending.refusals === 0)
-      )
-        return finish('alone');
       cancel = scheduler.after(checkEveryMs, check);
-      if (!isOutdated()) this.#askWitnesses(id, pending, witnessCounts.later);
+      if (!isOutdated()) ask(witnessCounts.later);
     };
     let cancel = scheduler.after(checkEveryMs, check);
-    const pending: Pending = { proposal, awaited: new Set(), refusals: 0, finish };
+    const pending: Pending = { proposal, startMs: this.now(), awaited: new Set(), refusals: 0, finish };
     this.#pending.set(id, pending);
-    this.#askWitnesses(id, pending, witnessCounts.first);
+    ask(witnessCounts.first);
   }
 
   receiveProposal(from: NodeId, message: Message<'proposal'>): void {
@@ -122,7 +123,7 @@ export class Proposals implements Witnesses {
   }
 
   receiveReply(from: NodeId, { id, verdict, nowMs }: Message<'proposalReply'>): void {
-    if (this.#context.reachability.peers.has(from)) this.#clockOffsetsMs.set(from, nowMs - this.now());
+    this.#context.clocks.record(from, nowMs);
     const pending = this.#pending.get(id);
     if (!pending?.awaited.has(from)) return;
     if (verdict === 'accepted') return pending.finish('accepted');
@@ -138,7 +139,6 @@ export class Proposals implements Witnesses {
   }
 
   linkLost(peer: NodeId): void {
-    this.#clockOffsetsMs.delete(peer);
     for (const { awaited } of this.#pending.values()) awaited.delete(peer);
   }
 
@@ -152,7 +152,7 @@ export class Proposals implements Witnesses {
     const current = replica?.version;
     if (replica === null || (current?.signed && hashText(current.digest) !== base)) return reply('differs');
     if (content.signed === null) return reply('accepted');
-    const leftMs = (deadlineMs ?? Number.NEGATIVE_INFINITY) - this.now();
+    const leftMs = deadlineMs - this.now();
     // A deadline that is too late means that this page's clock has stopped during a sleep.
     if (leftMs < 0 || leftMs > proposalTimeoutMs + clockToleranceMs) return reply('expired');
     if (content.key === null) room.offer(from, content.signed, false);
@@ -175,12 +175,11 @@ export class Proposals implements Witnesses {
 
   #ask(id: number, { proposal, awaited }: Pending, witness: NodeId): void {
     const { key, base, signed, deadlineMs } = proposal;
-    const offsetMs = this.#clockOffsetsMs.get(witness);
     const outcome = this.#context.controlPlane.send(witness, {
       type: 'proposal',
       id,
       base: hashText(base),
-      deadlineMs: offsetMs === undefined ? null : deadlineMs + offsetMs,
+      deadlineMs: this.#context.clocks.convert(witness, deadlineMs),
       content:
         key === null ? { key, signed: signed && 'charter' in signed ? signed : null } : { key, signed },
     });
@@ -194,20 +193,17 @@ export class Proposals implements Witnesses {
     if (key !== null && isController(version, peer)) groupSync.sendDocument(peer);
   }
 
-  /** Returns whether no other tab can sign the document, so that this tab's version is never outdated. */
-  #isSoleSigner(key: GroupKey | null): boolean {
-    const { self, document } = this.#context;
-    const { version } = document;
-    if (version === null || listSigners(version).join() !== self) return false;
-    return key === null || version.document.group?.members.join() === self;
-  }
-
-  /** Returns whether silence would mean that this tab has lost its network, rather than that it is alone. */
-  #expectsAnswer(key: GroupKey | null): boolean {
-    const { roster, reachability } = this.#context;
-    return (
-      reachability.server !== 'online' || this.#listPeople(key).some((node) => !roster.get(node)?.hidden)
-    );
+  /** Returns whether every possible witness appears to be closed or asleep. */
+  #seemsAlone({ proposal, startMs, refusals }: Pending): boolean {
+    const { mesh, roster, reachability } = this.#context;
+    const hasWaited = this.now() - startMs >= hiddenTimeoutMs && refusals === 0;
+    const isAsleep = (node: NodeId): boolean => {
+      const link = mesh.links().get(node);
+      const hasFailed =
+        !isWorkingLinkState(link?.state) && (link?.state === 'silent' || Boolean(link?.problem));
+      return roster.get(node)?.hidden === true && (hasWaited || hasFailed);
+    };
+    return reachability.server === 'online' && this.#listPeople(proposal.key).every(isAsleep);
   }
 
   /** Returns the other people who follow the document and whose tabs are open, with its signers first. */

@@ -4,6 +4,7 @@ import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { isControl } from '../document/change-rules.js';
 import { type DocumentChange, DocumentChangeSchema } from '../document/changes.js';
 import { ServerIdListSchema } from '../document/document.js';
 import { SpareSlotSchema } from '../document/groups/spares.js';
@@ -125,6 +126,13 @@ export function isByzantineCommand(action: NodeAction): action is ByzantineComma
  */
 export function runsInClusterTime(command: RemoteCommand): boolean {
   return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
+}
+
+/** Returns whether a command must take effect promptly or never, as the press of a button must. */
+export function hasDeadline(command: RemoteCommand): boolean {
+  if (command.type === 'change') return isControl(command.change);
+  if (command.type !== 'node') return false;
+  return typeof command.action === 'string' || command.action.kind === 'setByzantine';
 }
 
 /**

@@ -143,6 +143,8 @@ function computeChangedFields(
       return applyGroupChange(document, keepSeatingForStudent(version, change, requester));
     case 'restoreActivity':
       return restoreActivity(document, change);
+    case 'reaffirm':
+      return {};
     case 'setSeating':
     case 'seat':
     case 'join':

@@ -29,6 +29,7 @@ const controls: ReadonlySet<DocumentChangeKind> = new Set([
   'setLessonView',
   'setLab',
   'setGroupLesson',
+  'reaffirm',
 ] as const);
 
 /** The changes that no user requests directly. */
@@ -42,6 +43,7 @@ const automaticKinds: ReadonlySet<DocumentChangeKind> = new Set([
   'addSpare',
   'restoreResults',
   'restoreActivity',
+  'reaffirm',
 ] as const);
 
 /**

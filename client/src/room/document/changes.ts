@@ -163,6 +163,8 @@ export const DocumentChangeSchema = v.variant('kind', [
   }),
   /** Returns to the activity of a replaced version of the room document. */
   v.object({ kind: v.literal('restoreActivity'), activity: ActivitySchema }),
+  /** Changes nothing, but outranks the controls that an absent person has made alone. */
+  v.object({ kind: v.literal('reaffirm') }),
   v.object({ kind: v.literal('callTeacher'), isCalling: v.boolean() }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),

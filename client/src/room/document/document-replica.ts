@@ -77,7 +77,8 @@ export type ChangeOptions = {
 };
 
 /** An unsigned document, with the code that signs it. */
-export type NextVersion = AppliedChange & Authoring & { readonly isWitnessed: boolean };
+export type NextVersion = AppliedChange &
+  Authoring & { readonly change: DocumentChange; readonly isWitnessed: boolean };
 
 /** What a replica needs to know about a version of its document. */
 type AnyVersion = {
@@ -275,7 +276,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
   confirm(done: DoneCallback): void {
     const [base, witnesses] = [this.#version, this.#witnesses];
-    if (base === null || witnesses.isAlone(this.key)) return done(null);
+    if (base === null || witnesses.isSoleSigner()) return done(null);
     const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
     const deadlineMs = witnesses.now() + proposalTimeoutMs;
     witnesses.propose({ key: this.key, base: base.digest, signed: null, deadlineMs, isOutdated }, (outcome) =>
@@ -338,14 +339,14 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     const whole = this.combine(base);
     const next = this.#apply(code, whole, request);
     if (next instanceof QuorateError) return done(next);
-    const mustPropose = needsWitness(change, isAutomatic) && !isAlone && !this.#witnesses.isAlone(this.key);
+    const mustPropose = needsWitness(change, isAutomatic) && !isAlone && !this.#witnesses.isSoleSigner();
     const number = this.#own.takeNumber(count);
     const changes = next.document.changes.map((each) =>
       each.by === self ? { ...each, count: number } : each,
     );
     const document = { ...next.document, changes };
     const isWitnessed = mustPropose && isRanked(change, isAutomatic);
-    this.sign(signer, base, { ...next, ...code, document, isWitnessed }, (version) => {
+    this.sign(signer, base, { ...next, ...code, document, change, isWitnessed }, (version) => {
       if (!version?.signed)
         return done(
           new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.'),
@@ -402,7 +403,9 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   #propose(code: Authoring, request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
     const { version, base } = attempt;
     request.proposed.push(attempt);
-    request.deadlineMs ??= this.#witnesses.now() + proposalTimeoutMs;
+    // The page may have been suspended since the control was requested.
+    const latestStartMs = isControl(request.change) ? request.atMs + proposalTimeoutMs : Infinity;
+    request.deadlineMs ??= Math.min(this.#witnesses.now(), latestStartMs) + proposalTimeoutMs;
     const { deadlineMs } = request;
     const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
     const proposal = { key: this.key, base: base.digest, signed: version.signed, deadlineMs, isOutdated };

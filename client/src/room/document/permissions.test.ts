@@ -40,6 +40,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'moveGroups',
   'setLab',
   'restoreResults',
+  'reaffirm',
   'callTeacher',
   'answer',
   'setVerdict',

@@ -41,6 +41,7 @@ const activityRoles = {
   setGroupLesson: 'co-host',
   setLab: 'co-host',
   restoreResults: 'co-host',
+  reaffirm: 'co-host',
   callTeacher: 'co-host',
   answer: 'co-host',
 } as const;

@@ -18,20 +18,20 @@ export type Proposal = {
   readonly isOutdated: () => boolean;
 };
 
-/** `alone` means that every possible witness has turned out to be away. */
+/** `alone` means that the signaling server has replied, and every possible witness is away. */
 export type ProposalOutcome = 'accepted' | 'outdated' | 'alone' | 'unanswered';
 
 /** The other people's tabs, one of which must adopt a control before its author does. */
 export type Witnesses = {
   /** Returns the page's monotonic time in ms. */
   now(): number;
-  /** Returns whether a change to a group's document, or to the room's if `key` is null, needs no witness. */
-  isAlone(key: GroupKey | null): boolean;
+  /** Returns whether no other tab can sign any document. This tab then needs no witness, because it cannot be outdated. */
+  isSoleSigner(): boolean;
   propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void;
 };
 
 export const noWitnesses: Witnesses = {
   now: () => 0,
-  isAlone: () => true,
+  isSoleSigner: () => true,
   propose: (_, done) => done('alone'),
 };

@@ -14,10 +14,10 @@ import {
 } from './signed.js';
 
 /**
- * How much a witnessed control adds to the version number. It then outranks the changes that a tab has made
- * alone, in an order that the signaling server shares.
+ * How much a witnessed change adds to the version number, whose order the signaling server shares. Both kinds outrank
+ * the changes that a tab has made alone, and a control outranks those who have only reaffirmed an older version.
  */
-const witnessedVersionStep = 100;
+const versionSteps = { reaffirm: 100, control: 10_000 } as const;
 
 export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   readonly code: string;
@@ -81,12 +81,13 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   protected override sign(
     signer: Signer,
     base: RoomDocumentVersion,
-    { document, coHosts, signRoomDocument, isWitnessed }: NextVersion,
+    { document, coHosts, signRoomDocument, change, isWitnessed }: NextVersion,
     done: (version: RoomDocumentVersion | null) => void,
   ): void {
+    const kind = change.kind === 'reaffirm' ? change.kind : 'control';
     const counters = isWitnessed && {
-      version: Math.min(base.document.version + witnessedVersionStep, maxCounter),
-      witnessed: nextCounterValue(document.witnessed),
+      version: Math.min(base.document.version + versionSteps[kind], maxCounter),
+      witnessed: kind === 'control' ? nextCounterValue(document.witnessed) : document.witnessed,
     };
     signRoomDocument(signer, base, { ...document, ...counters }, coHosts, done);
   }

@@ -60,6 +60,14 @@ describe('PendingCommands', () => {
     ]);
   });
 
+  test('repeats a command that its recipient finds expired, but not for ever', () => {
+    const id = send('n1');
+    commands.onExpired('n2', id);
+    expect(sent).toHaveLength(1);
+    for (let i = 0; i < 10; i += 1) commands.onExpired('n1', id);
+    expect([sent.length, answers]).toEqual([3, [expect.stringContaining('too late')]]);
+  });
+
   test('never times out a command that asks a node to submit a request to its cluster', () => {
     const action = { kind: 'control', run: 'r', action: { kind: 'transferLeadership', to: 'n1' } } as const;
     const id = send('n1', { type: 'node', action });

@@ -14,24 +14,29 @@ function computeReplyTimeoutMs(roundTripMs: number): number {
  * commands to others.
  */
 const maxPendingPerPeer = 256;
+/** Maximum number of times that a command is sent. The first may only reveal the recipient's clock. */
+const maxTransmissions = 3;
 
 /** The error in the reply to a failed remote command, in its wire format. */
 export type RemoteCommandError = { readonly code: QuorateErrorCode; readonly message: string };
 
+/** Sends a command. `deadlineMs` is when this tab stops waiting for the reply, on its monotonic clock. */
+type SendCommand = (to: NodeId, id: number, command: RemoteCommand, deadlineMs: number) => SendOutcome;
+
+type Waiting = {
+  readonly to: NodeId;
+  readonly transmit: () => void;
+  readonly settle: (error: RemoteCommandError | null) => void;
+};
+
 /** Tracks the remote commands that this tab has sent until each one is answered or fails. */
 export class PendingCommands {
-  readonly #scheduler: Pick<Scheduler, 'after'>;
-  readonly #send: (to: NodeId, id: number, command: RemoteCommand) => SendOutcome;
-  readonly #waiting = new Map<
-    number,
-    { readonly to: NodeId; readonly settle: (error: RemoteCommandError | null) => void }
-  >();
+  readonly #scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly #send: SendCommand;
+  readonly #waiting = new Map<number, Waiting>();
   #lastId = 0;
 
-  constructor(
-    scheduler: Pick<Scheduler, 'after'>,
-    send: (to: NodeId, id: number, command: RemoteCommand) => SendOutcome,
-  ) {
+  constructor(scheduler: Pick<Scheduler, 'now' | 'after'>, send: SendCommand) {
     this.#scheduler = scheduler;
     this.#send = send;
   }
@@ -53,15 +58,27 @@ export class PendingCommands {
           : new QuorateError(error.code, `${describeCommand(command)} ${to}: ${error.message}`),
       );
     };
-    this.#waiting.set(id, { to, settle });
+    const timeoutMs = computeReplyTimeoutMs(roundTripMs);
+    const deadlineMs = this.#scheduler.now() + timeoutMs;
+    let transmissions = 0;
+    const transmit = (): void => {
+      transmissions += 1;
+      if (transmissions > maxTransmissions) settle(unreachable('the command arrived too late'));
+      else if (this.#send(to, id, command, deadlineMs) === 'overflow')
+        settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
+    };
+    this.#waiting.set(id, { to, transmit, settle });
     // A group may reply slowly at low speed, so such commands rely on the receiving node's own timeout.
     const cancel = runsInClusterTime(command)
       ? null
-      : this.#scheduler.after(computeReplyTimeoutMs(roundTripMs), () =>
-          settle(unreachable('the tab did not reply')),
-        );
-    if (this.#send(to, id, command) === 'overflow')
-      settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
+      : this.#scheduler.after(timeoutMs, () => settle(unreachable('the tab did not reply')));
+    transmit();
+  }
+
+  /** Sends a command again if its recipient found it expired while this tab is still waiting. */
+  onExpired(from: NodeId, id: number): void {
+    const waiting = this.#waiting.get(id);
+    if (waiting?.to === from) waiting.transmit();
   }
 
   /** Handles a tab's reply to a command. */

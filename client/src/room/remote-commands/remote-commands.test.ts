@@ -13,6 +13,7 @@ import {
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
+import { PeerClocks } from '../control-plane/peer-clocks.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import { RoomQuotas } from '../control-plane/room-quotas.js';
 import { authoring } from '../document/authoring.js';
@@ -83,6 +84,7 @@ function openTab(
     mesh: { links: () => new Map() },
     self,
     scheduler: new VirtualClock(),
+    clocks: new PeerClocks(new VirtualClock()),
     quotas: new RoomQuotas(new VirtualClock()),
     document,
     changed: new Listeners(),
@@ -91,7 +93,11 @@ function openTab(
     tunnels: {
       send: (to, message) => {
         sent.push(message);
-        if (message.type === 'command' || message.type === 'commandReply')
+        if (
+          message.type === 'command' ||
+          message.type === 'commandReply' ||
+          message.type === 'commandExpired'
+        )
           tabs.get(to)?.commands.receive(self, message);
         return 'sent';
       },

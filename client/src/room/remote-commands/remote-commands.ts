@@ -7,9 +7,11 @@ import type { Mesh, Scheduler, SendOutcome } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
+import type { PeerClocks } from '../control-plane/peer-clocks.js';
 import {
   type ByzantineCommand,
   canUseTunnel,
+  hasDeadline,
   isByzantineCommand,
   type NodeAction,
   type RemoteCommand,
@@ -58,7 +60,8 @@ export type RemoteCommandsDependencies = {
   readonly mesh: Pick<Mesh, 'links'>;
   readonly quotas: RoomQuotas;
   readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'after'>;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly clocks: PeerClocks;
   readonly document: RoomDocuments;
   readonly changed: Listeners<[]>;
   readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
@@ -69,7 +72,7 @@ export type RemoteCommandsDependencies = {
   readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
 };
 
-type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' }>;
+type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' | 'commandExpired' }>;
 
 /**
  * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
@@ -100,14 +103,15 @@ export class RemoteCommands {
 
   constructor(context: RemoteCommandsDependencies) {
     this.#context = context;
-    this.#pending = new PendingCommands(context.scheduler, (to, id, command) => {
+    this.#pending = new PendingCommands(context.scheduler, (to, id, command, deadlineMs) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
       if (context.document.group !== null && ['node', 'runSpares'].includes(command.type))
         context.groupSync.sendDocument(to);
       else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
-      return context.tunnels.send(to, { type: 'command', id, command });
+      const deadline = hasDeadline(command) && { deadlineMs: context.clocks.convert(to, deadlineMs) };
+      return context.tunnels.send(to, { type: 'command', id, command, ...deadline });
     });
   }
 
@@ -204,7 +208,14 @@ export class RemoteCommands {
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
     if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
-    const { tunnels, scheduler, quotas } = this.#context;
+    const { tunnels, scheduler, quotas, clocks } = this.#context;
+    if (message.type === 'commandExpired') {
+      clocks.record(from, message.nowMs);
+      return this.#pending.onExpired(from, message.id);
+    }
+    const nowMs = scheduler.now();
+    if (message.deadlineMs !== undefined && nowMs > message.deadlineMs)
+      return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs });
     const reply = (error: QuorateError | null): SendOutcome =>
       tunnels.send(from, {
         type: 'commandReply',

@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { listSpares } from '../document/groups/spares.js';
+import { proposalTimeoutMs } from '../document/proposal.js';
 import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 
@@ -21,15 +22,25 @@ export function listLinkedSpares(room: Room, holder: NodeId, count: number): Nod
   );
 }
 
-/** Asks a member to run `count` spare nodes, and calls `done` once all of them respond. */
+/**
+ * Asks a member to run `count` spare nodes, and calls `done` once all of them respond. Fails with `unreachable` if this page
+ * is suspended or loses its network meanwhile, because its group continues without it.
+ */
 export function requestSpares(room: Room, holder: NodeId, count: number, done: DoneCallback): void {
   const { scheduler } = room.page;
   const startMs = scheduler.now();
   let repeatAtMs = 0;
   let reply: QuorateError | null | undefined;
+  let connectedAtMs = startMs;
   const check = (): void => {
+    const hasTablemates = (room.document?.group?.members.length ?? 0) > 1;
+    if (hasTablemates && scheduler.now() - connectedAtMs > proposalTimeoutMs)
+      return done(
+        new QuorateError('unreachable', 'This tab was offline while the spare nodes started. Try again.'),
+      );
+    if (!room.groupSync.isCutOff) connectedAtMs = scheduler.now();
     if (!isResponding(room, holder))
-      return done(new QuorateError('unreachable', 'The tab that holds the spare nodes does not respond.'));
+      return done(new QuorateError('no-spares', 'The tab that holds the spare nodes does not respond.'));
     if (scheduler.now() >= repeatAtMs) {
       repeatAtMs = scheduler.now() + waitMs.repeat;
       room.lazyCommands.sendSpareCommand(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {

@@ -121,6 +121,11 @@ export class Reachability {
     return node === this.#context.self || this.present.has(node);
   }
 
+  /** Returns whether this tab has a link to another that has not fallen silent. */
+  responds(node: NodeId): boolean {
+    return this.peers.has(node) && isWorkingLinkState(this.#context.mesh.links().get(node)?.state);
+  }
+
   /** Returns the first of these tabs that is present. One that has fallen silent, such as a locked phone, comes last. */
   findActingTab(candidates: readonly NodeId[]): NodeId | undefined {
     const links = this.#context.mesh.links();
