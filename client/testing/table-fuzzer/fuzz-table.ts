@@ -17,6 +17,8 @@ const stepCount = 30;
 const settleMs = 180_000;
 /** Time after which every page has noticed that a phone has come or gone. */
 const noticeMs = 35_000;
+/** Time for a few elections and one membership change, in slow motion. */
+const joinMs = 75_000;
 const hourMs = 3_600_000;
 
 /**
@@ -131,7 +133,27 @@ class Evening {
     const problems = new Set(this.#ledger.listProblems());
     if (problems.size > 0) table.fail([...problems].join('; '));
     else await this.#checkStore(table.pick(room.students));
+    await this.#checkWithoutOne();
     await table.turn();
+  }
+
+  /** Nobody is indispensable: after one of three or more people has gone home, a latecomer still gets a vote. */
+  async #checkWithoutOne(): Promise<void> {
+    const table = this.#table;
+    const { room } = table;
+    const [latecomer] = room.latecomers;
+    const gone = table.pick(room.students.slice(0, 2));
+    const isFree = gone.room.document?.groupWork?.assignment?.activity.kind === 'protocol';
+    if (latecomer === undefined || room.students.length < 3 || !isFree) return;
+    table.note(`${gone.name} goes home`);
+    table.away.add(gone);
+    if (table.chance(0.5)) gone.close();
+    else room.lock(gone);
+    this.#join();
+    const isVoter = (): boolean =>
+      latecomer.isOpen && latecomer.quorate.status().voters.includes(latecomer.id);
+    for (let ms = 0; ms < joinMs && !isVoter(); ms += turnMs) await this.pass(turnMs);
+    if (!isVoter()) table.fail(`${latecomer.name} gets no vote without ${gone.name}`);
   }
 
   async #checkStore({ quorate, room }: VirtualTab): Promise<void> {

@@ -148,6 +148,8 @@ function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage
   if (from === state.self) state.hasLocalServer = true;
   // Forget the presumed leader if that server itself reports that there is no leader.
   if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
+  // An unknown leader means that the list of servers is out of date. The local server replies with a newer one.
+  else if (leader !== null && from === state.self) state.leader = state.self;
   // Resend only for the local server, which announces each leader once. Stale announcements from others could
   // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)

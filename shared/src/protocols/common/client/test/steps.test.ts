@@ -110,6 +110,14 @@ test('a client keeps its presumed leader until a response contradicts it', () =>
   ]);
 });
 
+test('a client asks its local server once that announces a leader which the client does not know', () => {
+  runCases(createClientWithSession(), [
+    [(z) => z.read(2), ['s1 <- 3 read']],
+    [(z) => z.receive('s2', 'newcomer'), []],
+    [(z) => z.receive('z', 'newcomer'), ['z <- 3 read']],
+  ]);
+});
+
 test('a client resends requests immediately when the link to their server goes down, but not for other links', () => {
   const client = createClientWithSession();
   client.state.hasLocalServer = true;
