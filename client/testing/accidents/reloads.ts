@@ -17,8 +17,8 @@ import {
 
 const isSeated = (tab: VirtualTab): boolean => tab.isOpen && tab.quorate.status().group !== null;
 
-/** Two newcomers arrive after the founder has gone. If `isApart`, each meets only one co-host. */
-async function seatNewcomers(seed: number, isApart: boolean): Promise<void> {
+/** Two newcomers arrive after the founder has gone. If `isApart`, each meets only one co-host, and if `isGone`, the first of those never returns. */
+async function seatNewcomers(seed: number, isApart: boolean, isGone = false): Promise<void> {
   const { room, latecomers, put, wait, between, wake } = await seatAtCluster(seed, 'friends', 3, 2);
   const [b, c] = [required(room.students[1]), required(room.students[2])];
   const [d, e] = [required(latecomers[0]), required(latecomers[1])];
@@ -39,13 +39,14 @@ async function seatNewcomers(seed: number, isApart: boolean): Promise<void> {
     await arrive(e);
   } else await arrive(d, e);
   expect([d, e].every(isSeated)).toBe(true);
-  if (isApart) for (const tab of [b, d]) wake(tab, 5_000, true);
+  const returning = isGone ? [d] : [b, d];
+  if (isApart) for (const tab of returning) wake(tab, 5_000, true);
   await wait(35_000);
   expect([d, e].every(isSeated)).toBe(true);
-  press(() => b.quorate.groups.restart());
+  press(() => c.quorate.groups.restart());
   await wait(5_000);
-  expect(haveConverged([b, c, d, e])).toBe(true);
-  expect((await put(b, 'tea')).state).toBe('done');
+  expect(haveConverged([...returning, c, e])).toBe(true);
+  expect((await put(c, 'tea')).state).toBe('done');
 }
 
 /** Facts whose author reloads or closes their tab. */
@@ -123,6 +124,7 @@ export const reloadingAuthors: Scenarios = {
 
   'seats two newcomers who arrive together without the founder': (seed) => seatNewcomers(seed, false),
   'keeps the seats that two co-hosts gave while the other slept': (seed) => seatNewcomers(seed, true),
+  'keeps a seat although the co-host who gave it never returns': (seed) => seatNewcomers(seed, true, true),
 
   'does not return a student to a seat that another teacher has changed since': async (seed) => {
     const { room, wait, wake } = await seatAtCluster(seed, 'group');

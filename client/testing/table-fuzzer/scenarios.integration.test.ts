@@ -65,6 +65,33 @@ describe('under Raft', () => {
     expect(ed.quorate.status().run).toBe(run);
   });
 
+  test.each(['lock', 'close', 'cut'] as const)(
+    'friends commit and join although the only original voter is gone after a %s',
+    async (how) => {
+      const { room, ada, bo, cy, di, put, expectVoters } = await openTable(1);
+      await put(ada, 'pizza');
+      bo.open();
+      cy.open();
+      expectVoters('Ada', 'Bo', 'Cy');
+      await room.waitFor(ada.quorate.transferLeadership(ada.id));
+      room.advance(3_000);
+      await room.waitFor(ada.quorate.speed.set(1 / 40));
+      if (how === 'lock') room.lock(ada);
+      else if (how === 'close') ada.close();
+      else await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([ada.id], ['*'])));
+      room.advanceUntil(() => ![null, ada.id].includes(bo.quorate.status().leader));
+      room.advance(2_000);
+      const write = { op: 'put', path: '/lunch', value: 'tea' } as const;
+      // A request that is sent to the wrong server is repeated only after a longer time.
+      await room.waitFor(cy.quorate.submit(write), 8_000);
+      di.open();
+      room.advanceUntil(() => di.isOpen && di.room.run !== null);
+      const early = di.quorate.submit(write);
+      room.advanceUntil(() => bo.quorate.status().voters.includes(di.id), 20_000);
+      await room.waitFor(early, 8_000);
+    },
+  );
+
   test('an empty log is replaced by a new run, so that the first command is at index 1', async () => {
     const { ada, bo, put, expectVoters } = await openTable(1);
     bo.open();
@@ -172,6 +199,22 @@ test.each(['pbft', 'zab', 'multi-paxos', 'paxos', 'gossip'])(
     expect(ada.room.run).toMatchObject({ protocol, speed: 1 / 10, turnover: { joined: [ed.id], left: [] } });
   },
 );
+
+test('an arrival ends neither a Byzantine behaviour nor a cut, but starting over does', async () => {
+  const { room, ada, bo, cy, di, ed, put, expectVoters } = await openTable(4, 'pbft');
+  await room.waitFor(ada.quorate.byzantine.add(bo.id, 'silent'));
+  await room.waitFor(ada.quorate.reveal(bo.id));
+  await room.waitFor(cy.quorate.faults.set(createLinkCutFaults([cy.id], ['*'])));
+  ed.open();
+  expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
+  // Five replicas tolerate either fault, but not both.
+  const write = ada.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' });
+  await expect(room.waitFor(write, 5_000)).rejects.toThrow('did not settle');
+  expect(ed.quorate.room().byzantineNodes).toMatchObject([{ node: bo.id, ended: false }]);
+  await room.waitFor(di.quorate.groups.restart());
+  expect(await put(di, 'tea')).toMatchObject({ ok: true });
+  expect([bo.quorate.room().byzantineNodes, bo.room.run?.faults]).toEqual([[], []]);
+});
 
 test('a new run waits for the command in flight', async () => {
   const { room, ada, ed, put, expectVoters } = await openTable(4, 'pbft');

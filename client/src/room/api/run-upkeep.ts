@@ -180,7 +180,6 @@ export class RunUpkeep {
     const summaries = seen?.nodes() ?? {};
     // Every committed entry is in the log of some member of a majority.
     const isEmpty =
-      run.faults.length + run.revealed.length === 0 &&
       Object.values(summaries).every(({ observation }) => observation.lastIndex === 0) &&
       findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && node in summaries) === null;
     // A configuration that names a retired server is out of date, and says nothing about the quorum.

@@ -1,5 +1,5 @@
 import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
-import { maxFaults } from '@quorate/shared/faults';
+import { anyNodeWildcard, maxFaults } from '@quorate/shared/faults';
 import { computeEncodedLength, countHostAppointees, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../api/error.js';
@@ -225,7 +225,21 @@ function changeSettings(version: RoomDocumentVersion, change: SettingsChange): P
 function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {
   const runs = replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
-  return upsertRun(runs, run.protocol === 'custom' ? run : parseNewRun(run));
+  const parsed = run.protocol === 'custom' ? run : parseNewRun(run);
+  const previous = document.runs.at(-1);
+  return upsertRun(runs, run.turnover && previous ? inheritFaults(parsed, previous) : parsed);
+}
+
+/** Continues the group's experiment in a run that has started only because the table changed. */
+function inheritFaults(run: RunEntry, { faults, revealed }: RunEntry): RunEntry {
+  const remains = (node: NodeId): boolean => node === anyNodeWildcard || run.voters.includes(node);
+  return {
+    ...run,
+    faults: faults.filter(({ fault }) =>
+      (fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to]).every(remains),
+    ),
+    revealed: revealed.filter(({ node, ended }) => !ended && remains(node)),
+  };
 }
 
 /** Repeats the checks of `quorate.start`, which a modified tab can skip. Returns the run with parsed options. */

@@ -378,6 +378,7 @@ export class ByzantineController {
 
   /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
   follow({ runs, removed }: RoomDocument): void {
+    this.#inheritBehaviours(runs);
     this.#announcer.announceOwn();
     const active = runs.filter(({ running }) => running);
     for (const run of active) this.#revealRole(run);
@@ -388,6 +389,20 @@ export class ByzantineController {
     const obsolete = this.#records.all.filter(({ run }) => ended.has(run));
     for (const { run, node } of obsolete) this.#records.delete(run, node);
     if (obsolete.length > 0) this.#save(logSaveError);
+  }
+
+  /** Keeps nodes Byzantine in the runs that have started only because the table changed. */
+  #inheritBehaviours(runs: readonly RunEntry[]): void {
+    for (const [i, run] of runs.entries())
+      for (const { run: id, node, by, spec } of run.turnover ? this.#records.all : []) {
+        if (id !== runs[i - 1]?.id || !run.voters.includes(node)) continue;
+        const kept = spec && {
+          ...spec,
+          colluders: spec.colluders.filter((each) => run.voters.includes(each)),
+        };
+        if (node === this.#context.self && run.running) this.#setOwn(run, by, kept);
+        else this.#records.put({ run: run.id, node, by, spec: kept });
+      }
   }
 
   #refusal(run: RunEntry, node: NodeId, added?: ByzantineStrategy): QuorateError | null {
