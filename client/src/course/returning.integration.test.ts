@@ -72,3 +72,17 @@ test('a group that continues without an absent member does not wait for them aga
   expect(group.progress.players).toHaveLength(4);
   expect(group.progress.absent).toEqual([]);
 });
+
+test('a group does not wait for a member who has pressed Leave', async () => {
+  const { sim, group, wait } = await openRound(2);
+  await wait(group.playRound(getSolution('crash-raft', 2)));
+  await wait(group.gather());
+  const leaver = sim.tab(4);
+  leaver.room.leave();
+  await wait(group.sleep(500));
+  leaver.close();
+  await wait(group.sleep(1_000));
+  await wait(group.markReady(group.driverOf().listPresent()));
+  await wait(group.sleep(1_000));
+  expect(group.progress.round).toBe(3);
+});

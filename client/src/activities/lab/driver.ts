@@ -175,6 +175,12 @@ export class LabDriver {
     return this.store.read().members.filter((node) => tabs.some(({ id }) => id === node));
   }
 
+  /** Returns the absent members for whom nobody waits: they have pressed Leave, or the group has gone on without them. */
+  listDeparted({ absent = [] } = this.progress): readonly NodeId[] {
+    const left = this.cluster.nodes.peek().flatMap(({ id, presence }) => (presence === 'left' ? id : []));
+    return without([...absent, ...left], ...this.listPresent());
+  }
+
   /** Returns the silent nodes on whose crash the goal depends. Only the group can confirm whether they have crashed. */
   listUnconfirmed(): readonly NodeId[] {
     const awaited = without(
@@ -496,10 +502,10 @@ export class LabDriver {
     return without(players, ...this.listPresent());
   }
 
-  /** Returns the players under their current keys, except those that the group has gone on without and are still absent. */
-  #listExpected({ players, absent = [] }: LabProgress): readonly NodeId[] {
-    const current = players.map((node) => this.#findReplacement(node) ?? node);
-    return without(current, ...without(absent, ...this.listPresent()));
+  /** Returns the players under their current keys, except those who have departed. */
+  #listExpected(progress: LabProgress): readonly NodeId[] {
+    const current = progress.players.map((node) => this.#findReplacement(node) ?? node);
+    return without(current, ...this.listDeparted(progress));
   }
 
   #noteAbsent(progress: LabProgress): LabProgress {

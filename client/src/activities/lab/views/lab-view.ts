@@ -53,8 +53,8 @@ export function createLabView({ roster, navigation, commands }: Stores, { driver
     /** The nodes whose moves the user makes. */
     ownNodes: [...progress.players.filter((node) => isAlone || node === self), ...spares],
     present,
-    /** The absent members that the group has not yet gone on without. */
-    absent: without(shared.members, ...present, ...(shared.progress.absent ?? [])),
+    /** The absent members for whom the group is waiting. */
+    absent: without(shared.members, ...present, ...driver.listDeparted(shared.progress)),
     /** Returns the facts as the round's text takes them. */
     markUp: (added: object = {}) =>
       markUpFacts({ ...progress.facts, ...added }, (id) => roster.tab(id) && roster.nameOf(id)),
