@@ -19,7 +19,7 @@ async function startCluster(page: Page, url: string) {
   return { id: await tab.id(), link: `${url}/?room=${await tab.code()}` };
 }
 
-test('the founder chooses a name on first inviting, and returns under it as the same node', async ({
+test('the founder chooses a name on first inviting, returns under it as the same node, and can change it', async ({
   page,
   server,
 }) => {
@@ -44,6 +44,12 @@ test('the founder chooses a name on first inviting, and returns under it as the 
   await expect(page.getByLabel('Your name')).toHaveValue('Maya');
   await press(page, 'Join');
   await expectSameNode();
+
+  await page.getByLabel('Menu', { exact: true }).click();
+  await press(page, 'Members…');
+  await dialog.getByRole('textbox').fill('Maia');
+  await press(page, 'Rename');
+  await expect(dialog.getByRole('listitem')).toContainText('Maia');
 });
 
 test('a friend sees the name form, one joining page and the cluster, although a member is absent', async ({

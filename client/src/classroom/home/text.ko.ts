@@ -47,7 +47,7 @@ export const joining: typeof joiningText.value = {
     },
     'host-away': {
       title: '호스트를 기다리는 중',
-      text: '호스트의 탭이 열려 있어야 입장할 수 있습니다. 이 페이지를 열어 두면 자동으로 들어갑니다.',
+      text: '초대한 사람의 탭이 열려 있고 화면이 켜져 있어야 입장할 수 있습니다. 이 페이지를 열어 두면 자동으로 들어갑니다.',
     },
     'other-host': {
       title: '호스트 키가 다릅니다',

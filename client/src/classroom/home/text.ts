@@ -47,7 +47,7 @@ export const joiningText = defineText('joining', {
     },
     'host-away': {
       title: 'Waiting for the host',
-      text: 'The host’s tab must be open to admit you. Keep this page open, and you will join automatically.',
+      text: 'The person who invited you must have their tab open and their screen on. Keep this page open, and you will join automatically.',
     },
     'other-host': {
       title: 'Host key mismatch',

@@ -35,12 +35,14 @@ export function requestMissingRecords(room: Room): void {
   follow();
 }
 
-function listMissing({ document, reachability }: Room): NodeId[] {
+function listMissing({ document, reachability, admission }: Room): NodeId[] {
   const work = document?.groupWork;
   // A study group's newcomer needs the members' names before it has a seat, because one may be its own.
   const group = document?.group ?? (formsStudyGroup(work) ? work?.groups[0] : undefined);
   if (document === null || group === undefined) return [];
-  return [...new Set([...group.members, ...(document.runs.at(-1)?.servers ?? [])])]
+  // A friend who has left is still a co-host, and appears in the list of members.
+  const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.charter.coHosts] : [];
+  return [...new Set([...group.members, ...friends, ...(document.runs.at(-1)?.servers ?? [])])]
     .filter((node) => !reachability.isKnown(node) && !document.removed.includes(node))
     .slice(0, maxRequestedRecords);
 }

@@ -8,7 +8,8 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
+import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
+import { RenameForm } from '../participants/ParticipantDetails.js';
 import { roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
 import { membersText } from './text.js';
@@ -20,7 +21,7 @@ const recentMinutes = [1, 5] as const;
 const arrivalGraceMs = 15_000;
 
 type Row = MemberInfo & {
-  readonly state: 'here' | 'away' | 'unseen';
+  readonly state: 'here' | 'away' | 'left' | 'unseen';
   /** The title of the host or a co-host, who cannot be removed. */
   readonly role: string | null;
 };
@@ -41,7 +42,8 @@ function listRows(room: Stores['room']): Row[] {
         : tab?.coHost && !member.removable
           ? roomControlText.value.coHost
           : null;
-      return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : 'away' };
+      const absence = tab?.presence === 'left' ? 'left' : 'away';
+      return { ...member, role, state: isUnseen ? 'unseen' : member.connected ? 'here' : absence };
     });
 }
 
@@ -68,7 +70,7 @@ export function MembersButton() {
   );
 }
 
-/** Lists everyone who occupies a place, and lets a teacher lock the room and remove members. */
+/** Lists everyone who occupies a place, and lets a teacher lock the room and remove members. Friends can correct their own names. */
 export function MembersDialog() {
   const room = useRoom();
   const text = membersText.value;
@@ -76,6 +78,7 @@ export function MembersDialog() {
   const rows = listRows(room);
   const removable = rows.filter(({ role }) => role === null);
   const selected = removable.map(({ id }) => id).filter((id) => chosen.includes(id));
+  const self = getTabs(room).find((tab) => tab.self);
   const isLocked = getRoomInfo(room)?.locked === true;
   const toggle = (id: string): void =>
     setChosen(selected.includes(id) ? selected.filter((other) => other !== id) : [...selected, id]);
@@ -99,16 +102,22 @@ export function MembersDialog() {
         <p role="status">{isLocked ? text.locked : text.open}</p>
         <ActionButton action={toggleLock} />
       </div>
-      <QuickSelection rows={removable} selected={selected} select={setChosen} />
+      {isStudyGroup(room) && self ? (
+        <RenameForm key={self.name} tab={self} />
+      ) : (
+        <QuickSelection rows={removable} selected={selected} select={setChosen} />
+      )}
       <ul class="members-list">
         {rows.map((row) => (
           <MemberRow key={row.id} row={row} isSelected={selected.includes(row.id)} toggle={toggle} />
         ))}
       </ul>
-      <div class="buttons">
-        <ActionButton action={remove} />
-        {!isLocked && <p class="hint">{text.lockFirst}</p>}
-      </div>
+      {(removable.length > 0 || !isStudyGroup(room)) && (
+        <div class="buttons">
+          <ActionButton action={remove} />
+          {!isLocked && <p class="hint">{text.lockFirst}</p>}
+        </div>
+      )}
       {isLocked && <WaitingApplicants />}
       <RemovedMembers />
     </div>
@@ -133,7 +142,7 @@ function QuickSelection({ rows, selected, select }: SelectionProps) {
     })),
     ...(['unseen', 'away'] as const).map((state) => ({
       label: text.states[state],
-      matching: rows.filter((row) => row.state === state),
+      matching: rows.filter((row) => (row.state === 'left' ? 'away' : row.state) === state),
     })),
   ];
   return (
@@ -175,7 +184,7 @@ function MemberRow({ row, isSelected, toggle }: RowProps) {
           {spares > 0 && <small> {text.spares(spares)}</small>}
           {confirmer && <small> {text.confirmedBy(redact(confirmer.name))}</small>}
         </span>
-        <small>{role ?? text.states[state]}</small>
+        <small>{state === 'here' && role !== null ? role : text.states[state]}</small>
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
     </li>

@@ -12,7 +12,10 @@ export function listNamedMembers(room: Stores['room']): MemberInfo[] {
   const info = room?.api.room();
   if (room === null || !(info?.host || info?.coHost)) return [];
   const participants = new Set(info.tabs.flatMap(({ id, watching }) => (watching ? [] : id)));
-  const members = room.api.members.list();
+  // A founder's key stays valid after they have continued in another browser, but is not another person.
+  const members = room.api.members
+    .list()
+    .filter(({ id, connected }) => connected || !info.replaced.some(({ node }) => node === id));
   const names = assignUniqueNames(
     members
       .map(({ id, name, watching }) => ({ id, name: watching ? commonText.value.watcher : name }))

@@ -10,7 +10,7 @@ export const members: typeof membersText.value = {
   recent: (minutes) => `최근 ${minutes}분 내 입장`,
   spares: (count) => `+ 예비 노드 ${count}개`,
   confirmedBy: (name) => `(새 브라우저, ${name} 님이 확인)`,
-  states: { here: '접속 중', away: '접속 끊김', unseen: '연결된 적 없음' },
+  states: { here: '접속 중', away: '접속 끊김', left: '나감', unseen: '연결된 적 없음' },
   nobody: '해당하는 참가자가 없습니다.',
   unseen: (count) => `연결된 적 없는 참가자가 ${count}명 더 있습니다.`,
   remove: (count) => (count === 0 ? '내보내기' : `선택한 ${count}명 내보내기`),

@@ -11,7 +11,7 @@ export const membersText = defineText('members', {
   recent: (minutes: number) => `Last ${minutes} min`,
   spares: (count: number) => `+ ${count} spare ${count === 1 ? 'node' : 'nodes'}`,
   confirmedBy: (name: string) => `(new browser, confirmed by ${name})`,
-  states: { here: 'Connected', away: 'Away', unseen: 'Never appeared' },
+  states: { here: 'Connected', away: 'Away', left: 'Left', unseen: 'Never appeared' },
   nobody: 'Nobody matches.',
   unseen: (count: number) =>
     count === 1 ? '1 more member has never appeared.' : `${count} more members have never appeared.`,

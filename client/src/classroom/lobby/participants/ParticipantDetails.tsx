@@ -8,10 +8,10 @@ import { type Action, ActionButton, controlRoom } from '../../../workbench/actio
 import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
 import { toggleVoter } from '../../../workbench/setup/voter-choice.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { canManageRoom, isHost, requireRoom } from '../../../workbench/stores/room.js';
+import { canManageRoom, isHost, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { tabName } from '../../../workbench/stores/roster.js';
 import { linkText, nodeStateText } from '../../../workbench/text.js';
-import { saveHostName } from '../../home/saved-names.js';
+import { saveHostName, saveParticipantName } from '../../home/saved-names.js';
 import { homeText } from '../../home/text.js';
 import { getLobbyText } from '../lobby-text.js';
 import { roomControlText } from '../text.js';
@@ -79,18 +79,18 @@ function describeConnection(tab: TabInfo): string {
     .join(' · ');
 }
 
-function RenameForm({ tab }: { readonly tab: TabInfo }) {
+export function RenameForm({ tab }: { readonly tab: TabInfo }) {
   const { room, commands } = useStores();
   const text = roomControlText.value;
   const [name, setName] = useState(tab.name);
   const rename = async (): Promise<void> => {
-    const isOwnHost = tab.self && tab.host;
+    const remember = tab.host && !isStudyGroup(room) ? saveHostName : saveParticipantName;
     // The page shows the new name before the change is on disk, and may be closed in between.
-    if (isOwnHost) saveHostName(name);
+    if (tab.self) remember(name.trim());
     try {
       await requireRoom(room).api.members.rename(tab.id, name);
     } catch (error) {
-      if (isOwnHost) saveHostName(tab.name);
+      if (tab.self) remember(tab.name);
       throw error;
     }
   };
