@@ -23,6 +23,7 @@ import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
 import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
+import { ClientCount } from '../workbench/membership/ClientCount.js';
 import { PanelsButton } from '../workbench/panels/PanelsButton.js';
 import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
 import { PlaybackIndicator } from '../workbench/playback/PlaybackIndicator.js';
@@ -59,6 +60,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {showsRun && (isReplayOnPhone ? <PlaybackIndicator /> : <ProtocolMenu />)}
       {showsRun && !isReplayOnPhone && <ActionButton action={invite} />}
       {showsRun && !isReplayOnPhone && <Slot name="runButtons" />}
+      {showsRun && !isNarrow && <ClientCount />}
       {view === 'lobby' && <ActionButton action={showCluster} />}
       {view === 'cluster' && !showsRun && <ActionButton action={showLobby} />}
       {isTeacher(room) && <RejectedUpdatesBadge />}
@@ -69,7 +71,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {!isCrowded && otherPage}
       <Menu title="⋯" label={topBarText.value.menu}>
         {activity?.menuItems}
-
+        {showsRun && isNarrow && <ClientCount />}
         {showsCluster && <ActionButton action={replaySlowly} />}
         {showsCluster && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}

@@ -21,14 +21,19 @@ export class LiveCluster implements Cluster {
 
   constructor(room: RoomSignals) {
     this.#room = room;
+    // The status changes with every entry, but this string changes only with the voters.
+    const voters = computed(() => room.status.value.voters.join());
     this.nodes = computed(() => {
       const { tabs = none, group = null } = room.info.value ?? {};
       const people =
         group?.members.flatMap((member) =>
           tabs.filter(({ id, replacedBy }) => member === (replacedBy ?? id)),
         ) ?? tabs.filter(({ holder }) => !holder);
+      // Someone who has left has no seat, but remains a voter until the cluster has removed them.
+      const leavers = tabs.filter((tab) => tab.presence === 'left' && !tab.holder && !people.includes(tab));
       return [
         ...people,
+        ...leavers.filter(({ id }) => voters.value.includes(id)),
         ...tabs.filter(({ holder }) => holder).sort((a, b) => a.name.localeCompare(b.name, 'en')),
       ];
     });

@@ -4,6 +4,7 @@ import { QrCode } from '../../ui/QrCode.js';
 import { ClusterScene } from '../../workbench/ClusterView.js';
 import { Headline } from '../../workbench/headline/Headline.js';
 import { narrationText } from '../../workbench/headline/text.js';
+import { ClientCount } from '../../workbench/membership/ClientCount.js';
 import { PlaybackIndicator } from '../../workbench/playback/PlaybackIndicator.js';
 import { InvariantsStatus } from '../../workbench/safety/InvariantsStatus.js';
 import { useStores } from '../../workbench/stores/index.js';
@@ -38,6 +39,7 @@ export function ProjectorView() {
         </p>
         <InvariantsStatus onlyIfViolated />
         <PlaybackIndicator />
+        <ClientCount />
         {protocol !== null && <p>{getProtocolName(protocol)}</p>}
       </footer>
     </main>

@@ -100,20 +100,25 @@ export class TabPresenceTracker {
 
   /**
    * Returns all tabs except those that were removed from the room. A student who works in a group receives no
-   * updates about other students, so those are omitted too.
+   * updates about other students, so those are omitted too, unless the run still names them.
    */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { self, document, reachability } = this.#context;
     const { version } = document;
     const isTeacher = (id: NodeId): boolean => getRoomRole(version, id) !== 'student';
     const listsAll = document.groupOf(self) === null || isTeacher(self);
+    const isListed = (id: NodeId): boolean =>
+      listsAll ||
+      reachability.isInScope(id) ||
+      isTeacher(id) ||
+      document.ownRun?.servers.includes(id) === true;
     const linkOf = this.#context.mesh.links();
     return this.roster
       .list()
       .filter(({ id }) =>
         id !== self && findSpare(version?.document, id)
           ? this.#isSpareInUse(id)
-          : (listsAll || reachability.isInScope(id) || isTeacher(id)) && !isRemovedFromRoom(version, id),
+          : isListed(id) && !isRemovedFromRoom(version, id),
       )
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }

@@ -15,7 +15,7 @@ export function switchProtocol(protocol: string): Action {
     label: () => actionText.value.eraseAndStart(getProtocolName(protocol)),
     isAvailable: ({ room }) => protocol !== 'custom' || canActAsAnyNode(room),
     perform: controlRun(async (control, run, stores) => {
-      const { cluster, room, roster } = stores;
+      const { cluster, commands, room, roster } = stores;
       const status = cluster.status.value;
       const group = getCurrentGroup(room);
       const size = group
@@ -23,7 +23,14 @@ export function switchProtocol(protocol: string): Action {
         : getEligibleVoterTabs(roster.tabs).length;
       const options =
         protocol === status.protocol ? (status.options as Json) : getChosenOptions(protocol, size);
-      if (group !== null) return requireRoom(room).api.groups.restart({ protocol, options });
+      if (group !== null) {
+        commands.startingProtocol.value = protocol;
+        return requireRoom(room)
+          .api.groups.restart({ protocol, options })
+          .finally(() => {
+            commands.startingProtocol.value = null;
+          });
+      }
       const voters = keepOrSuggestVoters(roster.tabs, status.voters, protocol);
       chooseProtocol(protocol);
       await control.stop(run);

@@ -18,7 +18,9 @@ export function reportLatestFault(stores: Stores, run: NarratedRun, progress: Re
   const { seenMs } = event;
   if (event.kind === 'cut') return { ...describePartition(stores, event.links, run.self), seenMs };
   const affected = findNodesStillAffectedByEvent(narration, event)?.nodes ?? [];
-  const nodes = affected.filter((node) => stores.roster.nodes.value.includes(node));
+  const nodes = affected.filter(
+    (node) => stores.roster.nodes.value.includes(node) && run.tabOf(node)?.presence !== 'left',
+  );
   if (nodes.length === 0) return null;
   if (event.kind === 'crashed' && progress !== null && nodes.every((node) => node === progress.crashedNode))
     return { ...progress, seenMs };

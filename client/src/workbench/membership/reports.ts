@@ -1,5 +1,6 @@
+import { getAvailability, isTabResponding } from '../../api/availability.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
-import { type Cluster, supportsReconfiguration } from '../../cluster/cluster.js';
+import { type Cluster, isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
 import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun, Report } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
@@ -29,6 +30,10 @@ const histories = new WeakMap<Cluster, History>();
 /** Reports who is joining or leaving a table's cluster, what the change is waiting for, and its outcome. */
 export function listMembershipReports(stores: Stores, run: NarratedRun): readonly Report[] {
   if (!showsTable(stores.room) || stores.viewStore.past.shown.value !== null) return [];
+  const starting = stores.commands.startingProtocol.value;
+  if (starting !== null)
+    return [{ text: membershipText.value.starting(getProtocolName(starting)), why: '', seenMs: run.nowMs }];
+  if (!isRunActive(stores.cluster)) return [];
   const history = followVoters(stores, run);
   const progress = describeProgress(stores, run);
   if (progress?.text !== history.progress?.text)
@@ -82,11 +87,20 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   if (paused) return say(text.paused);
   if (!supportsReconfiguration(cluster)) return say(text.restartsSoon(getProtocolName(protocol ?? '')));
   const stalled = findVoterSetWithoutMajority(status, (node) => roster.isUp(node));
-  if (stalled !== null)
-    return say(
-      text.noQuorum(stalled.filter((node) => roster.isUp(node)).length, run.quorum.needed),
-      text.noQuorumWhy,
+  if (stalled !== null) {
+    const absent = roster.tabs.find(
+      (tab) => stalled.includes(tab.id) && isSeated(tab.id) && !isTabResponding(tab),
     );
+    const why = text.noQuorumWhy(
+      stalled.filter((node) => roster.isUp(node)).length,
+      Math.floor(stalled.length / 2) + 1,
+    );
+    if (absent !== undefined) return say(text.awaitsReturn(markUpNodeName(run.nameOf(absent.id))), why);
+    const canRestart = roster.tabs.some(
+      (tab) => stalled.includes(tab.id) && getAvailability(tab) === 'crashed',
+    );
+    return canRestart ? say(text.awaitsRestart, why) : { text: who, why };
+  }
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
     return voters.every((node) => !roster.isUp(node) || node in status.nodes)

@@ -26,15 +26,19 @@ export const membership: typeof membershipText.value = {
   rotateVoters: '투표 노드 교대',
   continueWithout: (name) => `${name} 없이 계속`,
   startWithout: (name) => `${name} 없이 새로 시작`,
+  starting: (protocol) => `${protocol} 노드를 시작하는 중…`,
+  clients: (count) => `클라이언트 ${count}개`,
   table: {
     joined: (who) =>
       who === null ? '클러스터에 들어왔습니다.' : `${summarizeNames(who)} 님이 들어왔습니다.`,
-    isOut: (who) => `${summarizeNames(who)} 님 없이 계속합니다.`,
+    isOut: (who) => `${summarizeNames(who)} 님이 나갔습니다.`,
     isBack: (who) =>
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
-    noQuorum: (up, needed) => `구성을 바꾸려면 정족수 ${needed}개가 필요한데 ${up}개만 동작 중입니다.`,
-    noQuorumWhy:
-      '탭을 다시 열거나 노드를 재시작하세요. 돌아오지 않을 사람은 노드를 눌러 빼고 계속할 수 있습니다.',
+    awaitsReturn: (name) =>
+      `정족수가 모자라 구성을 바꿀 수 없습니다. ${name} 님을 기다리거나, 그 노드를 눌러 빼고 계속하세요.`,
+    awaitsRestart: '정족수가 모자라 구성을 바꿀 수 없습니다. 다운된 노드를 재시작하세요.',
+    noQuorumWhy: (up, needed) =>
+      `구성 변경도 로그 엔트리라 투표 노드 ${needed}개가 필요한데, ${up}개만 동작 중입니다.`,
     noLeader: '구성을 바꾸려면 리더가 필요합니다.',
     unreachable: '리더가 아직 새 노드에 닿지 못합니다.',
     startingSpares: '예비 노드가 먼저 시작되어야 합니다.',
@@ -45,7 +49,7 @@ export const membership: typeof membershipText.value = {
     joint: '이전 구성과 새 구성이 모두 동의해야 합니다.',
     jointWhy: '공동 합의(joint consensus): 변경이 커밋될 때까지 양쪽의 과반수가 필요합니다.',
     voting: (who, spares) =>
-      `이제 ${who === null ? '내 노드가' : `${summarizeNames(who)} 님이`} ${spares === 0 ? '' : '예비 노드 대신 '}투표합니다.`,
+      `${who === null ? '내 노드가' : `${summarizeNames(who)} 님이`} ${spares === 0 ? '' : '예비 노드 대신 '}투표권을 얻었습니다.`,
     keptLog: 'Raft는 구성 변경도 로그에 기록하므로 명령이 사라지지 않습니다.',
     restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
     fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,

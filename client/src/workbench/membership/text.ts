@@ -26,21 +26,24 @@ export const membershipText = defineText('membership', {
   rotateVoters: 'Rotate voters',
   continueWithout: (name: string) => `Continue without ${name}`,
   startWithout: (name: string) => `Start over without ${name}`,
+  starting: (protocol: string) => `Starting the nodes for ${protocol}…`,
+  clients: (count: number) => `${count} ${pluralize(count, 'client', 'clients')}`,
   /** Sentences about a table's voters. A list of names is null if it is only the user. */
   table: {
     joined: (who: Who) =>
       who === null
         ? 'You have joined.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} joined.`,
-    isOut: (who: readonly string[]) => `The cluster continues without ${summarizeNames(who)}.`,
+    isOut: (who: readonly string[]) => `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} left.`,
     isBack: (who: Who) =>
       who === null
         ? 'You are back without your disk, as a new node.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} back without a disk, as a new node.`,
-    noQuorum: (up: number, needed: number) =>
-      `Changing the voters needs a quorum of ${needed}, with only ${up} up.`,
-    noQuorumWhy:
-      'Reopen or restart a node. If someone will not return, tap their node to continue without them.',
+    awaitsReturn: (name: string) =>
+      `Without a quorum, the voters cannot change. Wait for ${name}, or tap ${name} to continue without them.`,
+    awaitsRestart: 'Without a quorum, the voters cannot change. Restart a crashed node.',
+    noQuorumWhy: (up: number, needed: number) =>
+      `A membership change is a log entry. It needs ${needed} voters, and ${up} ${pluralize(up, 'is', 'are')} up.`,
     noLeader: 'Changing the voters needs a leader.',
     unreachable: 'The leader cannot reach the new node yet.',
     startingSpares: 'Spare nodes must start first.',

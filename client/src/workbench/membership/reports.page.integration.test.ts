@@ -1,0 +1,69 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
+import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { raftActivity } from '../../../testing/simulated-room/groups.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
+import { performAction } from '../actions/action.js';
+import { switchProtocol } from '../actions/switch-protocol.js';
+import { features } from '../feature.js';
+import { chooseHeadline } from '../headline/choose-headline.js';
+import { getClusterMembers } from '../members.js';
+import { membership } from './feature.js';
+
+const turnMs = 100;
+
+beforeEach(() => stubBrowser());
+
+/** Seats `size` people at a Raft cluster with one committed value, and opens Bo's screen. */
+async function openTable(size: number, isStudyGroup = true) {
+  features.value = [membership];
+  const room = new PhoneRoom(size, 1, 30, { isStudyGroup });
+  const find = (name: string) => room.tabs.find((tab) => tab.name === name) ?? expect.fail(name);
+  const { groups, speed } = room.host.quorate;
+  await room.waitFor(speed.set(1 / 10));
+  await room.waitFor(groups.split(9, { includesHost: isStudyGroup }));
+  await room.waitFor(groups.start(raftActivity));
+  const connection = new SimulatedConnection(size);
+  connection.attach(room, find('Bo'));
+  const stores = createTabStores(connection);
+  const read = (): string => stripMarkup(chooseHeadline(stores)?.text ?? '');
+  const pass = async (durationMs: number): Promise<void> => {
+    for (let ms = 0; ms < durationMs; ms += turnMs) {
+      await room.advanceWithPromises(turnMs);
+      await vi.advanceTimersByTimeAsync(turnMs);
+      read();
+    }
+  };
+  await pass(3_000);
+  await room.waitFor(find('Bo').quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
+  return { find, stores, read, pass };
+}
+
+test.each([
+  ['among friends', true],
+  ['in a class', false],
+])(
+  '%s, a departure that ends the quorum names the leaver and the way to continue',
+  async (_, isStudyGroup) => {
+    const { find, stores, read, pass } = await openTable(4, isStudyGroup);
+    find('Ada').close();
+    find('Di').room.leave();
+    await pass(500);
+    find('Di').close();
+    await pass(15_000);
+    expect(read()).toMatch(/^Di has left\. .* tap Ada to continue without them\.$/);
+    expect(getClusterMembers(stores).find(({ look }) => look === 'left')?.name).toBe('Di');
+  },
+);
+
+test('a change of protocol is reported while it waits for a spare', async () => {
+  const { stores, read, pass } = await openTable(3);
+  await pass(1_000);
+  performAction(switchProtocol('pbft'), stores);
+  expect(read()).toBe('Starting the nodes for PBFT…');
+  await pass(5_000);
+  expect(stores.cluster.status.value.protocol).toBe('pbft');
+  expect(read()).not.toMatch(/^Starting/);
+});
