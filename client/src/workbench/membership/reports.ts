@@ -154,7 +154,10 @@ function describeTurnover({ room }: Stores, run: NarratedRun, { joined, left }: 
   if (joined.length === 0) {
     // The cluster's own list of tabs omits those who have lost their seats.
     const names = left.map((node) => tabs.find(({ id }) => id === node)?.name ?? run.nameOf(node));
-    return left.length === 0 ? '' : text.isOut(names.map(markUpNodeName));
+    const haveLeft = left.every((node) =>
+      tabs.some(({ id, presence }) => id === node && presence === 'left'),
+    );
+    return left.length === 0 ? '' : text[haveLeft ? 'left' : 'isOut'](names.map(markUpNodeName));
   }
   const isReturn = joined.every((node) => replaced.some((key) => key.by === node && left.includes(key.node)));
   return text[isReturn ? 'isBack' : 'joined'](listNames(run, joined));

@@ -31,7 +31,8 @@ export const membership: typeof membershipText.value = {
   table: {
     joined: (who) =>
       who === null ? '클러스터에 들어왔습니다.' : `${summarizeNames(who)} 님이 들어왔습니다.`,
-    isOut: (who) => `${summarizeNames(who)} 님이 나갔습니다.`,
+    isOut: (who) => `${summarizeNames(who)} 님 없이 계속합니다.`,
+    left: (who) => `${summarizeNames(who)} 님이 나갔습니다.`,
     isBack: (who) =>
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
     awaitsReturn: (name) =>

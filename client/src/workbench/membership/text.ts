@@ -34,7 +34,8 @@ export const membershipText = defineText('membership', {
       who === null
         ? 'You have joined.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} joined.`,
-    isOut: (who: readonly string[]) => `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} left.`,
+    isOut: (who: readonly string[]) => `The group continues without ${summarizeNames(who)}.`,
+    left: (who: readonly string[]) => `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} left.`,
     isBack: (who: Who) =>
       who === null
         ? 'You are back without your disk, as a new node.'
