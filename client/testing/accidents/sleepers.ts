@@ -37,6 +37,26 @@ async function pressAlone(seed: number, action: (tab: VirtualTab) => Promise<unk
   expect(room.students.filter(isNotified).map(({ name }) => name)).toEqual([author.name]);
 }
 
+/** Two friends make a change and lock their phones. The other two, who have missed it, wake twice and do nothing. */
+async function pressInPair(seed: number, action: (tab: VirtualTab) => Promise<unknown>): Promise<void> {
+  const { room, wait, shuffleStudents, wake } = await seatAtCluster(seed, 'friends');
+  const [a, b, c, d] = shuffleStudents();
+  const read = ({ room }: VirtualTab) => [room.document?.groupWork?.assignment, room.run?.paused];
+  for (const tab of [c, d]) room.lock(tab, true);
+  await wait(20_000);
+  await room.waitFor(action(a));
+  const expected = read(a);
+  for (let i = 0; i < 2; i++) {
+    for (const tab of room.students) room.lock(tab, true);
+    await wait(20_000);
+    for (const tab of [c, d]) wake(tab);
+    await wait(40_000);
+  }
+  for (const tab of [a, b]) wake(tab);
+  await wait(40_000);
+  expect(room.students.map(read)).toEqual(room.students.map(() => expected));
+}
+
 /** Phones that sleep while the others continue. */
 export const sleepingPhones: Scenarios = {
   'keeps the others’ run when a friend who changed the protocol alone returns': (seed) =>
@@ -54,20 +74,16 @@ export const sleepingPhones: Scenarios = {
     expect(room.students.map((tab) => tab.room.run?.protocol)).toEqual(['zab', 'zab', 'zab', 'zab']);
   },
 
-  'keeps the lab of two friends when the other two have only woken up in between': async (seed) => {
-    const { room, wait, shuffleStudents, wake } = await seatAtCluster(seed, 'friends');
-    const [a, b, c, d] = shuffleStudents();
-    for (const tab of [c, d]) room.lock(tab, true);
-    await wait(20_000);
-    await room.waitFor(a.quorate.groups.start(broadcastLab));
-    for (const tab of [a, b]) room.lock(tab, true);
-    await wait(20_000);
-    for (const tab of [c, d]) wake(tab);
-    await wait(40_000);
-    for (const tab of [a, b]) wake(tab);
-    await wait(40_000);
-    expect(haveConverged(room.students)).toBe(true);
-    expect(c.room.document?.groupWork?.assignment?.activity).toMatchObject(broadcastLab);
+  'keeps the lab of two friends when the other two have only woken up in between': (seed) =>
+    pressInPair(seed, ({ quorate }) => quorate.groups.start(broadcastLab)),
+  'keeps the pause of two friends when the other two have only woken up in between': (seed) =>
+    pressInPair(seed, ({ quorate }) => quorate.pause()),
+
+  'obeys its only teacher although no phone responds': async (seed) => {
+    const { room } = await seatAtLab(2 * seed + 1);
+    for (const tab of room.students) tab.freeze();
+    await room.waitFor(room.host.quorate.groups.stop());
+    expect(room.host.room.document?.groupWork?.assignment).toBeNull();
   },
 
   'drops a press whose phone locks before it is signed': async (seed) => {

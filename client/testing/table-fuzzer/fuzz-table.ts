@@ -19,6 +19,8 @@ const settleMs = 180_000;
 const noticeMs = 35_000;
 /** Time for a few elections and one membership change, in slow motion. */
 const joinMs = 75_000;
+/** The longest time for which a press waits: for arrivals or earlier changes, and then for a witness. */
+const pressMs = 12_000;
 const hourMs = 3_600_000;
 
 /**
@@ -49,8 +51,8 @@ class Evening {
   readonly #table: Table;
   readonly #ledger: Ledger;
   #players: Students;
-  /** The phones that are out of the Wi-Fi's range. */
-  readonly #offline = new Set<VirtualTab>();
+  /** The phones that are out of the Wi-Fi's range, with the time of their return. */
+  readonly #offline = new Map<VirtualTab, number>();
   /** When each phone last came back. */
   readonly #backAtMs = new Map<VirtualTab, number>();
   #writes = 0;
@@ -227,7 +229,7 @@ class Evening {
     const table = this.#table;
     const ms = table.pick([25_000, 60_000]);
     table.room.disconnect(tab, ms);
-    this.#offline.add(tab);
+    this.#offline.set(tab, table.nowMs + ms);
     this.#keepAway(tab, 'loses the Wi-Fi', ms, () => this.#offline.delete(tab));
     for (const afterMs of [table.pick([0, 300, 2_000]), table.pick([3_500, 8_000, 20_000])])
       table.room.clock.after(afterMs, () => this.#press(tab));
@@ -305,12 +307,12 @@ class Evening {
       `${tab.name} ${assigns ? 'assigns' : 'switches to'} ${activity === free ? free.protocol : 'the lab'}`,
     );
     const seated = tab.room.document?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
-    const mustFail = this.#offline.has(tab) && seated.some((node) => node !== tab.id);
+    const isLongOutage = (this.#offline.get(tab) ?? 0) - table.nowMs > pressMs;
+    const mustFail = isLongOutage && seated.some((node) => node !== tab.id);
     table.act(async () => {
       await (assigns ? groups.start(activity) : groups.restart(free));
       table.note(`${tab.name}’s press is acknowledged`);
-      if (mustFail && this.#offline.has(tab))
-        table.fail(`${tab.name}’s press has taken effect without Wi-Fi`);
+      if (mustFail) table.fail(`${tab.name}’s press without Wi-Fi has taken effect`);
       if (tab.isOpen) this.#ledger.recordChoice(tab);
       if (assigns) this.#players = new Students(table);
     });

@@ -39,7 +39,7 @@ export const maxRequestedRecords = 16;
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
 /** When the sender stops waiting, on the receiver's monotonic clock. See `PeerClocks`. */
-const deadlineMs = v.pipe(v.number(), v.finite());
+const deadline = v.object({ atMs: v.number(), timeoutMs: v.number() });
 /** The time on the sender's monotonic clock. */
 const nowMs = v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER));
 
@@ -120,7 +120,7 @@ const ControlMessageSchema = v.variant('type', [
     id: commandId,
     /** A hash of the version that the proposal follows. */
     base: CounterSchema,
-    deadlineMs,
+    deadline,
     content: ProposedVersionSchema,
   }),
   v.object({
@@ -157,7 +157,7 @@ const ControlMessageSchema = v.variant('type', [
     type: v.literal('command'),
     id: commandId,
     command: RemoteCommandSchema,
-    deadlineMs: v.exactOptional(deadlineMs),
+    deadline: v.exactOptional(deadline),
   }),
   v.object({ type: v.literal('commandExpired'), id: commandId, nowMs }),
   v.object({ type: v.literal('breakpointHit'), run: RunIdSchema, breakpoint: BreakpointIdSchema }),

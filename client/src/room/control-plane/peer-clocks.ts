@@ -2,6 +2,12 @@ import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { Scheduler } from '../../net/index.js';
 import { maxTabs } from '../tabs/roster.js';
 
+/** The tolerated error in a sender's estimate of this page's clock, in ms. */
+const toleranceMs = 500;
+
+/** When a request expires on a monotonic clock, and the longest time that its sender waits. */
+export type Deadline = { readonly atMs: number; readonly timeoutMs: number };
+
 /**
  * Expresses deadlines in other tabs' monotonic clocks, so that a receiver can ignore a request whose sender has given up.
  * Wall clocks cannot serve, because phones disagree about them.
@@ -25,9 +31,16 @@ export class PeerClocks {
   }
 
   /** Converts a deadline to a peer's clock. Returns one that has passed if the peer has not reported its time yet. */
-  convert(peer: NodeId, deadlineMs: number): number {
+  convert(peer: NodeId, { atMs, timeoutMs }: Deadline): Deadline {
     const offsetMs = this.#offsetsMs.get(peer);
-    return offsetMs === undefined ? -1 : deadlineMs + offsetMs;
+    return { atMs: offsetMs === undefined ? -1 : atMs + offsetMs, timeoutMs };
+  }
+
+  /** Returns whether the sender of a request may have stopped waiting. */
+  isExpired({ atMs, timeoutMs }: Deadline): boolean {
+    const leftMs = atMs - this.#scheduler.now();
+    // A deadline that is too far ahead means that this page's clock has stopped during a sleep.
+    return leftMs < 0 || leftMs > timeoutMs + toleranceMs;
   }
 
   /** Call it when a link ends. The peer's next page has another clock. */

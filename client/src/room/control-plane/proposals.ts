@@ -26,8 +26,6 @@ const witnessCounts = { first: 2, later: 8 } as const;
 const hiddenTimeoutMs = 1_500;
 /** Number of refusals after which a witness is asked only once per check. The first ones are routine. */
 const promptRetries = 2;
-/** The tolerated error in an author's estimate of a witness's clock, in ms. */
-const clockToleranceMs = 500;
 
 type Message<Type> = Extract<ControlMessage, { type: Type }>;
 type Verdict = Message<'proposalReply'>['verdict'];
@@ -144,7 +142,7 @@ export class Proposals implements Witnesses {
 
   #witness(
     from: NodeId,
-    { base, deadlineMs, content }: Message<'proposal'>,
+    { base, deadline, content }: Message<'proposal'>,
     reply: (verdict: Verdict) => void,
   ): void {
     const { room, group } = this.#context.document;
@@ -152,9 +150,7 @@ export class Proposals implements Witnesses {
     const current = replica?.version;
     if (replica === null || (current?.signed && hashText(current.digest) !== base)) return reply('differs');
     if (content.signed === null) return reply('accepted');
-    const leftMs = deadlineMs - this.now();
-    // A deadline that is too late means that this page's clock has stopped during a sleep.
-    if (leftMs < 0 || leftMs > proposalTimeoutMs + clockToleranceMs) return reply('expired');
+    if (this.#context.clocks.isExpired(deadline)) return reply('expired');
     if (content.key === null) room.offer(from, content.signed, false);
     else group?.offer(from, content.signed, false);
     const { body } = content.signed;
@@ -179,7 +175,7 @@ export class Proposals implements Witnesses {
       type: 'proposal',
       id,
       base: hashText(base),
-      deadlineMs: this.#context.clocks.convert(witness, deadlineMs),
+      deadline: this.#context.clocks.convert(witness, { atMs: deadlineMs, timeoutMs: proposalTimeoutMs }),
       content:
         key === null ? { key, signed: signed && 'charter' in signed ? signed : null } : { key, signed },
     });
@@ -195,15 +191,19 @@ export class Proposals implements Witnesses {
 
   /** Returns whether every possible witness appears to be closed or asleep. */
   #seemsAlone({ proposal, startMs, refusals }: Pending): boolean {
-    const { mesh, roster, reachability } = this.#context;
-    const hasWaited = this.now() - startMs >= hiddenTimeoutMs && refusals === 0;
+    const { mesh, document, roster, reachability } = this.#context;
+    if (reachability.server !== 'online') return false;
+    const isOverdue = this.now() - startMs >= hiddenTimeoutMs;
+    // A teacher without co-hosts always has the latest room document, so no student needs to be able to block them.
+    if (isOverdue && proposal.key === null && document.version?.charter.coHosts.length === 0) return true;
+    const hasWaited = isOverdue && refusals === 0;
     const isAsleep = (node: NodeId): boolean => {
       const link = mesh.links().get(node);
       const hasFailed =
         !isWorkingLinkState(link?.state) && (link?.state === 'silent' || Boolean(link?.problem));
       return roster.get(node)?.hidden === true && (hasWaited || hasFailed);
     };
-    return reachability.server === 'online' && this.#listPeople(proposal.key).every(isAsleep);
+    return this.#listPeople(proposal.key).every(isAsleep);
   }
 
   /** Returns the other people who follow the document and whose tabs are open, with its signers first. */

@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../net/index.js';
+import type { Deadline } from '../control-plane/peer-clocks.js';
 import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
 import type { DoneCallback } from '../tools/done.js';
 
@@ -20,8 +21,8 @@ const maxTransmissions = 3;
 /** The error in the reply to a failed remote command, in its wire format. */
 export type RemoteCommandError = { readonly code: QuorateErrorCode; readonly message: string };
 
-/** Sends a command. `deadlineMs` is when this tab stops waiting for the reply, on its monotonic clock. */
-type SendCommand = (to: NodeId, id: number, command: RemoteCommand, deadlineMs: number) => SendOutcome;
+/** Sends a command. `deadline` is when this tab stops waiting for the reply, on its monotonic clock. */
+type SendCommand = (to: NodeId, id: number, command: RemoteCommand, deadline: Deadline) => SendOutcome;
 
 type Waiting = {
   readonly to: NodeId;
@@ -59,12 +60,12 @@ export class PendingCommands {
       );
     };
     const timeoutMs = computeReplyTimeoutMs(roundTripMs);
-    const deadlineMs = this.#scheduler.now() + timeoutMs;
+    const deadline = { atMs: this.#scheduler.now() + timeoutMs, timeoutMs };
     let transmissions = 0;
     const transmit = (): void => {
       transmissions += 1;
       if (transmissions > maxTransmissions) settle(unreachable('the command arrived too late'));
-      else if (this.#send(to, id, command, deadlineMs) === 'overflow')
+      else if (this.#send(to, id, command, deadline) === 'overflow')
         settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
     };
     this.#waiting.set(id, { to, transmit, settle });

@@ -103,15 +103,15 @@ export class RemoteCommands {
 
   constructor(context: RemoteCommandsDependencies) {
     this.#context = context;
-    this.#pending = new PendingCommands(context.scheduler, (to, id, command, deadlineMs) => {
+    this.#pending = new PendingCommands(context.scheduler, (to, id, command, deadline) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
       if (context.document.group !== null && ['node', 'runSpares'].includes(command.type))
         context.groupSync.sendDocument(to);
       else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
-      const deadline = hasDeadline(command) && { deadlineMs: context.clocks.convert(to, deadlineMs) };
-      return context.tunnels.send(to, { type: 'command', id, command, ...deadline });
+      const expiry = hasDeadline(command) && { deadline: context.clocks.convert(to, deadline) };
+      return context.tunnels.send(to, { type: 'command', id, command, ...expiry });
     });
   }
 
@@ -213,9 +213,8 @@ export class RemoteCommands {
       clocks.record(from, message.nowMs);
       return this.#pending.onExpired(from, message.id);
     }
-    const nowMs = scheduler.now();
-    if (message.deadlineMs !== undefined && nowMs > message.deadlineMs)
-      return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs });
+    if (message.deadline !== undefined && clocks.isExpired(message.deadline))
+      return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs: scheduler.now() });
     const reply = (error: QuorateError | null): SendOutcome =>
       tunnels.send(from, {
         type: 'commandReply',

@@ -38,6 +38,8 @@ const GroupDocumentSchema = v.object({
   steps: v.optional(CounterSchema, 0),
   /** The number of those changes that a witness has accepted. */
   witnessedSteps: v.optional(CounterSchema, 0),
+  /** The number of times that two members have reaffirmed the document after a break. */
+  reaffirmed: v.optional(CounterSchema, 0),
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
   isCalling: v.optional(v.boolean(), false),
@@ -50,9 +52,15 @@ export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab
 };
 
 /** The counters that order a group's versions, from the most significant one. The version number follows them. */
-export const rankFields = ['progress', 'witnessedSteps', 'witnessed', 'steps'] as const;
+export const rankFields = ['progress', 'witnessedSteps', 'witnessed', 'reaffirmed', 'steps'] as const;
 export type GroupRank = Pick<GroupDocument, (typeof rankFields)[number]>;
-export const lowestRank: GroupRank = { progress: 0, witnessedSteps: 0, witnessed: 0, steps: 0 };
+export const lowestRank: GroupRank = {
+  progress: 0,
+  witnessedSteps: 0,
+  witnessed: 0,
+  reaffirmed: 0,
+  steps: 0,
+};
 
 export const SignedGroupDocumentSchema = v.pick(SignedDocumentSchema, ['body', 'key', 'signature']);
 export type SignedGroupDocument = v.InferOutput<typeof SignedGroupDocumentSchema>;

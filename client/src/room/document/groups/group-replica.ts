@@ -162,7 +162,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   }
 }
 
-function computeRank(before: GroupDocument, { document, isWitnessed }: NextVersion): GroupRank {
+function computeRank(before: GroupDocument, { document, change, isWitnessed }: NextVersion): GroupRank {
   const { lab = null, lesson = null } = document.group ?? {};
   const isStep =
     lab !== before.lab ||
@@ -173,7 +173,8 @@ function computeRank(before: GroupDocument, { document, isWitnessed }: NextVersi
   return {
     progress: before.progress + Number(to !== from && (isWitnessed || isEarned)),
     witnessedSteps: before.witnessedSteps + Number(isWitnessed && isStep),
-    witnessed: before.witnessed + Number(isWitnessed),
+    witnessed: before.witnessed + Number(isWitnessed && change.kind !== 'reaffirm'),
+    reaffirmed: before.reaffirmed + Number(isWitnessed && change.kind === 'reaffirm'),
     steps: before.steps + Number(isStep),
   };
 }
