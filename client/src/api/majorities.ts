@@ -24,3 +24,8 @@ export function isLinkCut(faults: readonly FaultWithId[], leader: string | null,
       (affectsLink(fault, leader, node) || affectsLink(fault, node, leader)),
   );
 }
+
+/** Returns whether a new Raft run of these people would have a quorum. Fewer than three get enough spare nodes. */
+export function canFormQuorum(people: readonly string[], isPresent: (node: string) => boolean): boolean {
+  return people.length < 3 || 2 * people.filter(isPresent).length > people.length;
+}

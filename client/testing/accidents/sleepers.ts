@@ -79,6 +79,36 @@ export const sleepingPhones: Scenarios = {
   'keeps the pause of two friends when the other two have only woken up in between': (seed) =>
     pressInPair(seed, ({ quorate }) => quorate.pause()),
 
+  'keeps the others’ protocol when a newcomer meets only a phone that slept through the change': async (
+    seed,
+  ) => {
+    const { room, latecomers, put, get, wait, shuffleStudents, wake } = await seatAtCluster(
+      seed,
+      'friends',
+      4,
+      2,
+    );
+    const [sleeper, ...others] = shuffleStudents();
+    const [friend] = others;
+    await room.waitFor(friend.quorate.groups.restart({ protocol: 'pbft' }));
+    await wait(2_000);
+    room.lock(sleeper, true);
+    await room.waitFor(friend.quorate.groups.restart({ protocol: 'raft' }));
+    await put(friend, 'tea');
+    for (const tab of others) room.lock(tab, true);
+    await wait(25_000);
+    wake(sleeper, 0);
+    for (const newcomer of latecomers) {
+      room.students.push(newcomer);
+      newcomer.open();
+      await wait(20_000);
+    }
+    for (const tab of others) wake(tab);
+    await wait(40_000);
+    expect(await get(friend)).toMatchObject({ value: 'tea' });
+    expect(friend.quorate.status().voters).toHaveLength(6);
+  },
+
   'obeys its only teacher although no phone responds': async (seed) => {
     const { room } = await seatAtLab(2 * seed + 1);
     for (const tab of room.students) tab.freeze();
@@ -87,12 +117,12 @@ export const sleepingPhones: Scenarios = {
   },
 
   'drops a press whose phone locks before it is signed': async (seed) => {
-    const { room, wait, shuffleStudents } = await seatAtCluster(seed, 'friends');
+    const { wait, shuffleStudents } = await seatAtCluster(seed, 'friends');
     const [author, friend] = shuffleStudents();
     const result = press(() => author.quorate.pause());
-    room.lock(author);
+    author.freeze();
     await wait(15_000);
-    room.unlock(author);
+    author.thaw();
     await wait(10_000);
     expect([result.state, friend.room.run?.paused]).toEqual(['refused', false]);
   },

@@ -140,6 +140,8 @@ export class PhoneRoom extends SimulatedRoom {
   lock(phone: VirtualTab, losesLinks = false): void {
     if (!phone.isOpen || phone.isFrozen) return;
     phone.setHidden(true);
+    // A browser finishes the turn in which the page reports that it is hidden.
+    this.clock.run();
     phone.freeze();
     if (losesLinks) this.dropLinks(phone);
     const sockets = this.#listSockets(phone);

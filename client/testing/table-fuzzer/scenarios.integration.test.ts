@@ -279,6 +279,18 @@ describe('an absent person', () => {
     expectVoters('Ada', 'Bo', 'Cy', 'Di');
   });
 
+  test('does not cost the log if a new run would have no quorum either', async () => {
+    const { room, ada, cy, di, ed, put, get, expectVoters } = await openTable(5);
+    await put(ada, 'pizza');
+    for (const tab of [cy, di, ed]) tab.close();
+    room.advance(1_000);
+    await room.waitFor(ada.quorate.groups.continueWithout(ed.id));
+    room.advance(10_000);
+    cy.open();
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+    expect(await get(cy)).toMatchObject({ value: 'pizza' });
+  });
+
   test('is left out by a new run if the group continues without a quorum', async () => {
     const { room, ada, cy, di, put, expectVoters } = await openTable(4);
     await put(ada, 'pizza');

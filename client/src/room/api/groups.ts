@@ -2,7 +2,7 @@ import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
-import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import {
   addToStudyGroup,
@@ -30,7 +30,7 @@ import { isResponding } from '../spares/request-spares.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import { startGroupRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
-import { isFreeCluster } from './table-voters.js';
+import { isFreeCluster, listPeople } from './table-voters.js';
 
 /** How long the start waits for students who are still connecting, in real ms. */
 const arrivalTimeoutMs = 5_000;
@@ -144,7 +144,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const hasQuorum = findVoterSetWithoutMajority(this.#readStatus(), (node) => room.isUp(node)) === null;
     await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
     // `RunUpkeep` would wait for the other absent voters to return.
-    if (hasQuorum) return;
+    if (hasQuorum || !canFormQuorum(listPeople(room), (node) => isResponding(room, node))) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
     await promisify((done) => startGroupRun(room, document, next, done));
   }

@@ -47,7 +47,9 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
         reply = error;
       });
     }
-    const limitMs = waitMs[listSpares(room.document, [holder]).length < count ? 'registered' : 'linked'];
+    const canLink =
+      room.reachability.server === 'online' && listSpares(room.document, [holder]).length >= count;
+    const limitMs = waitMs[canLink ? 'linked' : 'registered'];
     if (reply === null && listLinkedSpares(room, holder, count).length === count) done(null);
     else if (reply && reply.code !== 'busy') done(reply);
     else if (scheduler.now() - startMs >= limitMs)

@@ -1,4 +1,5 @@
-import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { isTabResponding } from '../../api/availability.js';
+import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { supportsReconfiguration } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
@@ -7,6 +8,7 @@ import { Submenu } from '../../ui/Menu.js';
 import { ActionButton, isActionAvailable } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
 import { useStores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
 import {
   addVoter,
   cancelChange,
@@ -58,11 +60,15 @@ export function MembershipMenu({ member }: { readonly member: Member }) {
 /** Takes an absent person out of a table's voters. It asks first if that needs a new run. */
 export function ContinueWithoutItem({ member }: { readonly member: Member }) {
   const stores = useStores();
-  const { cluster, roster } = stores;
+  const { cluster, room, roster } = stores;
   const action = continueWithout(member);
   if (!isActionAvailable(action, stores)) return null;
   const hasQuorum = findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) === null;
-  if (supportsReconfiguration(cluster) && hasQuorum) return <ActionButton action={action} />;
+  const { group, excluded = [] } = getRoomInfo(room) ?? {};
+  const others = group?.members.filter((id) => id !== member.id && !excluded.includes(id)) ?? [];
+  const isPresent = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabResponding(tab));
+  const keepsRun = hasQuorum || !canFormQuorum(others, isPresent);
+  if (supportsReconfiguration(cluster) && keepsRun) return <ActionButton action={action} />;
   return (
     <Submenu title={action.label(stores)}>
       <p role="alert">{actionText.value.erases}</p>

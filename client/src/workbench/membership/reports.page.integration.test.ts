@@ -17,9 +17,9 @@ const turnMs = 100;
 beforeEach(() => stubBrowser());
 
 /** Seats `size` people at a Raft cluster with one committed value, and opens Bo's screen. */
-async function openTable(size: number, isStudyGroup = true) {
+async function openTable(size: number, isStudyGroup = true, latecomerCount = 0) {
   features.value = [membership];
-  const room = new PhoneRoom(size, 1, 30, { isStudyGroup });
+  const room = new PhoneRoom(size + latecomerCount, 1, 30, { isStudyGroup, latecomerCount });
   const find = (name: string) => room.tabs.find((tab) => tab.name === name) ?? expect.fail(name);
   const { groups, speed } = room.host.quorate;
   await room.waitFor(speed.set(1 / 10));
@@ -38,7 +38,7 @@ async function openTable(size: number, isStudyGroup = true) {
   };
   await pass(3_000);
   await room.waitFor(find('Bo').quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
-  return { find, stores, read, pass };
+  return { room, find, stores, read, pass };
 }
 
 test.each([
@@ -66,4 +66,21 @@ test('a change of protocol is reported while it waits for a spare', async () => 
   await pass(5_000);
   expect(stores.cluster.status.value.protocol).toBe('pbft');
   expect(read()).not.toMatch(/^Starting/);
+});
+
+test('a value that waits for the first leader survives two arrivals in a row', async () => {
+  const { room, stores, pass } = await openTable(3, true, 2);
+  const { quorate } = room.host;
+  await room.waitFor(quorate.speed.set(1 / 40));
+  await room.waitFor(quorate.groups.restart());
+  await pass(500);
+  stores.commands.submit({ op: 'put', path: '/lunch', value: 'tea' });
+  for (const tab of room.latecomers) {
+    tab.open();
+    await pass(4_000);
+    expect(quorate.room().turnover?.joined).toEqual([tab.id]);
+  }
+  await room.waitFor(quorate.speed.set(1 / 4));
+  await pass(8_000);
+  expect(await room.waitFor(quorate.submit({ op: 'get', path: '/lunch' }))).toMatchObject({ value: 'tea' });
 });

@@ -44,7 +44,7 @@ export type SentMessage = {
 
 const maxSentCommands = 5;
 /** Age in ms beyond which a request is not sent again, because its author no longer expects it. */
-const resendMs = 20_000;
+const resendMs = 30_000;
 
 /** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
 export class CommandStore {
@@ -188,7 +188,7 @@ export class CommandStore {
     return groupText.value.onlyWatches;
   }
 
-  /** Sends a request, and sends it again if a friend's arrival has replaced the run before it got its result. */
+  /** Sends a request, and sends it again whenever a friend's arrival replaces the run before it gets its result. */
   async #send<Result>(request: () => Promise<Result>): Promise<Result> {
     const [before, sentMs] = [this.#cluster.status.peek(), this.#cluster.nowMs()];
     try {
@@ -198,7 +198,7 @@ export class CommandStore {
       const isContinued =
         run !== before.run && protocol === before.protocol && this.#room?.api.room().turnover;
       if (!isContinued || this.#cluster.nowMs() - sentMs > resendMs) throw error;
-      return request();
+      return this.#send(request);
     }
   }
 

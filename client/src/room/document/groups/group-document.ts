@@ -36,7 +36,7 @@ const GroupDocumentSchema = v.object({
   progress: CounterSchema,
   /** The number of changes that start a run or change `lab` or `lesson`. */
   steps: v.optional(CounterSchema, 0),
-  /** The number of those changes that a witness has accepted. */
+  /** The number of those changes that a witness has accepted, except the runs that arrivals have started. */
   witnessedSteps: v.optional(CounterSchema, 0),
   /** The number of times that two members have reaffirmed the document after a break. */
   reaffirmed: v.optional(CounterSchema, 0),

@@ -170,9 +170,11 @@ function computeRank(before: GroupDocument, { document, change, isWitnessed }: N
     document.runs.at(-1)?.id !== before.runs.at(-1)?.id;
   const [from, to] = [getPosition(before), getPosition({ lab, lesson })];
   const isEarned = to > from && before.lab?.solved?.includes(from) === true;
+  // Nobody has chosen a run that an arrival has started, and a newcomer cannot know whether its author is outdated.
+  const isChosen = change.kind !== 'start' || !change.run.turnover?.joined.length;
   return {
     progress: before.progress + Number(to !== from && (isWitnessed || isEarned)),
-    witnessedSteps: before.witnessedSteps + Number(isWitnessed && isStep),
+    witnessedSteps: before.witnessedSteps + Number(isWitnessed && isStep && isChosen),
     witnessed: before.witnessed + Number(isWitnessed && change.kind !== 'reaffirm'),
     reaffirmed: before.reaffirmed + Number(isWitnessed && change.kind === 'reaffirm'),
     steps: before.steps + Number(isStep),
