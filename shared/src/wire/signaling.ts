@@ -110,6 +110,7 @@ export function normaliseRoomCode(typed: string): string {
   return typed
     .trim()
     .toLowerCase()
+    .replace(/([a-z])(\d\d)$/, '$1-$2')
     .replace(/[\s_\-\u2010-\u2015]+/g, '-');
 }
 

@@ -43,6 +43,7 @@ describe('room codes', () => {
     for (const typed of [
       ' Maple Otter 42 ',
       'MAPLE-OTTER-42',
+      'Maple otter42',
       'maple_otter 42',
       'maple–otter–42',
       'maple - otter - 42',

@@ -6,7 +6,7 @@ export const labs: typeof labsText.value = {
   predictAlone: '먼저 각자 예측해 보세요.',
   previous: (summary) => `이전 라운드: ${summary}`,
   awaited: (names) => `${names} 님의 예측을 기다리고 있습니다.`,
-  absent: (names) => `${names} 님은 탭을 다시 열거나 QR 코드를 찍어 돌아오세요.`,
+  absent: (names) => `${names} 님은 화면을 켜거나, 탭을 다시 열거나, QR 코드를 찍어 돌아오세요.`,
   showCode: 'QR 코드 보기',
   start: '라운드 시작',
   startAnyway: '기다리지 않고 시작',

@@ -5,7 +5,7 @@ export const labsText = defineText('labs', {
   predictAlone: 'Predict on your own first.',
   previous: (summary: string) => `Previous round: ${summary}`,
   awaited: (names: string) => `Waiting for a prediction from ${names}.`,
-  absent: (names: string) => `${names}: come back by reopening the tab or scanning the QR code.`,
+  absent: (names: string) => `${names}: unlock your phone, reopen the tab or scan the QR code.`,
   showCode: 'Show QR code',
   start: 'Start round',
   startAnyway: 'Start without waiting',

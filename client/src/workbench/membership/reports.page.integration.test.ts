@@ -53,7 +53,7 @@ test.each([
     await pass(500);
     find('Di').close();
     await pass(15_000);
-    expect(read()).toMatch(/^Di has left\. .* tap Ada to continue without them\.$/);
+    expect(read()).toMatch(/^Di has left\. .* Wait for Ada, or tap their node to go on without them\.$/);
     expect(getClusterMembers(stores).find(({ look }) => look === 'left')?.name).toBe('Di');
   },
 );

@@ -88,19 +88,23 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   if (!supportsReconfiguration(cluster)) return say(text.restartsSoon(getProtocolName(protocol ?? '')));
   const stalled = findVoterSetWithoutMajority(status, (node) => roster.isUp(node));
   if (stalled !== null) {
-    const absent = roster.tabs.find(
+    const absent = roster.tabs.filter(
       (tab) => stalled.includes(tab.id) && isSeated(tab.id) && !isTabResponding(tab),
     );
     const why = text.noQuorumWhy(
       stalled.filter((node) => roster.isUp(node)).length,
       Math.floor(stalled.length / 2) + 1,
     );
-    if (absent !== undefined) return say(text.awaitsReturn(markUpNodeName(run.nameOf(absent.id))), why);
+    if (absent.length > 0)
+      return say(text.awaitsReturn(absent.map(({ id }) => markUpNodeName(run.nameOf(id)))), why);
     const canRestart = roster.tabs.some(
       (tab) => stalled.includes(tab.id) && getAvailability(tab) === 'crashed',
     );
     return canRestart ? say(text.awaitsRestart, why) : { text: who, why };
   }
+  // A new run replaces empty logs, so no leader is needed.
+  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0))
+    return { text: who, why: '' };
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
     return voters.every((node) => !roster.isUp(node) || node in status.nodes)

@@ -35,8 +35,8 @@ export const membership: typeof membershipText.value = {
     left: (who) => `${summarizeNames(who)} 님이 나갔습니다.`,
     isBack: (who) =>
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
-    awaitsReturn: (name) =>
-      `정족수가 모자라 구성을 바꿀 수 없습니다. ${name} 님을 기다리거나, 그 노드를 눌러 빼고 계속하세요.`,
+    awaitsReturn: (who) =>
+      `정족수가 모자라 구성을 바꿀 수 없습니다. ${summarizeNames(who)} 님을 기다리거나, 그 노드를 눌러 빼고 계속하세요.`,
     awaitsRestart: '정족수가 모자라 구성을 바꿀 수 없습니다. 다운된 노드를 재시작하세요.',
     noQuorumWhy: (up, needed) =>
       `구성 변경도 로그 엔트리라 투표 노드 ${needed}개가 필요한데, ${up}개만 동작 중입니다.`,

@@ -40,8 +40,8 @@ export const membershipText = defineText('membership', {
       who === null
         ? 'You are back without your disk, as a new node.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} back without a disk, as a new node.`,
-    awaitsReturn: (name: string) =>
-      `Without a quorum, the voters cannot change. Wait for ${name}, or tap ${name} to continue without them.`,
+    awaitsReturn: (who: readonly string[]) =>
+      `Without a quorum, the voters cannot change. Wait for ${summarizeNames(who)}, or tap their ${pluralize(who.length, 'node', 'nodes')} to go on without them.`,
     awaitsRestart: 'Without a quorum, the voters cannot change. Restart a crashed node.',
     noQuorumWhy: (up: number, needed: number) =>
       `A membership change is a log entry. It needs ${needed} voters, and ${up} ${pluralize(up, 'is', 'are')} up.`,

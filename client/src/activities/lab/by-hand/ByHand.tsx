@@ -39,9 +39,11 @@ export function ByHand({ view, step, isAnonymous }: Props) {
   const absent = awaited.filter((node) => !view.present.includes(node));
   // Naming an absent player does not show who is slow to decide.
   const named = isAnonymous || isStaging ? absent : awaited;
+  const isLatecomer = !isAlone && member !== null && self === null && !awaited.includes(member);
   const waiting = !isAwaited && (
     <>
       <p class="hand-task" role="status">
+        {isLatecomer && `${text.latecomer} `}
         {named.length === 0 ? text.waitingForAll : waitText.value.waitingFor(view.formatNames(named))}
       </p>
       {view.hasControls && (

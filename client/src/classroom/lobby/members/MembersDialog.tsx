@@ -184,7 +184,7 @@ function MemberRow({ row, isSelected, toggle }: RowProps) {
           {spares > 0 && <small> {text.spares(spares)}</small>}
           {confirmer && <small> {text.confirmedBy(redact(confirmer.name))}</small>}
         </span>
-        <small>{state === 'here' && role !== null ? role : text.states[state]}</small>
+        <small>{state === 'here' && role !== null && !isStudyGroup(room) ? role : text.states[state]}</small>
         <small>{admittedMs !== null && formatTimeOfDay(admittedMs)}</small>
       </label>
     </li>
