@@ -17,6 +17,9 @@ async function playOnBadWifi(launchOptions: LaunchOptions, id: string, rounds: n
   const browser = await wifi.launchBrowser(launchOptions);
   const solve = async (players: LabTabs, round: number): Promise<void> => {
     if (round === Math.min(2, rounds)) {
+      // A press of Start that no other tab has confirmed would lapse during the outage.
+      const hasStarted = () => (window.quorate.room().group?.lab?.phase ?? 'predict') !== 'predict';
+      for (const page of players.openPages) await page.waitForFunction(hasStarted);
       wifi.profile = { ...wifiProfiles.bad, loss: 1 };
       await sleep(outageMs);
       wifi.profile = wifiProfiles.bad;
