@@ -107,20 +107,25 @@ export const reloadingAuthors: Scenarios = {
     expect(room.host.quorate.groups.list()[0]?.report?.lab).toMatchObject({ round: 2, solved: [1] });
   },
 
-  'keeps the solved rounds of a lab that is ended and started again': async (seed) => {
-    const { room, playUntil, wait, shuffleStudents, wake } = await seatFriends(seed);
-    const [a, b] = shuffleStudents();
-    await room.waitFor(startLab(a));
-    await wait(2_000);
-    await playUntil(({ round }) => round === 2);
-    await room.waitFor(a.quorate.groups.start(raftActivity));
-    await wait(3_000);
-    for (const tab of room.students) wake(tab, 0, true);
-    await wait(10_000);
-    await room.waitFor(startLab(b));
-    await wait(3_000);
-    for (const tab of room.students) expect(getLab(tab).solved).toEqual([1]);
-  },
+  'keeps the solved rounds of a lab that is ended and started again, also for a friend who missed them':
+    async (seed) => {
+      const { table, room, playUntil, wait, shuffleStudents, wake } = await seatFriends(seed);
+      const [a, b, sleeper] = shuffleStudents();
+      room.lock(sleeper, true);
+      table.away.add(sleeper);
+      await wait(20_000);
+      await room.waitFor(startLab(a));
+      await wait(2_000);
+      await playUntil(({ round }) => round === 2);
+      await room.waitFor(a.quorate.groups.start(raftActivity));
+      await wait(3_000);
+      for (const tab of room.students) wake(tab, 0, true);
+      await wait(10_000);
+      await room.waitFor(startLab(b));
+      // The periodic repair signs the inherited rounds.
+      await wait(8_000);
+      for (const tab of room.students) expect(getLab(tab).solved).toEqual([1]);
+    },
 
   'seats two newcomers who arrive together without the founder': (seed) => seatNewcomers(seed, false),
   'keeps the seats that two co-hosts gave while the other slept': (seed) => seatNewcomers(seed, true),

@@ -90,7 +90,8 @@ export function inheritResults(
   if (!lab?.solved?.length || [...authors, signer].some((node) => distrusted.includes(node))) return {};
   const { solved } = lab;
   const verdicts = lab.verdicts.map((verdict, i) => (solved.includes(i + 1) ? verdict : null));
-  return { lab: { ...initialProgress, verdicts, solved } };
+  // `GroupSync` signs an inherited version above 0, which then reaches the members who missed those rounds.
+  return { version: 1, lab: { ...initialProgress, verdicts, solved } };
 }
 
 /** Returns the progress from which a member without the group's document starts. Any signed version replaces it. */
