@@ -148,8 +148,7 @@ function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage
   if (from === state.self) state.hasLocalServer = true;
   // Forget the presumed leader if that server itself reports that there is no leader.
   if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
-  // An unknown leader means that the list of servers is out of date. The local server replies with a newer one.
-  else if (leader !== null && from === state.self) state.leader = state.self;
+  else if (leader !== null && from === state.self) onUnknownLeader(state, message.responses.length === 0);
   // Resend only for the local server, which announces each leader once. Stale announcements from others could
   // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
@@ -157,6 +156,19 @@ function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage
   if (from === state.self && state.leader !== null) openSessionIfEager(step);
   if (message.responses.length === 0) onWatchEventsAvailable(step);
   for (const response of message.responses) onResponse(step, response, message.applied);
+}
+
+/** Number of attempts for which a client waits for its local server to learn a newer list of servers. */
+const maxAttemptsAtLocalServer = 8;
+
+/**
+ * Handles a leader that the local server names and the client's list lacks. The client asks that server, which replies
+ * with a newer list once it has caught up. A server that has been removed never does, so the client then tries the others.
+ */
+function onUnknownLeader(state: ClientState, isAnnouncement: boolean): void {
+  const isExhausted = state.requests.some(({ attempts }) => attempts >= maxAttemptsAtLocalServer);
+  if (isAnnouncement) state.leader = state.self;
+  else if (isExhausted && state.leader === state.self) state.leader = null;
 }
 
 function beginIncarnation(step: ClientStepContext, stored: unknown): void {
