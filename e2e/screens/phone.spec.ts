@@ -144,8 +144,8 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   for (const words of ['You sent a vote for', '표를 보냈습니다']) {
     await expect(box).toContainText(words);
     for (const [width, height, expected] of [
-      [360, 640, 48],
-      [844, 390, 32],
+      [360, 640, 90],
+      [844, 390, 48],
     ] as const) {
       await page.setViewportSize({ width, height });
       await expect

@@ -13,9 +13,9 @@ import { narrationText } from './text.js';
 import './headline.css';
 
 /** The headline's layouts, from the one that needs the most space to the one that needs the least. */
-const fits = ['explained', 'sentence', 'small', 'abridged'] as const;
+const fits = ['large', 'medium', 'small', 'abridged'] as const;
 
-/** Shows one sentence about what has just happened. A large screen adds its explanation. A violation and a replay take precedence over `replacement`. */
+/** Shows one sentence about what has just happened, and its reason. A violation and a replay take precedence over `replacement`. */
 export function Headline({ replacement }: { readonly replacement?: string | undefined }) {
   const headline = useHeadline();
   const isViolation = headline?.isViolation === true;
@@ -24,17 +24,18 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
   const { ref, size } = useSize<HTMLDivElement>();
   useLayoutEffect(() => {
     if (ref.current !== null) applyFirstFit(ref.current);
-  }, [ref, size, text, why]);
+  }, [ref, size, text, why, isViolation]);
   return (
     <section class={isViolation ? 'headline violated' : 'headline'} aria-label={narrationText.value.title}>
-      <div ref={ref} class="headline-text" aria-live="polite">
+      <div ref={ref} class="headline-text" aria-live="polite" aria-atomic="true">
         {text !== '' && (
           <h1>
             {/* The headline is where the host most wants to hide what a user wrote. */}
             <Sentence text={text} quote={(word) => <UserText text={word} />} />
           </h1>
         )}
-        <p>
+        {/* The reason may contain a countdown, so it is announced only together with a new sentence. */}
+        <p aria-live="off">
           <Sentence text={why} />
         </p>
       </div>
@@ -55,12 +56,12 @@ function ViolationButtons() {
     if (!isLarge) navigation.overlay.value = 'panels';
   };
   return (
-    <>
+    <div class="violation-buttons">
       <Button onClick={showDetails}>{text.details}</Button>
       <Button kind="quiet" label={text.dismiss} title={text.dismiss} onClick={() => dismissViolation(stores)}>
         ×
       </Button>
-    </>
+    </div>
   );
 }
 
