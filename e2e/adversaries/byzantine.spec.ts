@@ -113,12 +113,12 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
   const [, jun = ''] = voters;
   await startAs('primary', jun);
-  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: jun, strategy: 'replay' });
+  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: jun, strategy: 'forge-votes' });
   await commit(getOtherTabs(tabs, tabOf(jun)), 'under two strategies');
   await waitForProof(getOtherTabs(tabs, tabOf(jun)), jun);
   const secret = [
     [jun, 'equivocating', false],
-    [jun, 'replay', false],
+    [jun, 'forge-votes', false],
   ];
   expect(await Promise.all(tabs.map(byzantineNodesKnownTo))).toEqual([secret, secret, [], []]);
   const visibleData = await getItemOrThrow(tabs, 2).page.evaluate(() =>
@@ -139,7 +139,7 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual(secret);
   }
 
-  await getHostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node, 'replay'), jun);
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node, 'forge-votes'), jun);
   for (const tab of [tabOf(jun), getHostTab(tabs)])
     await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', false]]);
   await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
@@ -255,7 +255,7 @@ test('a secretly Byzantine node stays Byzantine when the primary is isolated fro
   await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
   await start(voters);
   const [, jun = ''] = voters;
-  await makeByzantine({ node: jun, strategy: 'replay' });
+  await makeByzantine({ node: jun, strategy: 'forge-votes' });
   const { page } = getHostTab(tabs);
   await showCluster(page);
   await chooseFromNodeMenu(page, 'ada', /^Cut/);
@@ -263,7 +263,7 @@ test('a secretly Byzantine node stays Byzantine when the primary is isolated fro
   await expect(page.locator('.active-faults li')).toHaveCount(1);
   expect(await getHostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
   for (const tab of tabs)
-    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'replay', true]]);
+    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'forge-votes', true]]);
 });
 
 test('a Byzantine node that withholds its messages keeps doing so after a restart @full', async ({
@@ -305,12 +305,6 @@ test('a Byzantine node that withholds its messages keeps doing so after a restar
   await commit(tabs, 'with it');
 });
 
-/**
- * Returns whether this Byzantine strategy signs conflicting messages. The other strategies leave no evidence.
- */
-const isProvable = (strategy: ByzantineStrategy): boolean =>
-  ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
-
 for (const role of ['primary', 'backup'] as const) {
   test(`correct nodes agree under every strategy of a Byzantine ${role} ${fullOrSweep(role === 'primary')}`, async ({
     browser,
@@ -325,7 +319,7 @@ for (const role of ['primary', 'backup'] as const) {
         await startAs(role, byzantineNode);
         await makeByzantine({ node: byzantineNode, strategy });
         for (let i = 0; i < 4; i += 1) await commit(correct, `${strategy} ${i}`);
-        if (isProvable(strategy)) await waitForProof(correct, byzantineNode);
+        if (strategy === 'equivocating') await waitForProof(correct, byzantineNode);
         // A lone colluder follows the protocol, so no node can have evidence against it.
         if (strategy === 'colluding') {
           const evidenceOfThisRun = () =>
@@ -360,7 +354,7 @@ test('five correct nodes out of seven keep agreeing with two Byzantine nodes whi
   await open(recorded, server.url, seven);
   const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
   await startAs('primary', jun);
-  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: minji, strategy: 'corrupt-replies' });
+  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: minji, strategy: 'forge-votes' });
   const correct = [ada, sora, theo, uma, vera].map(tabOf);
   await waitForProof(correct, jun);
   const [one, other] = [tabOf(theo), tabOf(uma)];

@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '../src/faults/index.js';
+import type { SimulatorStrategy } from '../src/faults/index.js';
 
 /** A find-and-replace edit of one module. Any whitespace in the search text matches any other whitespace. */
 export type SourceEdit = {
@@ -34,7 +34,7 @@ export type Mutant = BaseMutant & {
    * The Byzantine strategy needed to expose this bug, if any. When it is set, exactly one node uses the
    * strategy in every simulation.
    */
-  readonly byzantineStrategy?: ByzantineStrategy;
+  readonly byzantineStrategy?: SimulatorStrategy;
 };
 
 /** A mutant of any set. */

@@ -1,5 +1,5 @@
 // The entry point of a protocol mutant's bundle.
-import type { ByzantineStrategy } from '../src/faults/index.js';
+import type { SimulatorStrategy } from '../src/faults/index.js';
 import {
   createSeedOptions,
   runSeedSimulation,
@@ -8,7 +8,7 @@ import {
 } from '../src/simulator/index.js';
 import type { SeedResult } from './mutant.js';
 
-export type MutantTask = SimulationTask & { readonly byzantineStrategy: ByzantineStrategy | undefined };
+export type MutantTask = SimulationTask & { readonly byzantineStrategy: SimulatorStrategy | undefined };
 
 /** Simulates one seed. The seed pool's threads call this. */
 export function runSeed(task: MutantTask, seed: number): SeedResult {

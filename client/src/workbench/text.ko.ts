@@ -30,25 +30,16 @@ export const membershipStatus: typeof membershipStatusText.value = {
 export const byzantineState: typeof byzantineStateText.value = {
   strategies: {
     silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
-    delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
     equivocating: {
       name: '모순된 메시지',
       text: '노드마다 서로 다른 내용을 보냅니다(equivocation).',
     },
-    'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
-    'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },
     'forge-votes': { name: '투표 위조', text: '다른 노드를 사칭해 같은 메시지를 보냅니다.' },
-    replay: { name: '리플레이', text: '전에 보낸 메시지를 다시 보냅니다(replay).' },
-    'corrupt-view-change': { name: '상태 은폐', text: '리더가 바뀔 때 자기 상태를 거짓으로 보고합니다.' },
-    'corrupt-checkpoint': { name: '거짓 체크포인트', text: '어느 노드에도 없는 상태를 보고합니다.' },
-    'corrupt-replies': { name: '거짓 응답', text: '클라이언트에 거짓 결과를 돌려줍니다.' },
-    targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
     colluding: {
       name: '공모',
       text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 합의가 깨집니다.',
     },
     manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
-    random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
   },
   byzantine: '비잔틴',
   was: (how) => `비잔틴이었음: ${how}`,

@@ -28,25 +28,16 @@ export const membershipStatusText = defineText('membershipStatus', {
 export const byzantineStateText = defineText('byzantineState', {
   strategies: {
     silent: { name: 'Stay silent', text: 'Sends no messages.' },
-    delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
     equivocating: {
       name: 'Equivocate',
       text: 'Sends conflicting messages to different nodes.',
     },
-    'corrupt-digest': { name: 'Corrupt digests', text: 'Refers to requests and positions that don’t exist.' },
-    'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
     'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
-    replay: { name: 'Replay', text: 'Resends its earlier messages.' },
-    'corrupt-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
-    'corrupt-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
-    'corrupt-replies': { name: 'False replies', text: 'Returns false results to clients.' },
-    targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
     colluding: {
       name: 'Collude',
       text: 'Breaks agreement if more than f nodes choose it, including the primary or leader.',
     },
     manual: { name: 'Played by hand', text: 'A person chooses each message.' },
-    random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
   },
   byzantine: 'Byzantine',
   was: (how: string) => `was Byzantine: ${how}`,

@@ -16,7 +16,7 @@ const names = [
 ];
 const values = ['pizza', 'tea', '불고기', 'a very long order for the table'];
 
-const strategies = ['equivocating', 'equivocating', 'corrupt-digest', 'silent'] as const;
+const strategies = ['equivocating', 'equivocating', 'equivocating', 'silent'] as const;
 
 type Program = { readonly assignment: string; readonly protocol: AnyProtocol };
 

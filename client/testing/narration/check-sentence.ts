@@ -129,8 +129,6 @@ const commandClaims: Claims = {
 const byzantineClaims: Claims = {
   '@ (is|are) Byzantine .Equivocate.. Submit .*|@ is sending conflicting proposals as number #': (parts) =>
     uses(parts, 'equivocating'),
-  '@ (is|are) Byzantine .Corrupt digests.. Submit .*|@ corrupted the messages about V': (parts) =>
-    uses(parts, 'corrupt-digest'),
   '@ (is|are) Byzantine .Stay silent.. Submit .*|@ sent nothing about (V|a null request)': (parts) =>
     uses(parts, 'silent'),
   '@ sent nothing about V, but the others committed it': (parts) =>
@@ -151,11 +149,6 @@ const byzantineClaims: Claims = {
       log.some((entry) => entry?.value === parts.value && entry.isCommitted),
     ),
   '@ follows the protocol again': ({ real, a }) => real.listStrategies(a.id).length === 0,
-  '@ acknowledged entry #, but has only # entr(y|ies)': ({ real, a, n, m }) =>
-    m === a.log.length &&
-    real
-      .listEvents('sent', a.id)
-      .some(({ info: { summary } }) => (summary['matchIndex'] ?? summary['index']) === n),
   '@ sent ((a vote |, and )?(for )?(V|a \\S+ (entry|request)) to @)+(, (both )?as number #)?': hasSent,
   'Safety violated. @ sent .*': (parts) => hasDiverged(parts) && hasSent(parts),
   '@ sent @ V first, but @ V first': ({ real, nodes, values }) =>

@@ -1,56 +1,17 @@
 import type { NodeId } from './ids.js';
-import { nextInt, pickRandom, type RandomState } from './util/random.js';
+import type { RandomState } from './util/random.js';
+
+/** The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code. */
+export type MutationStrategy = 'equivocating' | 'forge-votes' | 'colluding';
 
 /**
- * The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code.
- */
-export const mutationStrategies = [
-  'equivocating',
-  'corrupt-digest',
-  'vote-for-all',
-  'forge-votes',
-  'corrupt-view-change',
-  'corrupt-checkpoint',
-  'corrupt-replies',
-  'colluding',
-] as const;
-export type MutationStrategy = (typeof mutationStrategies)[number];
-
-/** The mutation strategies that apply to protocols without signatures, whose nodes trust each other. */
-export const unsignedMutationStrategies: readonly MutationStrategy[] = [
-  'equivocating',
-  'corrupt-digest',
-  'vote-for-all',
-  'corrupt-view-change',
-  'corrupt-replies',
-  'colluding',
-];
-
-/**
- * The protocol-independent classification of a message, from which a Byzantine strategy decides how to mutate
- * it.
- */
-export type MessageClassification = {
-  readonly kind: 'proposal' | 'vote' | 'view-change' | 'new-view' | 'checkpoint' | 'reply' | 'other';
-  /** The leader of the epoch that the message refers to, or null if it refers to no epoch. */
-  readonly leader: NodeId | null;
-};
-
-/**
- * The ways in which a Byzantine node can mutate a message.
+ * The ways in which the simulator corrupts a message.
  *
- * - `reorder`: reorders the proposed requests, or votes for the reordered proposal.
  * - `alter-digest`, `alter-sequence`: changes the digest or the sequence number.
  * - `omit`: omits information that the message should report.
  * - `alter-state`, `alter-result`: reports a false state or execution result.
  */
-export type MutationKind =
-  | 'reorder'
-  | 'alter-digest'
-  | 'alter-sequence'
-  | 'omit'
-  | 'alter-state'
-  | 'alter-result';
+export type MutationKind = 'alter-digest' | 'alter-sequence' | 'omit' | 'alter-state' | 'alter-result';
 
 export type MutationContext<Message = never> = {
   readonly self: NodeId;
@@ -80,20 +41,18 @@ export type MutationContext<Message = never> = {
  * context, so that colluding nodes make the same changes.
  */
 export interface MessageMutator<Message> {
-  /**
-   * The strategies that this protocol supports. Others are neither offered nor accepted. Defaults to all
-   * strategies.
-   */
-  readonly strategies?: readonly MutationStrategy[];
-  classify(message: Message, voters: readonly NodeId[]): MessageClassification;
+  /** The strategies that this protocol supports. Others are neither offered nor accepted. */
+  readonly strategies: readonly MutationStrategy[];
+  /** Returns a version of the message that conflicts with it, or null if there is none. */
+  equivocate(message: Message, context: MutationContext<Message>): Message | null;
   /** Records a proposal, sent or received, for use in later mutations. */
-  recordProposal(message: Message, context: MutationContext<Message>): void;
-  /** Returns a mutated copy of the message, or null if this kind of mutation does not apply to it. */
-  mutate(message: Message, mutation: MutationKind, context: MutationContext<Message>): Message | null;
-  /** Returns votes for the proposal in `message`, whether or not the proposal is valid. */
-  voteFor(message: Message, context: MutationContext<Message>): readonly Message[];
-  /** Returns a copy of the message that claims to come from node `as`, without that node's signature. */
-  impersonate(message: Message, as: NodeId, context: MutationContext<Message>): Message | null;
+  recordProposal?(message: Message, context: MutationContext<Message>): void;
+  /** For `colluding`: returns the leader of a proposal's or a vote's epoch, or null for any other message. */
+  findProposer?(message: Message, voters: readonly NodeId[]): NodeId | null;
+  /** For `forge-votes`: returns a copy of the message that claims to come from node `as`, without its signature. */
+  impersonate?(message: Message, as: NodeId, context: MutationContext<Message>): Message | null;
+  /** For the simulator: returns a corrupted copy of the message, or null if the mutation does not apply to it. */
+  corrupt?(message: Message, mutation: MutationKind, context: MutationContext<Message>): Message | null;
   /** Present if a person can play a Byzantine node of this protocol by hand. */
   readonly manual?: ManualMessageBuilder<Message>;
 }
@@ -120,10 +79,8 @@ export interface ManualMessageBuilder<Message> {
   asksForRetransmission(message: Message, slot: SlotPosition): boolean;
 }
 
-/** Returns a copy of `bytes` with one random bit flipped. */
-export function corruptBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
-  const other = bytes.slice();
-  const at = other.length === 0 ? 0 : nextInt(random, 0, other.length - 1);
-  other[at] = (other[at] ?? 0) ^ pickRandom(random, [1, 2, 4, 8]);
-  return other;
+/** Returns a copy of `bytes` with the last bit flipped, which keeps text readable. An empty array becomes one byte. */
+export function flipLastBit(bytes: Uint8Array): Uint8Array {
+  if (bytes.length === 0) return Uint8Array.of(0);
+  return bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte));
 }

@@ -1,8 +1,5 @@
 export * from './byzantine.js';
-export {
-  ByzantineAdversary,
-  type DelayedMessage,
-} from './byzantine-adversary.js';
+export { ByzantineAdversary } from './byzantine-adversary.js';
 export * from './faults.js';
 export * from './manual-adversary.js';
 export * from './manual-play.js';

@@ -1,22 +1,8 @@
-import { type MessageMutator, mutationStrategies } from '../core/index.js';
+import type { MessageMutator } from '../core/index.js';
 import type { ManualPlay } from './manual-play.js';
 
 /** The names of the automatic Byzantine strategies, as used in the API and in the UI. */
-export const byzantineStrategies = [
-  'silent',
-  'delaying',
-  'equivocating',
-  'corrupt-digest',
-  'vote-for-all',
-  'forge-votes',
-  'replay',
-  'corrupt-view-change',
-  'corrupt-checkpoint',
-  'corrupt-replies',
-  'targeted',
-  'colluding',
-  'random',
-] as const;
+export const byzantineStrategies = ['equivocating', 'forge-votes', 'silent', 'colluding'] as const;
 /** The name of a Byzantine strategy. "Byzantine nodes" in the API guide lists them. */
 export type ByzantineStrategy = (typeof byzantineStrategies)[number];
 
@@ -25,22 +11,37 @@ export const byzantineBehaviourNames = [...byzantineStrategies, 'manual'] as con
 export type ByzantineBehaviourName = (typeof byzantineBehaviourNames)[number];
 
 /**
+ * The strategies that the simulator samples. The additional ones show nothing on a screen, but they expose missing
+ * checks in a protocol that tolerates Byzantine faults (see `mutants/pbft/byzantine.ts`).
+ */
+export const simulatorStrategies = [
+  ...byzantineStrategies,
+  'corrupt-digest',
+  'corrupt-view-change',
+  'corrupt-checkpoint',
+  'corrupt-replies',
+] as const;
+export type SimulatorStrategy = (typeof simulatorStrategies)[number];
+
+/**
  * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
- * only the strategies that do not alter messages apply.
+ * only `silent` applies.
  */
 export function getSupportedStrategies(
   mutator: Pick<MessageMutator<never>, 'strategies'> | undefined,
 ): readonly ByzantineStrategy[] {
-  const forged: readonly string[] = mutator === undefined ? [] : (mutator.strategies ?? mutationStrategies);
-  return byzantineStrategies.filter((strategy) => !needsMutator(strategy) || forged.includes(strategy));
+  return byzantineStrategies.filter(
+    (strategy) => strategy === 'silent' || mutator?.strategies.includes(strategy),
+  );
 }
 
 /** Throws a `RangeError` if the protocol does not support one of the behaviours. */
 export function requireSupportedBehaviours(
   { name, mutator }: { readonly name: string; readonly mutator?: MessageMutator<unknown> },
-  behaviours: readonly ByzantineBehaviourName[],
+  behaviours: AdversarySpec['strategies'],
 ): void {
-  const supported = getSupportedStrategies(mutator);
+  const supported: readonly SimulatorStrategy[] =
+    mutator?.corrupt === undefined ? getSupportedStrategies(mutator) : simulatorStrategies;
   const unsupported = behaviours.find((each) =>
     each === 'manual' ? mutator?.manual === undefined : !supported.includes(each),
   );
@@ -48,20 +49,19 @@ export function requireSupportedBehaviours(
     throw new RangeError(`${name} does not support the Byzantine behaviour ${unsupported}`);
 }
 
-function needsMutator(strategy: ByzantineStrategy): boolean {
-  return mutationStrategies.some((forged) => forged === strategy);
-}
-
 /**
  * Describes a node's Byzantine behaviour. Colluding nodes coordinate by sharing the same `colluders` list and
  * the same random seed, `plan`.
  */
-export type ByzantineSpec = {
+export type ByzantineSpec<Name = ByzantineBehaviourName> = {
   /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
-  readonly strategies: readonly ByzantineBehaviourName[];
+  readonly strategies: readonly Name[];
   readonly plan: number;
   /** The ids of all Byzantine nodes that act together, including this one. */
   readonly colluders: readonly string[];
   /** The player's choices, if `strategies` includes `manual`. */
   readonly play?: ManualPlay;
 };
+
+/** A `ByzantineSpec` as the runtime accepts it, which may include the simulator's strategies. */
+export type AdversarySpec = ByzantineSpec<SimulatorStrategy | 'manual'>;

@@ -291,14 +291,11 @@ export class Instance implements Stepper {
   /** Sends the latest snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer. */
   private sendSnapshot(to: NodeId, message: unknown): void {
     const { outbound, snapshots } = this.targets;
-    const snapshot = this.store.latestSnapshot;
-    const isCorrect = outbound.colluders.length === 0 || this.name !== serverInstanceName;
-    if (isCorrect) return snapshots.send(this.name, to, message, snapshot);
-    const outgoing = outbound.mutateAnnouncement(this.name, to, message);
-    this.run.node.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
-      if (outgoing === null) this.loop.dispatch({ type: 'snapshotSent', to, ok: false });
-      else if (this.running) snapshots.send(this.name, to, outgoing.message, snapshot);
-    });
+    const [outgoing] = outbound.intercept(this.name, to, message);
+    if (outgoing !== undefined) return snapshots.send(this.name, to, outgoing, this.store.latestSnapshot);
+    this.run.node.clock.schedule(snapshotAbandonTimeoutMs, () =>
+      this.loop.dispatch({ type: 'snapshotSent', to, ok: false }),
+    );
   }
 
   /** Passes the process's output to the processes layered on it, or to `onIndicate` if there are none. */

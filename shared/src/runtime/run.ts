@@ -7,7 +7,7 @@ import {
   serverInstanceName,
   truncateText,
 } from '../core/index.js';
-import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
+import type { AdversarySpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
 import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
 import type { Frame } from '../wire/index.js';
@@ -153,7 +153,7 @@ export class Run {
     this.services.tracer.flush();
   }
 
-  setByzantine(spec: ByzantineSpec | null): void {
+  setByzantine(spec: AdversarySpec | null): void {
     this.outbound.setByzantine(spec);
   }
 

@@ -1,5 +1,5 @@
 import type { AdminAction, InstanceName, NodeId, RequestId, RunId } from '../core/index.js';
-import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
+import type { AdversarySpec, FaultWithId } from '../faults/index.js';
 import type { TraceLimits } from '../trace/index.js';
 import { decodeFrame, type Frame } from '../wire/index.js';
 import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.js';
@@ -134,7 +134,7 @@ export class Runtime implements NodeControl {
    * Makes this node Byzantine in a run, or correct again if `spec` is null. Throws a `RangeError` if the
    * protocol does not support the behaviour.
    */
-  setByzantine(id: RunId, spec: ByzantineSpec | null): void {
+  setByzantine(id: RunId, spec: AdversarySpec | null): void {
     this.runs.get(id)?.setByzantine(spec);
   }
 

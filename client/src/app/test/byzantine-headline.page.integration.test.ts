@@ -10,12 +10,11 @@ import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 beforeEach(() => stubBrowser());
 
 test.each([
-  ['leader', 'equivocating', /sent (?=.*“pizza” to).*“tea” to .*, both as number 2/],
-  ['student', 'equivocating', /sent a vote (?=.*for “pizza” to).*for “tea” to /],
+  ['leader', 'equivocating', /sent (?=.*a null request to).*“tea” to .*, both as number 2/],
+  ['student', 'equivocating', /sent a vote (?=.*for a null request to).*for “tea” to /],
   ['student', 'forge-votes', /sent “tea” in other nodes’ names/],
   ['student', 'silent', /sent nothing about “tea”, but the others committed it/],
   ['leader', 'silent', /sent nothing about “tea”\./],
-  ['student', 'corrupt-replies', /falsifies the result of “tea”/],
 ] as const)(
   'if the %s chooses %s, every screen shows it at the next command',
   async (role, strategy, effect) => {
@@ -73,7 +72,6 @@ test('says what collusion still needs, and keeps the violation on each screen un
 test.each([
   ['raft', 'leader', 'equivocating', /sent (?=.*“tea” to).*a no-op entry to /],
   ['raft', 'student', 'silent', /sent nothing about “tea”, but the others committed it/],
-  ['raft', 'student', 'corrupt-digest', /acknowledged entry \d, but has only 1 entry/],
   ['paxos', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
   ['reliable', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
 ] as const)(

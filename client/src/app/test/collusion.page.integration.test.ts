@@ -69,7 +69,7 @@ test('an agreement violation is still reported after one of the diverged replica
   await sim.waitFor(submitPut(host, 'pizza'));
   sim.advanceUntil(() => isAgreementViolated(host), 3_000);
   const { id, quorate } = getTabByIndex(backups, 1);
-  await sim.waitFor(quorate.byzantine.add(id, 'delaying'));
+  await sim.waitFor(quorate.byzantine.add(id, 'forge-votes'));
   await sim.waitFor(quorate.reveal(id));
   sim.advance(500);
   expect(host.quorate.safety()?.excluded).toContain(id);
@@ -91,7 +91,7 @@ test('every tab keeps reporting a violation after a diverged replica is revealed
   await sim.waitFor(submitPut(sim.host, 'pizza'));
   sim.advanceUntil(isAnnounced, 3_000);
   const { id, quorate } = getTabByIndex(backups, 1);
-  await sim.waitFor(quorate.byzantine.add(id, 'delaying'));
+  await sim.waitFor(quorate.byzantine.add(id, 'forge-votes'));
   await sim.waitFor(quorate.reveal(id));
   sim.advance(2_000);
   expect(isAnnounced()).toBe(true);

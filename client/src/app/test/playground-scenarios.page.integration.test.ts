@@ -107,7 +107,7 @@ test('PBFT: a false vote is marked only once its sender is known to be Byzantine
   const [primary = '', backup = ''] = stage.status.voters;
   const hasRedMessage = () =>
     stores.viewStore.now.value.completed.map(getPicture(stores).toArrow).some(({ tone }) => tone === 'fault');
-  await stage.control(({ byzantine }) => byzantine.add(backup, 'corrupt-digest'));
+  await stage.control(({ byzantine }) => byzantine.add(backup, 'equivocating'));
   await stage.submit(primary, 'tea');
   await drawFrames();
   expect(hasRedMessage()).toBe(false);

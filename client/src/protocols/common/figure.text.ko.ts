@@ -13,7 +13,7 @@ export const figureLabels: typeof labelsText.value = {
   commit: (index) => `하트비트, ${index}번 커밋`,
   chosen: (slot) => `하트비트, ${slot}번 선택됨`,
   duplicate: '중복',
-  bogus: '가짜 요청',
+  bogus: '제안된 적 없음',
   counts: {
     votes: (count) => `득표 ${count}`,
     copies: (count) => `복제 ${count}`,

@@ -15,7 +15,7 @@ export const labelsText = defineText('figureLabels', {
   commit: (index: number) => `heartbeat, commit ${index}`,
   chosen: (slot: number) => `heartbeat, ${slot} chosen`,
   duplicate: 'duplicate',
-  bogus: 'fake request',
+  bogus: 'not proposed',
   /** The counts towards a quorum. */
   counts: {
     votes: (count: number) => `${count} ${pluralize(count, 'vote', 'votes')}`,

@@ -107,17 +107,22 @@ function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Deta
 }
 
 function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): MessageDescription {
-  const { sequence, digest } = info.summary;
+  const { sequence, digest, isNull } = info.summary;
   const label = `${name} ${sequence}`;
   const value = findBatch(run, digest);
   if (value) return { label, value };
-  if (value === '' || (info.kind === 'PrePrepare' && info.entries === 0))
-    return { label: `${label}, ${figureText.value.internalEntries['no-op']}` };
   // A correct replica traces a proposal before it votes for it, but this page may have missed that event.
   const { narration, tallies } = run.state;
+  const proposed = [...narration.proposals.values()].filter(
+    (each) => each.sequence === sequence && each.epoch === info.epoch,
+  );
   const isMadeUp =
     info.kind !== 'PrePrepare' &&
     countMissingEvents(tallies).reports === 0 &&
-    [...narration.proposals.values()].some((each) => each.sequence === sequence && each.epoch === info.epoch);
-  return isMadeUp ? { label, fault: labelsText.value.bogus } : { label };
+    proposed.length > 0 &&
+    proposed.every((each) => each.digest !== digest);
+  return {
+    label: isNull === true || value === '' ? `${label}, ${figureText.value.internalEntries['no-op']}` : label,
+    ...(isMadeUp && { fault: labelsText.value.bogus }),
+  };
 }

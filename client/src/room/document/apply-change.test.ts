@@ -151,27 +151,27 @@ describe('applyDocumentChange', () => {
   });
 
   test('records which Byzantine strategies of a node have been made public', () => {
-    const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
+    const reveal = (strategies: ('silent' | 'equivocating' | 'forge-votes')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',
       node: node(n),
       strategies,
     });
     const begun = after([{ kind: 'start', run: run('a') }]);
-    const revealed = after([reveal(['silent']), reveal(['random', 'replay'])], begun);
+    const revealed = after([reveal(['silent']), reveal(['equivocating', 'forge-votes'])], begun);
     expect(currentRun(revealed.document)?.revealed).toEqual([
-      { node: node(1), strategy: 'random', ended: false },
-      { node: node(1), strategy: 'replay', ended: false },
+      { node: node(1), strategy: 'equivocating', ended: false },
+      { node: node(1), strategy: 'forge-votes', ended: false },
     ]);
     const recant: DocumentChange = {
       kind: 'endByzantine',
       run: 'a',
       node: node(1),
-      strategies: ['random', 'silent'],
+      strategies: ['equivocating', 'silent'],
     };
     expect(currentRun(after([recant], revealed).document)?.revealed).toEqual([
-      { node: node(1), strategy: 'random', ended: true },
-      { node: node(1), strategy: 'replay', ended: false },
+      { node: node(1), strategy: 'equivocating', ended: true },
+      { node: node(1), strategy: 'forge-votes', ended: false },
     ]);
     expect(codeOf(begun, reveal(['silent'], 2))).toBe('unknown-node');
     expect(codeOf(after([{ kind: 'stop', run: 'a' }], begun), reveal(['silent']))).toBe('not-running');

@@ -161,18 +161,18 @@ describe('secret Byzantine behaviour', () => {
 
   test('can be ended by the host once it has been made public, even if a student set it', () => {
     makeByzantine(eve, eve, 'silent');
-    makeByzantine(eve, eve, 'replay');
+    makeByzantine(eve, eve, 'forge-votes');
     expect(end(host, eve, 'silent')).toBe('bad-fault');
     reveal(eve, eve);
     expect(end(host, eve, 'silent')).toBe('ok');
-    expect(applied.at(-1)).toBe('eve pbft replay eve');
-    makeByzantine(host, eve, 'random');
-    expect(applied.at(-1)).toBe('eve pbft replay random eve');
+    expect(applied.at(-1)).toBe('eve pbft forge-votes eve');
+    makeByzantine(host, eve, 'equivocating');
+    expect(applied.at(-1)).toBe('eve pbft forge-votes equivocating eve');
   });
 
   test("is ended by the host's `endAll` call even if the host does not know about it", () => {
     makeByzantine(eve, eve, 'silent');
-    makeByzantine(ada, mia, 'random');
+    makeByzantine(ada, mia, 'equivocating');
     applied = [];
     expect(endAll(host)).toBe('ok');
     expect(applied).toEqual(['eve pbft correct', 'mia pbft correct']);
@@ -180,10 +180,10 @@ describe('secret Byzantine behaviour', () => {
 
   test('can be made public by a co-host or by the Byzantine node itself', () => {
     makeByzantine(host, eve, 'silent');
-    makeByzantine(host, mia, 'random');
+    makeByzantine(host, mia, 'equivocating');
     reveal(ada, eve);
     reveal(mia, mia);
-    expect(seenBy(ada)).toEqual(['eve silent, revealed', 'mia random, revealed']);
+    expect(seenBy(ada)).toEqual(['eve silent, revealed', 'mia equivocating, revealed']);
     expect([reveal(host, ada), reveal(ada, host), reveal(mia, eve)]).toEqual([
       'bad-fault',
       'bad-fault',
@@ -193,31 +193,31 @@ describe('secret Byzantine behaviour', () => {
 
   test("is made public using the node's own report, or the last known behaviour if its tab is closed", () => {
     makeByzantine(host, eve, 'silent');
-    makeByzantine(host, mia, 'replay');
+    makeByzantine(host, mia, 'forge-votes');
     end(ada, eve);
     makeByzantine(ada, eve, 'equivocating');
     reveal(host, eve);
-    expect(seenBy(mia)).toEqual(['eve equivocating, revealed', 'mia replay']);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed', 'mia forge-votes']);
     tabs.delete(mia.node);
     reveal(host, mia);
-    expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia replay, revealed']);
+    expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia forge-votes, revealed']);
   });
 
   test("a strategy added later stays secret even if the node's other strategies are public", () => {
     makeByzantine(host, eve, 'silent');
     reveal(host, eve);
-    makeByzantine(host, eve, 'random');
-    expect(seenBy(eve)).toEqual(['eve silent, revealed', 'eve random']);
+    makeByzantine(host, eve, 'equivocating');
+    expect(seenBy(eve)).toEqual(['eve silent, revealed', 'eve equivocating']);
     expect(seenBy(mia)).toEqual(['eve silent, revealed']);
   });
 });
 
 describe('a node with several Byzantine strategies', () => {
   test('applies its strategies in the order in which they were added, and makes them public together', () => {
-    for (const strategy of ['equivocating', 'delaying', 'replay', 'equivocating'] as const)
+    for (const strategy of ['equivocating', 'silent', 'forge-votes', 'equivocating'] as const)
       makeByzantine(host, eve, strategy);
-    expect(applied.at(-1)).toEqual('eve pbft equivocating delaying replay eve');
-    const all = ['eve equivocating', 'eve delaying', 'eve replay'];
+    expect(applied.at(-1)).toEqual('eve pbft equivocating silent forge-votes eve');
+    const all = ['eve equivocating', 'eve silent', 'eve forge-votes'];
     expect([seenBy(host), seenBy(eve)]).toEqual([all, all]);
     reveal(ada, eve);
     expect(seenBy(mia)).toEqual(all.map((each) => `${each}, revealed`));
@@ -225,9 +225,9 @@ describe('a node with several Byzantine strategies', () => {
 
   test('can have one strategy ended, or all of them at once', () => {
     makeByzantine(mia, mia, 'silent');
-    makeByzantine(mia, mia, 'random');
+    makeByzantine(mia, mia, 'equivocating');
     expect(end(mia, mia, 'silent')).toBe('ok');
-    expect(applied.at(-1)).toBe('mia pbft random mia');
+    expect(applied.at(-1)).toBe('mia pbft equivocating mia');
     expect(end(mia, mia, 'silent')).toBe('bad-fault');
     expect(end(mia, mia)).toBe('ok');
     expect(applied.at(-1)).toBe('mia pbft correct');
@@ -367,25 +367,25 @@ describe('Byzantine commands', () => {
 
   test('a student can end only the Byzantine behaviour that they set on their own node', () => {
     makeByzantine(host, eve, 'silent');
-    expect([end(eve, eve), makeByzantine(eve, eve, 'replay')]).toEqual(['not-allowed', 'not-allowed']);
+    expect([end(eve, eve), makeByzantine(eve, eve, 'forge-votes')]).toEqual(['not-allowed', 'not-allowed']);
     expect(controllerOf(eve).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: false }]);
-    makeByzantine(mia, mia, 'random');
+    makeByzantine(mia, mia, 'equivocating');
     expect(controllerOf(mia).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: true }]);
     expect(endAll(mia)).toBe('ok');
     expect([seenBy(eve), seenBy(mia)]).toEqual([['eve silent'], []]);
-    expect([makeByzantine(mia, eve, 'random'), end(mia, eve)]).toEqual(['not-host', 'not-host']);
+    expect([makeByzantine(mia, eve, 'equivocating'), end(mia, eve)]).toEqual(['not-host', 'not-host']);
     expect(seenBy(host)).toEqual(['eve silent']);
   });
 
   test("does not let a student's `endAll` call end Byzantine behaviour set by the host or a former co-host", () => {
     version = signChange(version, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     makeByzantine(host, ada, 'silent');
-    makeByzantine(ada, mia, 'random');
+    makeByzantine(ada, mia, 'equivocating');
     version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
     applied = [];
     expect(endAll(ada)).toBe('ok');
     expect(applied).toEqual([]);
-    expect([seenBy(ada), seenBy(mia)]).toEqual([['mia random', 'ada silent'], ['mia random']]);
+    expect([seenBy(ada), seenBy(mia)]).toEqual([['mia equivocating', 'ada silent'], ['mia equivocating']]);
   });
 });
 
@@ -415,12 +415,12 @@ describe('conflicting commands from two tabs', () => {
   test('adding a strategy from an out-of-date tab does not restore one that another tab has ended', () => {
     makeByzantine(host, eve, 'silent');
     endAll(ada);
-    expect(makeByzantine(host, eve, 'replay')).toBe('ok');
-    expect([seenBy(eve), seenBy(host)]).toEqual([['eve replay'], ['eve replay']]);
+    expect(makeByzantine(host, eve, 'forge-votes')).toBe('ok');
+    expect([seenBy(eve), seenBy(host)]).toEqual([['eve forge-votes'], ['eve forge-votes']]);
     endAll(ada);
-    makeByzantine(ada, eve, 'random');
-    expect(end(host, eve, 'replay')).toBe('bad-fault');
-    expect([seenBy(eve), seenBy(host)]).toEqual([['eve random'], []]);
+    makeByzantine(ada, eve, 'equivocating');
+    expect(end(host, eve, 'forge-votes')).toBe('bad-fault');
+    expect([seenBy(eve), seenBy(host)]).toEqual([['eve equivocating'], []]);
   });
 
   test('does not count a node as a colluder after another tab has ended its behaviour', () => {
@@ -446,7 +446,7 @@ describe('conflicting commands from two tabs', () => {
     makeByzantine(ada, eve, 'silent');
     tabs.delete(eve.node);
     end(ada, eve);
-    makeByzantine(ada, mia, 'random');
+    makeByzantine(ada, mia, 'equivocating');
     version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
     openTab(eve);
     controllerOf(ada).linkUp(eve.node);

@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import { type ByzantineStrategy, getSupportedStrategies } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useState } from 'preact/hooks';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
@@ -12,7 +12,6 @@ import { useStores } from '../stores/index.js';
 import { canManageRoom } from '../stores/room.js';
 import { byzantineStateText } from '../text.js';
 import { adoptStrategy, followProtocol, listBehaviours, revealNode } from './actions.js';
-import { getByzantineStrategyChoices } from './byzantine-strategies.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 
@@ -56,10 +55,7 @@ function Behaviours({
 }: Props & { readonly isSecret: boolean; readonly isAdded?: boolean }) {
   const { cluster } = useStores();
   const text = byzantineText.value;
-  const [showsAll, setShowsAll] = useState(false);
-  const { featured, others } = getByzantineStrategyChoices(
-    findManifest(cluster.status.value.protocol ?? '')?.mutator,
-  );
+  const strategies = getSupportedStrategies(findManifest(cluster.status.value.protocol ?? '')?.mutator);
   const isBackup = toleratesByzantine(cluster) && member.look !== 'leader';
   const log = isBackup ? text.backups : undefined;
   const descriptions = { log, custom: undefined, broadcast: text.broadcasts, decision: text.decisions }[
@@ -80,18 +76,7 @@ function Behaviours({
       <ActionButton action={followProtocol(member.id)} />
       <ActionButton action={revealNode(member.id)} />
       <hr />
-      {featured.map(renderStrategy)}
-      {others.length > 0 && (
-        <button
-          type="button"
-          class="button keeps-menu-open"
-          aria-expanded={showsAll}
-          onClick={() => setShowsAll(!showsAll)}
-        >
-          {text.more(others.length)}
-        </button>
-      )}
-      {showsAll && others.map(renderStrategy)}
+      {strategies.map(renderStrategy)}
       {isBackup && <PrimaryHint />}
     </>
   );

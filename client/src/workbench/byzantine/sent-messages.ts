@@ -73,17 +73,19 @@ function describeMessages(
         (each.end === 'waiting' || each.end === 'in-transit') &&
         findProposal(proposals, getDigest(each)) === undefined,
     );
-    if (isProposal && isArriving && strategy !== 'corrupt-digest')
-      return text.sending(who, proposal.sequence);
+    if (isProposal && isArriving) return text.sending(who, proposal.sequence);
     const recipients = new Map<string, Set<NodeId>>();
     for (const message of messages) {
-      const sent = describeDigest(proposals, getDigest(message));
+      const sent =
+        message.info.summary['isNull'] === true
+          ? safetyText.value.commands([])
+          : describeDigest(proposals, getDigest(message));
       recipients.set(sent, (recipients.get(sent) ?? new Set()).add(message.to));
     }
     const parts = [...recipients].map(([sent, to]) => ({ value: sent, to: [...to].map(name) }));
     return isProposal ? text.proposed(who, parts, proposal.sequence) : text.voted(who, parts);
   }
-  if (strategy !== 'silent') return text.effects[strategy]?.(who, value) ?? null;
+  if (strategy !== 'silent') return null;
   if (messages.length > 0) return null;
   const sentence = text.silent(who, value, isCommitted);
   return !isCommitted && isReplaceablePrimary(run, node) ? `${sentence} ${text.awaitsTimeout}` : sentence;

@@ -46,7 +46,7 @@ export function reportSentValues(run: NarratedRun, behaviour: Announcement): Rep
   const parts = listSentValues(run, messages);
   const isAltered = parts.some(({ value }) => value !== quote(submission.text));
   const [text, who] = [behaviourText.value, nameOrSelf(run, behaviour.node)];
-  const effect = isAltered ? undefined : describeEffect(run, behaviour, submission, messages);
+  const effect = isAltered ? undefined : describeEffect(run, behaviour, submission);
   if (effect === undefined && parts.length === 0) return null;
   // This report takes the place of the one about the outcome, which could hide it within milliseconds.
   const outcome = narration.events.findLast(
@@ -93,7 +93,6 @@ function describeEffect(
   run: NarratedRun,
   { node, strategy }: Announcement,
   submission: Submission,
-  messages: readonly TrackedMessage[],
 ): string | undefined {
   const [text, who, value] = [behaviourText.value, nameOrSelf(run, node), quote(submission.text)];
   const member = run.state.narration.members.get(node);
@@ -101,25 +100,8 @@ function describeEffect(
   switch (strategy) {
     case 'silent':
       return text.silent(who, value, submission.isCommitted === true);
-    case 'vote-for-all':
-      return text.unchecked(who, value);
     case 'forge-votes':
       return text.impersonates(who);
-    case 'corrupt-digest': {
-      const claims = messages.map(({ info: { answer, summary } }) =>
-        answer === 'yes' ? Number(summary['matchIndex'] ?? summary['index'] ?? 0) : 0,
-      );
-      const [claimed, stored = Number.POSITIVE_INFINITY] = [
-        Math.max(...claims),
-        member.observation?.lastIndex,
-      ];
-      return claimed > stored ? text.overstated(who, claimed, stored) : undefined;
-    }
-    case 'delaying':
-    case 'replay':
-    case 'targeted':
-    case 'random':
-      return text.effects[strategy]?.(who, value);
     default:
       return undefined;
   }

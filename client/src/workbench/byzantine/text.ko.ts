@@ -36,19 +36,11 @@ export const byzantine: typeof byzantineText.value = {
   backups: { equivocating: '노드 절반에게 다른 명령에 대한 표를 보냅니다.' },
   broadcasts: {
     equivocating: '노드 절반에게 같은 브로드캐스트를 다른 내용으로 보냅니다.',
-    'corrupt-digest': '메시지를 변조하거나 순번을 바꿉니다.',
-    'vote-for-all': '모든 메시지를 이미 받았다고 응답합니다.',
     'forge-votes': '다른 노드를 사칭해 같은 메시지를 브로드캐스트합니다.',
-    'corrupt-checkpoint': '실제보다 많은 메시지를 받았다고 보고합니다.',
   },
   decisions: {
     equivocating: '노드 절반에게 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
-    'corrupt-digest': '값을 변조하고, 수락한 값을 숨깁니다.',
-    'vote-for-all': '모든 제안 번호에 약속하고 수락합니다.',
-    'corrupt-view-change': '수락한 값을 알리지 않고 약속합니다.',
-    'corrupt-replies': '다른 값이 선택되었다고 알립니다.',
   },
-  more: (count) => `다른 동작 ${count}가지`,
   stop: '정상으로 되돌리기',
   reveal: '공개',
   setByHost: '호스트나 공동 호스트가 설정한 비잔틴 동작이라 그쪽에서만 해제할 수 있습니다.',
@@ -107,9 +99,6 @@ export const behaviour: typeof behaviourText.value = {
     `${subject(who)} 순번 ${formatNumber(sequence)}에서 ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   entry: (kind) => `${kind} 엔트리`,
-  overstated: (who, claimed, stored) =>
-    `${subject(who)} 엔트리를 ${formatNumber(stored)}개만 가지고도 ${formatNumber(claimed)}번까지 저장했다고 응답했습니다.`,
-  unchecked: (who, value) => `${subject(who)} ${value}에 대한 메시지를 검사 없이 승인합니다.`,
   impersonates: (who) => `${subject(who)} 브로드캐스트를 다른 노드의 이름으로도 보냅니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,
   forged: (who, value) =>
@@ -119,21 +108,6 @@ export const behaviour: typeof behaviourText.value = {
   awaitsTimeout: '타임아웃이 나면 뷰가 바뀝니다.',
   outvoted: (who, value, needed) =>
     `${subject(who)} 모순된 메시지를 보냈지만, ${needed}표가 일치한 ${value}만 커밋되었습니다.`,
-  effects: {
-    delaying: (who, value) => `${subject(who)} ${value}에 대한 메시지를 모두 늦춥니다.`,
-    'corrupt-digest': (who, value) => `${subject(who)} ${value}에 대한 메시지를 변조했습니다.`,
-    'vote-for-all': (who, value) =>
-      `${subject(who)} ${value}에 무조건 찬성했습니다. 모순된 제안이 있어야 효과가 납니다.`,
-    replay: (who) => `${subject(who)} 예전 메시지도 다시 보내지만 달라지는 것은 없습니다.`,
-    'corrupt-view-change': (who) =>
-      `${subject(who)} 상태를 숨기려면 뷰가 바뀌어야 합니다. 프라이머리를 다운시키고 명령을 보내세요.`,
-    'corrupt-checkpoint': (who) =>
-      `${subject(who)} 거짓 보고를 하려면 체크포인트가 필요합니다. 명령을 더 보내세요.`,
-    'corrupt-replies': (who, value) =>
-      `${subject(who)} ${value}의 결과를 속이지만, 클라이언트는 같은 응답 f + 1개를 기다립니다.`,
-    targeted: (who, value) => `${subject(who)} 노드 절반에게 갈 ${value} 메시지를 버리거나 변조합니다.`,
-    random: (who, value) => `${subject(who)} ${value} 메시지마다 동작을 무작위로 고릅니다.`,
-  },
   unknown: '가짜 요청',
   tolerated: (needed, of) => `${of}개 중 ${needed}개의 표만 일치하면 되므로 명령은 커밋되었습니다.`,
 };

@@ -1,5 +1,4 @@
 import { type ClaimSlotKind, getOwn } from '@quorate/shared/core';
-import type { ByzantineBehaviourName } from '@quorate/shared/faults';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';
@@ -50,10 +49,7 @@ export const byzantineText = defineText('byzantine', {
    */
   broadcasts: {
     equivocating: 'Sends half of the nodes different content for the same broadcast.',
-    'corrupt-digest': 'Corrupts broadcasts or changes their sequence numbers.',
-    'vote-for-all': 'Claims to have every message.',
     'forge-votes': 'Also broadcasts in every other node’s name.',
-    'corrupt-checkpoint': 'Claims to have more messages than it does.',
   } as { readonly [strategy: string]: string },
   /**
    * Descriptions of the Byzantine behaviours when a single value is chosen. They override the general
@@ -61,12 +57,7 @@ export const byzantineText = defineText('byzantine', {
    */
   decisions: {
     equivocating: 'Proposes, or claims to accept, a different value for half of the nodes.',
-    'corrupt-digest': 'Corrupts values and hides what it has accepted.',
-    'vote-for-all': 'Promises and accepts every ballot.',
-    'corrupt-view-change': 'Leaves its accepted value out of its promises.',
-    'corrupt-replies': 'Reports that a different value was chosen.',
   } as { readonly [strategy: string]: string },
-  more: (count: number) => formatCount(count, 'more behaviour'),
   stop: 'Follow protocol',
   reveal: 'Reveal',
   setByHost: 'The host or a co-host made this node Byzantine. Only they can undo that.',
@@ -114,23 +105,6 @@ const listSent = (parts: SentValues, separator: string): string =>
     .map(({ value, to }) => `${value} to ${summarizeNames(to.map((name) => name ?? 'you'))}`)
     .join(separator);
 
-/** What a behaviour does to a command if the node's votes name the right request. */
-const effects: { readonly [Name in ByzantineBehaviourName]?: (who: Who, value: string) => string } = {
-  delaying: (who, value) => `${who ?? 'You'} delayed every message about ${value}.`,
-  'corrupt-digest': (who, value) => `${who ?? 'You'} corrupted the messages about ${value}.`,
-  'vote-for-all': (who, value) =>
-    `${who ?? 'You'} voted for ${value} unchecked, which matters only if the primary equivocates.`,
-  replay: (who) => `${who ?? 'Your node'} also resends old messages, which change nothing.`,
-  'corrupt-view-change': (who) =>
-    `${who ?? 'You'} can hide state only in a view change. Crash the primary and submit.`,
-  'corrupt-checkpoint': (who) => `${who ?? 'You'} can misreport only at a checkpoint. Submit more commands.`,
-  'corrupt-replies': (who, value) =>
-    `${who ?? 'Your node'} falsifies the result of ${value}, but a client needs f + 1 equal replies.`,
-  targeted: (who, value) =>
-    `${who ?? 'Your node'} drops or corrupts messages about ${value} to half of the nodes.`,
-  random: (who, value) => `${who ?? 'Your node'} picks a random behaviour for each message about ${value}.`,
-};
-
 /** Headlines about a node that everyone knows to be Byzantine. */
 export const behaviourText = defineText('behaviour', {
   started: (who: Who, behaviour: string) =>
@@ -151,10 +125,6 @@ export const behaviourText = defineText('behaviour', {
     `${who ?? 'You'} sent ${listSent(parts, ', and ')}, ${parts.length === 2 ? 'both ' : ''}as number ${formatNumber(sequence)}.`,
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
   entry: (kind: string) => `a ${kind} entry`,
-  overstated: (who: Who, claimed: number, stored: number) =>
-    `${who ?? 'Your node'} acknowledged entry ${formatNumber(claimed)}, but has only ${formatCount(stored, 'entry', 'entries')}.`,
-  unchecked: (who: Who, value: string) =>
-    `${who ?? 'Your node'} acknowledges any message about ${value} without checking it.`,
   impersonates: (who: Who) => `${who ?? 'Your node'} also sends each broadcast in the other nodes’ names.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,
   forged: (who: Who, value: string) =>
@@ -164,7 +134,6 @@ export const behaviourText = defineText('behaviour', {
   awaitsTimeout: 'The backups will time out and change the view.',
   outvoted: (who: Who, value: string, needed: number) =>
     `${who ?? 'You'} equivocated, but only ${value} got ${needed} matching votes and is committed.`,
-  effects,
   unknown: 'a fake request',
   tolerated: (needed: number, of: number) =>
     `The command is committed anyway, because ${needed} of ${of} matching votes are enough.`,

@@ -14,7 +14,7 @@ export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMess
   parseMessage,
   // Every participant sends and delivers broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: { ...bestEffortManifest.mutator, ...bestEffortMutator },
+  mutator: bestEffortMutator,
   describe: describeMessage,
   valueIn: (message) => (message.type === 'broadcast' ? message.payload : undefined),
   faultModel: {

@@ -14,16 +14,7 @@ export const gossipManifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: {
-    strategies: [
-      'equivocating',
-      'corrupt-digest',
-      'vote-for-all',
-      'forge-votes',
-      'corrupt-checkpoint',
-      'colluding',
-    ],
-  },
+  mutator: { strategies: ['equivocating', 'forge-votes'] },
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },
   invariants: { claims: extractEquivocationClaims },

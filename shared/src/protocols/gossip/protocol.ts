@@ -16,7 +16,7 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
   parseMessage,
   // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: { ...gossipManifest.mutator, ...gossipMutator },
+  mutator: gossipMutator,
   describe: describeMessage,
   valueIn: (message) => {
     if (message.type === 'repair') return message.messages.at(-1)?.message.payload;

@@ -1,4 +1,4 @@
-import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import type { ProtocolManifest } from '../../core/index.js';
 import { maxVoters } from '../common/client/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { type MultiPaxosOptions, parseOptions } from './options.js';
@@ -11,7 +11,7 @@ export const manifest = {
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: { min: 3, max: maxVoters, canChange: false },
   parseOptions,
-  mutator: { strategies: unsignedMutationStrategies },
+  mutator: { strategies: ['equivocating'] },
   faultModel: {},
   // Multi-Paxos trusts its nodes, so no message is signed.
   invariants: { claims: extractMultiPaxosEquivocationClaims },

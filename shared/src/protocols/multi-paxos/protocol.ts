@@ -39,7 +39,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
+  mutator: multiPaxosByzantineMutator,
   describe: describeMultiPaxosMessage,
   entryIn: (write) => {
     if (write.kind === 'append') {

@@ -1,4 +1,4 @@
-import { majority, type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { majority, type ProtocolManifest } from '../../core/index.js';
 import type { PaxosMessage } from './messages.js';
 import { type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
@@ -16,7 +16,7 @@ export const manifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: unsignedMutationStrategies },
+  mutator: { strategies: ['equivocating'] },
   faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.
   invariants: { claims: extractPaxosEquivocationClaims },

@@ -25,7 +25,7 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   instances: { server: { ...manifest.instances.server, process: paxosServer } },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...paxosByzantineMutator },
+  mutator: paxosByzantineMutator,
   describe: describePaxosMessage,
   valueIn: (message) => ('value' in message ? message.value.payload : undefined),
   criticalTimeoutMs: ({ retryMs }) => retryMs,

@@ -73,7 +73,8 @@ function describeProposal({
   sequence,
   digest,
 }: ProposalBody): Pick<MessageDisplayInfo, 'epoch' | 'summary'> {
-  return { epoch: view, summary: { sequence, digest: shortDigest(digest) } };
+  const summary = { sequence, digest: shortDigest(digest) };
+  return { epoch: view, summary: digest === nullRequestDigest ? { ...summary, isNull: true } : summary };
 }
 
 function shortDigest(digest: string): string {

@@ -15,8 +15,7 @@ export const manifest = {
     canChange: false,
   },
   parseOptions,
-  // Every Byzantine strategy applies to PBFT.
-  mutator: {},
+  mutator: { strategies: ['equivocating', 'forge-votes', 'colluding'] },
   signed: { claimOf: extractPbftEquivocationClaim },
   faultModel: {
     // The remaining replicas must still form a quorum.

@@ -1,4 +1,4 @@
-import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import type { ProtocolManifest } from '../../core/index.js';
 import { maxVoters } from '../common/client/index.js';
 import type { RaftMessage } from './messages.js';
 import { parseOptions, type RaftOptions } from './options.js';
@@ -17,7 +17,7 @@ export const manifest = {
     changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
   },
   parseOptions,
-  mutator: { strategies: unsignedMutationStrategies },
+  mutator: { strategies: ['equivocating'] },
   faultModel: {},
   // Raft trusts its servers, so no message is signed.
   invariants: { claims: extractRaftEquivocationClaims },

@@ -47,7 +47,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
-  mutator: { ...manifest.mutator, ...raftByzantineMutator },
+  mutator: raftByzantineMutator,
   describe: describeRaftMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;

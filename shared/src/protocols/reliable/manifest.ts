@@ -16,16 +16,7 @@ export const reliableBroadcastManifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: {
-    strategies: [
-      'equivocating',
-      'corrupt-digest',
-      'vote-for-all',
-      'forge-votes',
-      'corrupt-checkpoint',
-      'colluding',
-    ],
-  },
+  mutator: { strategies: ['equivocating', 'forge-votes'] },
   faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
     maxCrashes: (voters, { uniform }) => (uniform ? maxToleratedCrashes(voters) : voters - 1),

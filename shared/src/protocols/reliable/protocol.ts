@@ -48,7 +48,7 @@ export const reliableBroadcastProtocol: Protocol<
   parseMessage: (body, to) => (to === detectorInstanceName ? parseDetectorMessage(body) : parseMessage(body)),
   // Every participant relays broadcasts and runs a failure detector, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: { ...reliableBroadcastManifest.mutator, ...reliableMutator },
+  mutator: reliableMutator,
   describe: (message) =>
     isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
   valueIn: (message) => ('messages' in message ? message.messages.at(-1)?.payload : undefined),

@@ -1,4 +1,4 @@
-import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import type { ProtocolManifest } from '../../core/index.js';
 import { maxVoters } from '../common/client/index.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions, type ZabOptions } from './options.js';
@@ -16,7 +16,7 @@ export const zabManifest = {
     allowsObservers: ({ localReads }: ZabOptions) => localReads,
   },
   parseOptions,
-  mutator: { strategies: unsignedMutationStrategies },
+  mutator: { strategies: ['equivocating'] },
   faultModel: {},
   // ZAB trusts its servers, so no message is signed.
   invariants: { claims: extractZabClaims },

@@ -53,7 +53,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
-  mutator: { ...zabManifest.mutator, ...zabMessageMutator },
+  mutator: zabMessageMutator,
   describe: describeZabMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;

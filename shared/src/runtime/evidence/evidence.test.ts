@@ -29,11 +29,8 @@ function claimOf({ statement, body }: Signed<unknown>): SignedClaim | null {
 type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
 /** A mutator that changes nothing, so that a toy node can be marked Byzantine. */
 const mutator: MessageMutator<ToyMessage> = {
-  classify: () => ({ kind: 'other', leader: null }),
-  recordProposal: () => undefined,
-  mutate: () => null,
-  voteFor: () => [],
-  impersonate: () => null,
+  strategies: ['equivocating', 'colluding'],
+  equivocate: () => null,
 };
 const exclusiveToys = {
   ...(toyProtocol as unknown as Toy),

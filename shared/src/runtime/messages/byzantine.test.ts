@@ -11,22 +11,14 @@ import {
   toyProtocol,
 } from '../../../testing/runtime/index.js';
 import type { MessageMutator, Protocol } from '../../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
+import { type AdversarySpec, type SimulatorStrategy, simulatorStrategies } from '../../faults/index.js';
 import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
 
-/**
- * A message mutator for the toy protocol. It classifies signed messages as votes and plain text messages as
- * replies.
- */
 const mutator: MessageMutator<ToyMessage> = {
-  classify: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
-  recordProposal: () => undefined,
-  mutate: (message, mutation, { self }) =>
-    message.type === 'claim' && mutation !== 'alter-result'
-      ? { type: 'claim', claim: createStatement(self, mutation) }
-      : null,
-  voteFor: (message, { self }) =>
-    message.type === 'claim' ? [{ type: 'claim', claim: createStatement(self, 'so say I') }] : [],
+  strategies: ['equivocating', 'forge-votes', 'colluding'],
+  equivocate: () => null,
+  corrupt: (message, mutation, { self }) =>
+    message.type === 'claim' ? { type: 'claim', claim: createStatement(self, mutation) } : null,
   impersonate: (message, as) =>
     message.type === 'claim'
       ? { type: 'claim', claim: { ...createStatement(as, 'forged'), signature: Uint8Array.of(1) } }
@@ -36,9 +28,9 @@ type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
 const forgeable = { ...(toyProtocol as unknown as Toy), mutator };
 
 /** Creates three nodes, the first of which is Byzantine. */
-function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
+function harnessWith(strategy: SimulatorStrategy): RuntimeHarness {
   const harness = new RuntimeHarness({ nodes: 3 }).start({ protocol: forgeable });
-  const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
+  const spec: AdversarySpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
   harness.n1.runtime.setByzantine(harnessRunId, spec);
   return harness;
 }
@@ -68,22 +60,15 @@ describe('a Byzantine node', () => {
     expect(harness.n2.traced('lost').map(({ reason }) => reason)).toEqual(['forged', 'forged']);
   });
 
-  it('can withhold or delay messages', () => {
-    const silent = harnessWith('silent');
-    sendTruth(silent);
-    const late = harnessWith('delaying');
-    sendTruth(late);
-    const stopped = harnessWith('delaying');
-    sendTruth(stopped);
-    for (const harness of [silent, late, stopped]) harness.run(5);
-    expect(late.node(2).texts()).toEqual([]);
-    stopped.node(1).runtime.stopRun(harnessRunId);
-    for (const harness of [silent, late, stopped]) harness.run(2_100);
-    expect([silent, late, stopped].map((harness) => harness.n2.texts())).toEqual([[], ['the truth'], []]);
+  it('can withhold messages', () => {
+    const harness = harnessWith('silent');
+    sendTruth(harness);
+    harness.run(2_000);
+    expect(harness.n2.texts()).toEqual([]);
   });
 
-  it('can delay a snapshot, or withhold it so that the transfer appears to have failed', () => {
-    const send = (strategy: ByzantineStrategy): RuntimeHarness => {
+  it('can withhold a snapshot, so that the transfer appears to have failed', () => {
+    const send = (strategy: SimulatorStrategy): RuntimeHarness => {
       const harness = harnessWith(strategy);
       harness.n1.performEffects([commitNoOps(1), { type: 'takeSnapshot', index: 1, meta: {}, ops: [] }]);
       harness.run(20);
@@ -91,25 +76,13 @@ describe('a Byzantine node', () => {
       harness.run(20);
       return harness;
     };
-    const [silent, late, repeating] = [send('silent'), send('delaying'), send('replay')];
-    expect([silent, late, repeating].map((harness) => harness.n2.texts())).toEqual([[], [], ['a snapshot']]);
-    for (const harness of [silent, late]) harness.run(20_000);
-    expect([silent, late].map((harness) => harness.n2.texts())).toEqual([[], ['a snapshot']]);
-    expect([silent, late].map((harness) => harness.n1.eventsOfType('snapshotSent')[0]?.ok)).toEqual([
+    const [silent, forging] = [send('silent'), send('forge-votes')];
+    for (const harness of [silent, forging]) harness.run(20_000);
+    expect([silent, forging].map((harness) => harness.n2.texts())).toEqual([[], ['a snapshot']]);
+    expect([silent, forging].map((harness) => harness.n1.eventsOfType('snapshotSent')[0]?.ok)).toEqual([
       false,
       true,
     ]);
-  });
-
-  it('can send extra messages in response to those that it receives', () => {
-    const harness = harnessWith('vote-for-all');
-    harness.n2.performEffects([sendStatement('n1', 'n2', 'so it is')]);
-    harness.run(20);
-    expect([harness.n2.texts(), harness.n3.texts()]).toEqual([['so say I'], ['so say I']]);
-    const toClient = { type: 'claim', claim: createStatement('n2', 'and so on') } as const;
-    harness.n2.performEffects([{ type: 'send', to: 'n1', instance: 'client', message: toClient }]);
-    harness.run(20);
-    expect(harness.n2.texts()).toHaveLength(1);
   });
 
   it('does not alter the messages that it sends as a client', () => {
@@ -126,25 +99,23 @@ describe('a Byzantine node', () => {
     harness.run(20);
     expect(harness.n2.texts()).toEqual(['the truth']);
     const plain = new RuntimeHarness({ nodes: 1 }).start();
-    const setStrategy = (strategy: ByzantineStrategy): void =>
+    const setStrategy = (strategy: SimulatorStrategy): void =>
       plain.node(1).runtime.setByzantine(harnessRunId, { strategies: [strategy], plan: 1, colluders: [] });
-    for (const strategy of ['silent', 'delaying', 'replay', 'targeted', 'random'] as const)
-      setStrategy(strategy);
+    setStrategy('silent');
     for (const strategy of ['equivocating', 'colluding'] as const)
       expect(() => setStrategy(strategy)).toThrow(RangeError);
   });
 });
 
 describe('secrecy of Byzantine behaviour', () => {
-  it.each(byzantineStrategies)('does not reveal the strategy %s in the trace', (strategy) => {
+  it.each(simulatorStrategies)('does not reveal the strategy %s in the trace', (strategy) => {
     const harness = harnessWith(strategy);
     sendTruth(harness);
     harness.n2.performEffects([sendStatement('n1', 'n2', 'it is')]);
     harness.n1.runtime.emitKeyframes();
     harness.run(3_000);
     const exported = JSON.stringify(harness.n1.trace);
-    // The toy protocol's own state has a key named `random`.
-    expect(exported).not.toMatch(new RegExp(`"${strategy}"(?!:)|adversary|colluders|byzantine`, 'i'));
+    expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
     expect(exported.length).toBeGreaterThan(100);
   });
 });

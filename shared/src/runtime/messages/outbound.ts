@@ -6,10 +6,9 @@ import {
   serverInstanceName,
 } from '../../core/index.js';
 import {
+  type AdversarySpec,
   ByzantineAdversary,
-  type ByzantineSpec,
   type ChosenMessage,
-  type DelayedMessage,
   ManualAdversary,
   type ManualPlay,
   requireSupportedBehaviours,
@@ -30,14 +29,11 @@ export class OutboundPipeline {
   private readonly isHeld: (chosen: ChosenMessage) => boolean;
   private colludingSet: readonly NodeId[] = [];
   private closed = false;
-  private readonly isUnbatched: boolean;
-  private lastProposal: unknown;
 
   /** `isHeld` returns whether a breakpoint would withhold a message. */
   constructor(run: RunServices, isHeld: (chosen: ChosenMessage) => boolean) {
     this.run = run;
     this.isHeld = isHeld;
-    this.isUnbatched = isUnbatched(run.spec);
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
@@ -54,7 +50,7 @@ export class OutboundPipeline {
    * Sets or clears Byzantine behaviour. Messages are mutated before signing, so they carry this node's valid
    * signature.
    */
-  setByzantine(spec: ByzantineSpec | null): void {
+  setByzantine(spec: AdversarySpec | null): void {
     const { protocol, voters } = this.run.spec;
     const { self } = this.run.node;
     this.adversary = null;
@@ -67,10 +63,9 @@ export class OutboundPipeline {
       self,
       voters,
       spec,
-      mutator: mutator ?? null,
+      mutator,
       seed: nextUint32(this.run.random),
-      isUnbatched: this.isUnbatched,
-      lastProposal: this.lastProposal,
+      isUnbatched: isUnbatched(this.run.spec),
     });
     this.colludingSet = [self, ...spec.colluders];
   }
@@ -95,48 +90,22 @@ export class OutboundPipeline {
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    if (name === serverInstanceName) this.rememberProposal(message);
+    for (const each of this.intercept(name, to, message)) this.sign(name, to, target, each);
+  }
+
+  /** Returns the messages that this node's Byzantine behaviour, if any, sends in place of a process's message. */
+  intercept(name: InstanceName, to: NodeId, message: unknown): readonly unknown[] {
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
-    if (this.adversary === null || name !== serverInstanceName) return this.sign(name, to, target, message);
-    for (const mutated of this.adversary.interceptSend(to, target, message))
-      this.sendMutated(name, to, target, mutated);
+    if (this.adversary === null || name !== serverInstanceName) return [message];
+    return this.adversary.interceptSend(to, message);
   }
 
-  /**
-   * Applies this node's Byzantine behaviour, if any, to the message that accompanies an outgoing snapshot.
-   * Returns the message and its delay, or null to withhold the snapshot.
-   */
-  mutateAnnouncement(name: InstanceName, to: NodeId, announcement: unknown): DelayedMessage | null {
-    return this.adversary === null
-      ? { message: announcement, afterMs: 0 }
-      : this.adversary.interceptSnapshot(to, name, announcement);
-  }
-
-  /** Lets this node, if it is Byzantine, react to a received message by sending extra messages. */
+  /** Passes a received message to this node's Byzantine behaviour, if any. */
   observe(from: NodeId, message: unknown): void {
-    this.rememberProposal(message);
     if (this.adversary === null) return;
+    this.adversary.observe(message);
     this.manualAdversary?.onReceive(from, message);
     this.sendChosenMessages();
-    for (const injected of this.adversary.onReceive(message))
-      this.sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
-  }
-
-  /** Keeps a signed proposal, so that a node that turns Byzantine has a second request to equivocate with. */
-  private rememberProposal(message: unknown): void {
-    const { protocol, voters } = this.run.spec;
-    if (!this.isUnbatched || protocol.signed === undefined) return;
-    if (protocol.mutator?.classify(message, voters).kind === 'proposal') this.lastProposal = message;
-  }
-
-  private sendMutated(
-    name: InstanceName,
-    to: NodeId,
-    target: InstanceName,
-    { message, afterMs }: DelayedMessage,
-  ): void {
-    if (afterMs === 0) this.sign(name, to, target, message);
-    else this.run.node.clock.schedule(afterMs, () => this.sign(name, to, target, message));
   }
 
   private sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {

@@ -9,7 +9,7 @@ import {
   Scheduler,
   seedRandom,
 } from '../../core/index.js';
-import { type ByzantineSpec, type FaultWithId, requireSupportedBehaviours } from '../../faults/index.js';
+import { type AdversarySpec, type FaultWithId, requireSupportedBehaviours } from '../../faults/index.js';
 import type {
   BreakpointHit,
   BreakpointWithId,
@@ -95,7 +95,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   private readonly links: VirtualLinks | null;
   private readonly byId = new Map<NodeId, VirtualNode>();
   private readonly servers: NodeId[];
-  private readonly byzantineSpecs = new Map<NodeId, ByzantineSpec>();
+  private readonly byzantineSpecs = new Map<NodeId, AdversarySpec>();
   private activeFaults: readonly FaultWithId[] = [];
   private activeBreakpoints: readonly BreakpointWithId[] = [];
   private readonly hitBy = new Map<string, NodeId>();
@@ -173,7 +173,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     return this.activeFaults;
   }
 
-  get byzantineNodes(): ReadonlyMap<NodeId, ByzantineSpec> {
+  get byzantineNodes(): ReadonlyMap<NodeId, AdversarySpec> {
     return this.byzantineSpecs;
   }
 
@@ -225,7 +225,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
    * Makes a node Byzantine, or correct again if `spec` is null. Throws a `RangeError` if the protocol does not
    * support the behaviour.
    */
-  setByzantine(id: NodeId, spec: ByzantineSpec | null): void {
+  setByzantine(id: NodeId, spec: AdversarySpec | null): void {
     const { runtime } = this.node(id);
     const { protocol, run } = this.options;
     requireSupportedBehaviours(protocol, spec?.strategies ?? []);

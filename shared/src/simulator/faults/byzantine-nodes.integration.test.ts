@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { smallPbftOptions } from '../../../testing/runtime/index.js';
 import { listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
-import { byzantineStrategies } from '../../faults/index.js';
+import { simulatorStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { standaloneDetector } from '../detector/standalone.js';
@@ -20,7 +20,7 @@ const protocol = {
 const steps = 1_200;
 
 function byzantineNodesWith(
-  strategy: (typeof byzantineStrategies)[number],
+  strategy: (typeof simulatorStrategies)[number],
   ...colluders: readonly string[]
 ): ByzantineNodes {
   return new Map(colluders.map((node) => [node, { strategies: [strategy], plan: 3, colluders }]));
@@ -44,7 +44,7 @@ function run(
 }
 
 describe('PBFT with f Byzantine nodes', () => {
-  test.each(byzantineStrategies)('stays safe, linearizable and live under the strategy %s', (strategy) => {
+  test.each(simulatorStrategies)('stays safe, linearizable and live under the strategy %s', (strategy) => {
     // The primary of the first view is node1, and node3 is a backup.
     for (const byzantineNode of isFull ? ['node1', 'node3'] : ['node1']) {
       const { verdict, reason, acknowledged } = run(4, 1, byzantineNodesWith(strategy, byzantineNode));
@@ -54,7 +54,7 @@ describe('PBFT with f Byzantine nodes', () => {
   });
 
   test('tolerates a node that combines several strategies', () => {
-    const strategies = ['equivocating', 'vote-for-all', 'replay', 'delaying'] as const;
+    const strategies = ['equivocating', 'forge-votes', 'corrupt-view-change'] as const;
     const byzantineNodes = new Map([['node1', { strategies, plan: 3, colluders: ['node1'] }]]);
     const { verdict, reason } = run(4, 1, byzantineNodes);
     expect({ verdict, reason }).toEqual({ verdict: 'clean', reason: '' });
@@ -69,7 +69,7 @@ describe('PBFT with f Byzantine nodes', () => {
 
   if (isFull)
     test('is deterministic for a seed', () => {
-      const hash = (): string => run(4, 9, byzantineNodesWith('random', 'node2'), false).hash;
+      const hash = (): string => run(4, 9, byzantineNodesWith('corrupt-digest', 'node2'), false).hash;
       expect(hash()).toBe(hash());
     });
 });
@@ -130,12 +130,8 @@ describe('a protocol without Byzantine fault tolerance', () => {
 
   test.each([
     ['raft', 'equivocating', 'node1'],
-    ['raft', 'corrupt-replies', 'node1'],
-    ['raft', 'corrupt-digest', 'node1'],
     // Among equal histories, ZAB elects the highest id.
     ['zab', 'equivocating', 'node3'],
-    ['zab', 'corrupt-replies', 'node3'],
-    ['zab', 'corrupt-digest', 'node3'],
     ['paxos', 'equivocating', 'node1'],
     ['best-effort', 'equivocating', 'node1'],
     ['reliable', 'equivocating', 'node1'],
@@ -161,19 +157,6 @@ describe('a protocol without Byzantine fault tolerance', () => {
       expect(hasViolation).toBe(true);
     },
   );
-
-  test('a Paxos acceptor that grants every request lets two values be chosen', () => {
-    const byzantineNodes = byzantineNodesWith('vote-for-all', 'node2');
-    const report = runSeedSimulation({
-      protocol: protocols.paxos,
-      nodes: 3,
-      seed: 71,
-      steps,
-      faults: new Set(),
-      byzantineNodes,
-    });
-    expect(report).toMatchObject({ verdict: 'too-many-byzantine', invariant: 'one-value-chosen' });
-  });
 
   test.each(listProtocolNames().filter((name) => protocols[name].faultModel.maxByzantineNodes === undefined))(
     '%s: random fault selection never makes a node Byzantine',

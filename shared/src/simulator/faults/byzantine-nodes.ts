@@ -8,11 +8,11 @@ import {
   seedRandom,
   shuffled,
 } from '../../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, getSupportedStrategies } from '../../faults/index.js';
+import { type AdversarySpec, type SimulatorStrategy, simulatorStrategies } from '../../faults/index.js';
 import type { FaultBudget } from './budget.js';
 
 /** The Byzantine nodes of a run and their behaviour. */
-export type ByzantineNodes = ReadonlyMap<NodeId, ByzantineSpec>;
+export type ByzantineNodes = ReadonlyMap<NodeId, AdversarySpec>;
 export const noByzantineNodes: ByzantineNodes = new Map();
 
 /** Fraction of seeds with one more Byzantine node than the protocol tolerates, all colluding. */
@@ -48,12 +48,11 @@ export function sampleByzantineNodes(
   );
   const plan = nextUint32(random);
   const allCollude = isOverBudget || nextBoolean(random, 0.25);
-  const strategies = getSupportedStrategies(mutator);
-  const behaviours = colluders.map((): readonly ByzantineStrategy[] => [
-    allCollude ? 'colluding' : pickRandom(random, strategies),
+  const behaviours = colluders.map((): readonly SimulatorStrategy[] => [
+    allCollude ? 'colluding' : pickRandom(random, simulatorStrategies),
   ]);
   const both = behaviours.map((own) =>
-    nextBoolean(random, secondStrategyChance) ? [...own, pickRandom(random, strategies)] : own,
+    nextBoolean(random, secondStrategyChance) ? [...own, pickRandom(random, simulatorStrategies)] : own,
   );
   return new Map(
     colluders.map((node, i) => [node, { strategies: [...new Set(both[i])], plan, colluders }] as const),

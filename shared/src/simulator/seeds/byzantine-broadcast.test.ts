@@ -3,14 +3,13 @@ import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js'
 import { TraceInvariantChecker } from '../../check/index.js';
 import { getProcessNamesForNode } from '../../core/index.js';
 import { UnsignedEquivocationDetector } from '../../evidence/index.js';
-import type { ByzantineStrategy } from '../../faults/index.js';
 import { findManifest, listProtocolNames, type ProtocolName } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { listTraceInvariants } from '../../trace-invariants.js';
 import { encodeValue } from '../../wire/index.js';
 
 /** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
-function broadcastFromByzantine(name: ProtocolName, strategy: ByzantineStrategy) {
+function broadcastFromByzantine(name: ProtocolName) {
   const protocol = protocols[name];
   const options = protocol.parseOptions({});
   const harness = new RuntimeHarness({ nodes: 4 }).start(
@@ -19,7 +18,7 @@ function broadcastFromByzantine(name: ProtocolName, strategy: ByzantineStrategy)
   );
   const byzantineNode = harness.n1;
   byzantineNode.runtime.setByzantine(harnessRunId, {
-    strategies: [strategy],
+    strategies: ['equivocating'],
     plan: 1,
     colluders: [byzantineNode.id],
   });
@@ -44,7 +43,7 @@ const protocolsWithMutator = listProtocolNames('broadcast').filter(
 
 describe.each(protocolsWithMutator)('%s broadcast', (name) => {
   test('an equivocating sender makes correct nodes deliver different payloads for one message id', () => {
-    const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
+    const { texts, failures, violated, evidence } = broadcastFromByzantine(name);
     expect(texts[0]).toEqual(['meet at 5']);
     // Each correct node delivers once, but they disagree.
     expect(texts.slice(1).map(({ length }) => length)).toEqual([1, 1, 1]);
@@ -52,11 +51,5 @@ describe.each(protocolsWithMutator)('%s broadcast', (name) => {
     expect(violated).toEqual(['integrity']);
     expect(evidence).toMatchObject([{ sender: 'n1', slot: 'broadcast 1/1' }]);
     expect(failures).toEqual([]);
-  });
-
-  test('a sender that only replays old messages is not accused of equivocation', () => {
-    const { texts, violated, evidence } = broadcastFromByzantine(name, 'replay');
-    expect(texts).toEqual(Array(4).fill(['meet at 5']));
-    expect({ violated, evidence }).toEqual({ violated: [], evidence: [] });
   });
 });

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { isSweep, listSeeds } from '../../../testing/seeds.js';
 import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
-import type { ByzantineStrategy } from '../../faults/index.js';
+import type { SimulatorStrategy } from '../../faults/index.js';
 import { pbft } from '../../protocols/pbft/index.js';
 import { protocols } from '../../registry.js';
 import { faultKinds, runSeedSimulation, type SeedSimulationReport } from '../index.js';
@@ -12,7 +12,7 @@ function run(
   protocol: AnyProtocol,
   seed: number,
   nodes: number,
-  strategy?: ByzantineStrategy,
+  strategy?: SimulatorStrategy,
   byzantineNode = 'node1',
 ): SeedSimulationReport {
   const colluders = [byzantineNode];
@@ -32,7 +32,7 @@ function run(
 }
 
 describe('an equivocating PBFT replica', () => {
-  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
+  it.each<SimulatorStrategy>(['equivocating', 'corrupt-digest'])(
     'is exposed by its own conflicting signed messages when it uses the strategy %s',
     (strategy) => {
       for (const seed of listSeeds([1], 12)) {
@@ -46,7 +46,7 @@ describe('an equivocating PBFT replica', () => {
 });
 
 describe('a Byzantine PBFT replica that does not equivocate', () => {
-  it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
+  it.each<SimulatorStrategy>(['silent', 'forge-votes', 'corrupt-replies'])(
     'leaves no proof of equivocation when it uses the strategy %s',
     (strategy) => {
       for (const seed of listSeeds([1], 6))
@@ -58,7 +58,12 @@ describe('a Byzantine PBFT replica that does not equivocate', () => {
 describe('a correct replica', () => {
   it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
     for (const seed of listSeeds([1, 3], 18)) {
-      const { provenByzantine } = run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random');
+      const { provenByzantine } = run(
+        pbft,
+        seed,
+        seed % 3 === 0 ? 7 : 4,
+        seed % 2 === 0 ? 'corrupt-digest' : 'forge-votes',
+      );
       expect(
         provenByzantine.filter((node) => node !== 'node1'),
         `seed ${seed}`,

@@ -8,7 +8,7 @@ import {
   pickRandom,
   seedRandom,
 } from '../../core/index.js';
-import type { ByzantineBehaviourName } from '../../faults/index.js';
+import type { AdversarySpec } from '../../faults/index.js';
 import { maxCommandsPerBatch } from '../../store/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
@@ -126,7 +126,7 @@ export type SeedSimulationReport = {
   /** The scheduled faults that were injected, in order. */
   readonly schedule: readonly ScheduledFault[];
   /** The Byzantine nodes and their strategies. */
-  readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineBehaviourName[] };
+  readonly byzantineNodes: { readonly [node: NodeId]: AdversarySpec['strategies'] };
   /** The nodes against which some node holds proof of equivocation. */
   readonly provenByzantine: readonly NodeId[];
   /** Number of successful reconfigurations and leadership transfers. */

@@ -4,6 +4,7 @@ import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/q
 import { createOneWayCuts, hold, settle, submit } from '../../../activities/quiz/set-up.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
+import { findQueuedDigest } from '../queries.js';
 import { startPbft } from '../set-up.js';
 import { captureMessage } from './situation.js';
 import { text } from './text.js';
@@ -20,7 +21,7 @@ type Roles = { readonly [role in 'primary' | 'a' | 'b' | 'me' | 'client']: NodeI
 const idleStatusTicks = 8;
 
 async function setUp(stage: Stage, nextValue: NextValue): Promise<Roles> {
-  const [primary, a, me, b] = await startPbft(stage, 4);
+  const [primary, a, me, b] = await startPbft(stage, 4, { traceRequests: true });
   const [client] = takeNodes(1, stage.clients);
   await stage.submit(client, nextValue());
   await settle(stage);
@@ -105,10 +106,18 @@ const cases = {
   secondPrepare: (stage, roles) => captureVote(stage, roles, 'Prepare', roles.a, [roles.b]),
 
   primaryPrepare: async (stage, { primary, a, b, me, client, nextValue }) => {
-    await makeByzantine(stage, primary, 'vote-for-all');
     await stage.hold({ event: 'send', kind: 'Prepare' }, [a, b]);
-    const link = { kind: 'Prepare', from: primary, to: me } as const;
-    return captureMessage(stage, link, () => stage.beginSubmit(client, nextValue()));
+    const getDigest = (since?: number) =>
+      stage.until(() => findQueuedDigest(stage.events(since), primary, client));
+    const [previous, since] = [await getDigest(), stage.status.traceCursor];
+    await submit(stage, client, nextValue());
+    const slot = { epoch: 0, sequence: 2, digests: [await getDigest(since), previous] as const };
+    await stage.control(({ byzantine }, run) => byzantine.deal([primary], slot, run));
+    return captureMessage(stage, { kind: 'Prepare', from: primary, to: me }, () =>
+      stage.control(({ byzantine }, run) =>
+        byzantine.choose(primary, { phase: 'Prepare', to: me, request: 0 }, run),
+      ),
+    );
   },
 
   otherDigest: async (stage, roles) => {

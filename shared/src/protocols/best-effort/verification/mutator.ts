@@ -1,5 +1,6 @@
 import type { MessageMutator } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
+import { bestEffortManifest } from '../manifest.js';
 import type { BestEffortMessage } from '../messages.js';
 
 /**
@@ -7,11 +8,7 @@ import type { BestEffortMessage } from '../messages.js';
  * Acknowledgements are left alone, because a false one only harms its sender. Impersonation is impossible,
  * because messages do not name their origin.
  */
-export const bestEffortMutator: MessageMutator<BestEffortMessage> = {
-  classify: ({ type }) => ({ kind: type === 'broadcast' ? 'proposal' : 'other', leader: null }),
-  recordProposal: () => undefined,
-  mutate: (message, mutation, { random }) =>
-    message.type === 'broadcast' ? corruptBroadcastMessage(message, mutation, random) : null,
-  voteFor: () => [],
-  impersonate: () => null,
-};
+export const bestEffortMutator = {
+  ...bestEffortManifest.mutator,
+  equivocate: (message) => (message.type === 'broadcast' ? corruptBroadcastMessage(message) : null),
+} satisfies MessageMutator<BestEffortMessage>;

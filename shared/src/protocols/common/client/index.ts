@@ -5,7 +5,6 @@ export type { ClientState } from './client-state.js';
 export * from './configuration-id.js';
 export * from './describe.js';
 export * from './messages.js';
-export * from './mutator.js';
 export * from './options.js';
 export * from './responses.js';
 export * from './session-resources.js';

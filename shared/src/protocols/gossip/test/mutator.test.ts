@@ -1,15 +1,8 @@
 import { expect, it } from 'vitest';
 import { createMutationContext } from '../../../../testing/index.js';
-import type { GossipMessage } from '../messages.js';
 import { extractEquivocationClaims } from '../verification/claims.js';
 import { gossipMutator } from '../verification/mutator.js';
-import {
-  GossipTestNode,
-  getDeliveries,
-  getRecipients,
-  makeGossipMessage,
-  makeTestBroadcastMessage,
-} from './node.js';
+import { GossipTestNode, getDeliveries, makeGossipMessage, makeTestBroadcastMessage } from './node.js';
 
 const context = createMutationContext('b');
 
@@ -23,19 +16,6 @@ it('a delivered forgery makes a node ignore the real broadcast with the same id'
   expect(
     gossipMutator.impersonate(makeGossipMessage(makeTestBroadcastMessage('x', 1)), 'c', context),
   ).toBeNull();
-});
-
-it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message with IHAVE', () => {
-  const announced: GossipMessage = {
-    type: 'ihave',
-    announcements: [{ origin: 'c', originIncarnation: 1, sequence: 1, round: 1 }],
-  };
-  const [vote] = gossipMutator.voteFor(announced, context);
-  if (vote === undefined) throw new Error('it votes');
-  const node = GossipTestNode.withNeighbours(['b', 'c']);
-  node.deliver('b', vote);
-  node.nowMs += 300;
-  expect(getRecipients(node.fire('missing'), 'graft')).toEqual(['b']);
 });
 
 it('only a broadcast received directly from its origin is used for equivocation detection', () => {

@@ -48,7 +48,15 @@ const of: { readonly [type: string]: PbftMessage } = {
   },
   readReply: { type: 'readReply', view: 0, number: 1, result: Uint8Array.of(1, 2) },
 };
-const mutationCases: readonly (readonly [string, MutationKind])[] = [
+const mutate = (
+  message: PbftMessage,
+  mutation: MutationKind | 'reorder',
+  given: ReturnType<typeof context>,
+) =>
+  mutation === 'reorder'
+    ? pbftMutator.equivocate(message, given)
+    : pbftMutator.corrupt(message, mutation, given);
+const mutationCases: readonly (readonly [string, MutationKind | 'reorder'])[] = [
   ['prePrepare', 'reorder'],
   ['prePrepare', 'alter-digest'],
   ['prePrepare', 'alter-sequence'],
@@ -68,7 +76,7 @@ describe('PBFT message mutator', () => {
     if (original === undefined) throw new Error(`no fixture for ${type}`);
     const before = structuredClone(original);
     for (let seed = 1; seed <= 20; seed++) {
-      const mutated = pbftMutator.mutate(original, mutation, context('r0', seed));
+      const mutated = mutate(original, mutation, context('r0', seed));
       expect(mutated).not.toBeNull();
       if (mutated === null) continue;
       expect(original).toEqual(before);
@@ -89,10 +97,10 @@ describe('PBFT message mutator', () => {
     pbftMutator.recordProposal(again, byzantineContext);
     const vote: PbftMessage = { type: 'commit', ...body, view: 4 };
     for (const original of [again, vote])
-      expect(pbftMutator.mutate(original, 'reorder', byzantineContext)).toBeNull();
+      expect(pbftMutator.equivocate(original, byzantineContext)).toBeNull();
     const next = makePrePrepare('r0', 4, 6, batch);
     pbftMutator.recordProposal(next, byzantineContext);
-    expect(pbftMutator.mutate(next, 'reorder', byzantineContext)).not.toBeNull();
+    expect(pbftMutator.equivocate(next, byzantineContext)).not.toBeNull();
   });
 
   it('makes all Byzantine nodes that have seen a proposal use the same conflicting digest for it', () => {
@@ -102,17 +110,17 @@ describe('PBFT message mutator', () => {
     const primary = context('r0');
     const other = { ...context('r3'), reorderedDigests: new Map<string, string>() };
     for (const each of [primary, other]) pbftMutator.recordProposal(original, each);
-    const mutated = pbftMutator.mutate(original, 'reorder', primary);
+    const mutated = pbftMutator.equivocate(original, primary);
     const sent = mutated?.type === 'prePrepare' ? mutated : null;
     expect(sent?.prePrepare.body.digest).toBe(computeBatchDigest([...batch].reverse()));
     const ownVote: PbftMessage = { type: 'prepare', prepare: makePrepare('r3', body) };
-    const mutatedVote = pbftMutator.mutate(ownVote, 'reorder', other);
+    const mutatedVote = pbftMutator.equivocate(ownVote, other);
     expect(mutatedVote?.type === 'prepare' ? mutatedVote.prepare.body.digest : null).toBe(
       sent?.prePrepare.body.digest,
     );
-    const mutatedCommit = pbftMutator.mutate(commit, 'reorder', other);
+    const mutatedCommit = pbftMutator.equivocate(commit, other);
     expect(mutatedCommit?.type === 'commit' ? mutatedCommit.digest : null).toBe(sent?.prePrepare.body.digest);
-    expect(pbftMutator.mutate(commit, 'reorder', context('r3'))).toBeNull();
+    expect(pbftMutator.equivocate(commit, context('r3'))).toBeNull();
   });
 
   it('makes all Byzantine nodes swap two consecutive one-request batches in the same way', () => {
@@ -122,14 +130,14 @@ describe('PBFT message mutator', () => {
       const sent = proposals.map((original) => {
         pbftMutator.recordProposal(original, byzantineContext);
         const vote: PbftMessage = { type: 'commit', ...original.prePrepare.body };
-        const mutated = pbftMutator.mutate(vote, 'reorder', byzantineContext);
+        const mutated = pbftMutator.equivocate(vote, byzantineContext);
         return mutated?.type === 'commit' ? mutated.digest : null;
       });
       expect(sent).toEqual([computeBatchDigest([]), computeBatchDigest([two, one])]);
     }
     const primary = context('r0');
     for (const original of proposals) pbftMutator.recordProposal(original, primary);
-    const last = proposals[1] === undefined ? null : pbftMutator.mutate(proposals[1], 'reorder', primary);
+    const last = proposals[1] === undefined ? null : pbftMutator.equivocate(proposals[1], primary);
     expect(last).toMatchObject({ batch: [two, one] });
   });
 
@@ -139,7 +147,7 @@ describe('PBFT message mutator', () => {
       const original = of[type];
       if (original === undefined || getSignedStatements(original).length === 0 || type === 'checkpoint')
         continue;
-      expect(pbftMutator.mutate(original, mutation, context('r3'))).toBeNull();
+      expect(mutate(original, mutation, context('r3'))).toBeNull();
       const made = pbftMutator.impersonate(original, 'r2', context('r3'));
       if (made !== null) forged.push(getSignedStatements(made)[0]);
     }
@@ -163,7 +171,7 @@ describe('PBFT message mutator', () => {
         byzantineContext,
       );
       pbftMutator.recordProposal(makePrePrepare('r1', 1, 7, batch), byzantineContext);
-      const mutated = pbftMutator.mutate(original, 'omit', byzantineContext);
+      const mutated = pbftMutator.corrupt(original, 'omit', byzantineContext);
       if (mutated?.type !== 'viewChange') throw new Error('the mutation changed the message type');
       const { prepared } = mutated.viewChange.body;
       const others = prepared
@@ -185,23 +193,14 @@ describe('PBFT message mutator', () => {
       'true',
     ]);
   });
-
-  it('votes for any proposal with both a PREPARE and a COMMIT', () => {
-    const original = of['prePrepare'];
-    const votes = original === undefined ? [] : pbftMutator.voteFor(original, context('r3'));
-    expect(votes).toEqual([
-      { type: 'prepare', prepare: makePrepare('r3', body) },
-      { type: 'commit', ...body },
-    ]);
-  });
 });
 
-it('equivocates with the previous request in a run without batches, and with the null request at first', () => {
+it('equivocates with the null request in a run without batches, and never with an earlier command', () => {
   const unbatched = { ...context(), isUnbatched: true };
   const conflicting = batch.map((request, i) => {
     const proposal = makePrePrepare('r0', 0, i + 1, [request]);
     pbftMutator.recordProposal(proposal, unbatched);
-    return pbftMutator.mutate(proposal, 'reorder', unbatched);
+    return pbftMutator.equivocate(proposal, unbatched);
   });
-  expect(conflicting).toMatchObject([{ batch: [] }, { batch: [batch[0]] }]);
+  expect(conflicting).toMatchObject([{ batch: [] }, { batch: [] }]);
 });

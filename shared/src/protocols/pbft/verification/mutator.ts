@@ -1,17 +1,17 @@
 import {
-  corruptBytes,
   type Epoch,
   evictOldest,
-  type MessageClassification,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
   type NodeId,
   nextInt,
+  pickRandom,
   type RandomState,
 } from '../../../core/index.js';
 import { describeEntry } from '../../../store/index.js';
 import { computeBatchDigest } from '../digests.js';
+import { manifest } from '../manifest.js';
 import {
   type Batch,
   type Digest,
@@ -26,35 +26,27 @@ import { pbftManualMessages } from './manual-messages.js';
 import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
-export const pbftMutator: MessageMutator<PbftMessage> = {
-  classify,
+export const pbftMutator: Required<MessageMutator<PbftMessage>> = {
+  ...manifest.mutator,
+  equivocate: (message, context) => mutate(message, 'reorder', context),
   recordProposal,
-  mutate,
-  voteFor,
+  findProposer,
   impersonate,
+  corrupt: mutate,
   manual: pbftManualMessages,
 };
 
-function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClassification {
-  const leaderOf = (view: Epoch): NodeId | null => voters[view % voters.length] ?? null;
+function findProposer(message: PbftMessage, voters: readonly NodeId[]): NodeId | null {
+  const primaryOf = (view: Epoch): NodeId | null => voters[view % voters.length] ?? null;
   switch (message.type) {
     case 'prePrepare':
-      return { kind: 'proposal', leader: leaderOf(message.prePrepare.body.view) };
+      return primaryOf(message.prePrepare.body.view);
     case 'prepare':
-      return { kind: 'vote', leader: leaderOf(message.prepare.body.view) };
+      return primaryOf(message.prepare.body.view);
     case 'commit':
-      return { kind: 'vote', leader: leaderOf(message.view) };
-    case 'viewChange':
-      return { kind: 'view-change', leader: leaderOf(message.viewChange.body.view) };
-    case 'newView':
-      return { kind: 'new-view', leader: leaderOf(message.newView.body.view) };
-    case 'checkpoint':
-      return { kind: 'checkpoint', leader: null };
-    case 'reply':
-    case 'readReply':
-      return { kind: 'reply', leader: null };
+      return primaryOf(message.view);
     default:
-      return { kind: 'other', leader: null };
+      return null;
   }
 }
 
@@ -69,9 +61,7 @@ function recordProposal(message: PbftMessage, context: MutationContext<PbftMessa
     evictOldest(reorderedDigests, maxRememberedProposals);
   };
   if (message.type === 'prePrepare') {
-    if (context.isUnbatched === true)
-      context.savedMessages.set(recentKey(message.prePrepare.body.sequence), message);
-    else if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
+    if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
     note(message.prePrepare.body, computeBatchDigest(conflictingBatch(message, context)));
   }
   // Every replica recomputes a NEW-VIEW's pre-prepares, so they cannot be equivocated. Voting for another
@@ -120,7 +110,7 @@ const maxRememberedProposals = 1_024;
 
 /**
  * Builds the second, conflicting batch that an equivocating primary proposes for a sequence number. The
- * primary cannot forge client signatures, so it swaps, reorders, postpones or duplicates real requests.
+ * primary cannot forge client signatures, so it omits, swaps, reorders, postpones or duplicates real requests.
  */
 function conflictingBatch(message: PrePrepareMessage, context: MutationContext<PbftMessage>): Batch {
   const { savedMessages, isColluding } = context;
@@ -131,26 +121,12 @@ function conflictingBatch(message: PrePrepareMessage, context: MutationContext<P
   // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
   // user's command.
   if (isColluding === true) return hasWrite(batch) ? nullRequestBatch : batch;
-  if (context.isUnbatched === true) return findPreviousBatch(message, context) ?? nullRequestBatch;
+  if (context.isUnbatched === true) return nullRequestBatch;
   if (batch.length > 1) return [...batch].reverse();
   if (isHeldBack(message)) return nullRequestBatch;
   const { view, sequence } = prePrepare.body;
   const before = savedMessages.get(heldKey({ view, sequence: sequence - 1 }));
   return [...batch, ...(before?.type === 'prePrepare' ? before.batch : batch)];
-}
-
-/** Returns the batch of the previous sequence number, if it is known and differs from this one. */
-function findPreviousBatch(
-  { prePrepare: { body } }: PrePrepareMessage,
-  { savedMessages }: MutationContext<PbftMessage>,
-): Batch | null {
-  const saved = savedMessages.get(recentKey(body.sequence - 1));
-  return saved?.type === 'prePrepare' && saved.prePrepare.body.digest !== body.digest ? saved.batch : null;
-}
-
-/** The keys repeat, which bounds the number of saved proposals. */
-function recentKey(sequence: number): string {
-  return `recent ${sequence % maxRememberedProposals}`;
 }
 
 function hasWrite(batch: Batch): boolean {
@@ -171,7 +147,7 @@ function heldKey({ view, sequence }: Pick<ProposalBody, 'view' | 'sequence'>): s
 
 function mutate(
   message: PbftMessage,
-  mutation: MutationKind,
+  mutation: MutationKind | 'reorder',
   context: MutationContext<PbftMessage>,
 ): PbftMessage | null {
   switch (message.type) {
@@ -220,7 +196,7 @@ function mutate(
 
 function mutatePrePrepare(
   message: PrePrepareMessage,
-  mutation: MutationKind,
+  mutation: MutationKind | 'reorder',
   context: MutationContext<PbftMessage>,
 ): PbftMessage | null {
   const { prePrepare } = message;
@@ -239,7 +215,7 @@ function mutatePrePrepare(
 
 function mutateProposalBody(
   body: ProposalBody,
-  mutation: MutationKind,
+  mutation: MutationKind | 'reorder',
   context: MutationContext<PbftMessage>,
 ): ProposalBody | null {
   const { random, reorderedDigests } = context;
@@ -262,21 +238,12 @@ function mutateReply(message: ReplyMessage, random: RandomState): PbftMessage {
   return { ...message, results };
 }
 
-/**
- * Returns a PREPARE and a COMMIT for any proposal seen in a PRE-PREPARE or PREPARE, without validating it.
- */
-function voteFor(message: PbftMessage, context: MutationContext<PbftMessage>): readonly PbftMessage[] {
-  const body =
-    message.type === 'prePrepare'
-      ? message.prePrepare.body
-      : message.type === 'prepare'
-        ? message.prepare.body
-        : null;
-  if (body === null) return [];
-  return [
-    { type: 'prepare', prepare: createOwnStatement(context, 'prepare', body) },
-    { type: 'commit', ...body },
-  ];
+/** Returns a copy of `bytes` with one random bit flipped. */
+function corruptBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
+  const other = bytes.slice();
+  const at = other.length === 0 ? 0 : nextInt(random, 0, other.length - 1);
+  other[at] = (other[at] ?? 0) ^ pickRandom(random, [1, 2, 4, 8]);
+  return other;
 }
 
 function impersonate(message: PbftMessage, as: NodeId): PbftMessage | null {
