@@ -31,7 +31,7 @@ async function startCluster(page: Page, url: string): Promise<void> {
   await page.goto(url);
   await press(page, 'Start a cluster');
   await expect(getNodeRows(page)).toHaveCount(4, patiently);
-  // At the usual speed, an election takes ten seconds.
+  // At the usual speed, every message takes a second.
   await page.evaluate(() => window.quorate.speed.set(1 / 8));
 }
 

@@ -9,7 +9,7 @@ import { raftManifest } from './protocols/raft/index.js';
 import { reliableManifest } from './protocols/reliable/index.js';
 import { zabManifest } from './protocols/zab/index.js';
 
-export { getTextbookOptions } from './textbook-options.js';
+export { getFreeClusterOptions, getTextbookOptions } from './textbook-options.js';
 
 /**
  * The manifest of every protocol, in the order in which the lobby offers them. This table is separate from

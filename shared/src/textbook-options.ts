@@ -31,3 +31,25 @@ const textbookOptions = new Map<string, Options>(
 export function getTextbookOptions(protocol: string): Options {
   return textbookOptions.get(protocol) ?? {};
 }
+
+/** A command takes four or five messages of 25 ms in slow motion, so an earlier retry would be needless. */
+const shortWaits = { fastElections: true, retryMinMs: 150, retryMaxMs: 300 };
+
+const freeClusterOptions = new Map<string, Options>(
+  Object.entries({
+    raft: shortWaits satisfies OptionsOf<typeof raft>,
+    // No election can start before the lease has expired, which lasts for the minimum election timeout.
+    'multi-paxos': { ...shortWaits, electionTimeoutMinMs: 110,
+      // A lease must outlast a heartbeat interval and a round trip.
+      clockDriftPercent: 5, heartbeatMs: 40 } satisfies OptionsOf<
+      typeof multiPaxos
+    >,
+    // A tick outlasts a round trip, so that discovery repeats no message.
+    zab: { ...shortWaits, tickMs: 60, syncLimit: 4 } satisfies OptionsOf<typeof zab>,
+  }),
+);
+
+/** Returns the textbook options with short waits, for a run that no lesson or lab directs. */
+export function getFreeClusterOptions(protocol: string): Options {
+  return { ...getTextbookOptions(protocol), ...freeClusterOptions.get(protocol) };
+}

@@ -1,5 +1,5 @@
 import { assert } from '@quorate/shared/core';
-import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
+import { findManifest, getFreeClusterOptions } from '@quorate/shared/manifest';
 import { onTestFinished } from 'vitest';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';
@@ -319,6 +319,6 @@ class Evening {
   }
 
   #chooseFreeActivity(protocol: string) {
-    return { kind: 'protocol', protocol, options: getTextbookOptions(protocol) } as const;
+    return { kind: 'protocol', protocol, options: getFreeClusterOptions(protocol) } as const;
   }
 }

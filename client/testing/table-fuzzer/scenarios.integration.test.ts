@@ -1,4 +1,4 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/shared/manifest';
 import { describe, expect, test } from 'vitest';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
@@ -12,7 +12,7 @@ async function openTable(size: number, protocol = 'raft') {
   const { groups, speed } = room.host.quorate;
   await room.waitFor(speed.set(1 / 10));
   await room.waitFor(groups.split(9, { includesHost: true }));
-  await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getTextbookOptions(protocol) }));
+  await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getFreeClusterOptions(protocol) }));
   const listNodes = () => room.tabs.flatMap((tab) => [tab, ...tab.spares.values()]);
   const nameOf = (node: string) => room.tabs.find(({ id }) => id === node)?.name ?? 'spare';
   const table = {

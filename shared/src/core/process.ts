@@ -194,7 +194,13 @@ export type Effect<Message> =
       readonly after?: WriteId;
     }
   | { readonly type: 'persist'; readonly write: WriteId; readonly ops: readonly DiskOp[] }
-  | { readonly type: 'setTimer'; readonly timer: string; readonly afterMs: number }
+  | {
+      readonly type: 'setTimer';
+      readonly timer: string;
+      readonly afterMs: number;
+      /** Replaces `afterMs` while the cluster is slow enough to watch. Safety must not depend on which applies. */
+      readonly slowMotionMs?: number;
+    }
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /**
    * Applies log entries to the store, in order. An entry with a null `command`, such as a no-op, leaves the

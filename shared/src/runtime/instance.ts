@@ -16,7 +16,7 @@ import {
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import type { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
-import { snapshotAbandonTimeoutMs } from './limits.js';
+import { maxSlowMotionTimerSpeed, snapshotAbandonTimeoutMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
 import type { OutboundPipeline } from './messages/outbound.js';
 import { SendAfterWriteQueue } from './messages/send-after-write-queue.js';
@@ -209,8 +209,13 @@ export class Instance implements Stepper {
       case 'persist':
         if (node.tracing) tracer.reportWrite(this.loop, effect.ops);
         return this.persist(effect.write, encodeDiskOps(effect.ops));
-      case 'setTimer':
-        return this.processTimers.set(effect.timer, effect.afterMs);
+      case 'setTimer': {
+        const { timer, afterMs, slowMotionMs = afterMs } = effect;
+        return this.processTimers.set(
+          timer,
+          node.clock.speed > maxSlowMotionTimerSpeed ? afterMs : slowMotionMs,
+        );
+      }
       case 'cancelTimer':
         return this.processTimers.cancel(effect.timer);
       case 'commit':

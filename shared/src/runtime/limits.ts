@@ -92,6 +92,8 @@ export const sleepCheckIntervalMs = 250;
  * enough to watch, and well below an election timeout.
  */
 export const slowMotionTransitMs = 25;
+/** The highest speed at which a timer's `slowMotionMs` applies. Above it, real delays rival the transit time. */
+export const maxSlowMotionTimerSpeed = 1 / 20;
 /**
  * Transit time of a snapshot chunk or acknowledgement in slow motion, in cluster ms. Short, because a
  * snapshot can have hundreds of chunks.

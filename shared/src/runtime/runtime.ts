@@ -103,16 +103,16 @@ export class Runtime implements NodeControl {
 
   /**
    * Handles a frame from the network. An invalid frame is reported through `onViolation` and has no other
-   * effect.
+   * effect. A frame of a run that is not running here is lost, unless `hold` keeps it and returns true.
    */
-  receive(from: NodeId, bytes: Uint8Array): void {
+  receive(from: NodeId, bytes: Uint8Array, hold?: (run: RunId) => boolean): void {
     const { closed, quotas } = this.node;
     if (closed || quotas?.admitFrame(from) === false) return;
     let kind: FrameCostClass = 'invalid';
     this.node.runForPeer(from, () => {
       const frame = decodeFrame(bytes);
       const run = this.runs.get(frame.run);
-      if (run === undefined) this.dropStale(from, frame);
+      if (run === undefined && !hold?.(frame.run)) this.dropStale(from, frame);
       const isUsed = run?.receive(from, frame, bytes.length) === true;
       kind = !isUsed ? 'unused' : run?.isServer(from) ? 'server' : 'participant';
     });

@@ -1,4 +1,4 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/shared/manifest';
 import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
@@ -37,7 +37,7 @@ export async function createHost(
 
 /** Returns a new room's document with one group, in which the host and everyone who joins run Raft. */
 export function assignFirstCluster(document: RoomDocument): RoomDocument {
-  const activity = { kind: 'protocol', protocol: 'raft', options: getTextbookOptions('raft') } as const;
+  const activity = { kind: 'protocol', protocol: 'raft', options: getFreeClusterOptions('raft') } as const;
   return {
     ...document,
     presets: document.presets && { ...document.presets, allowFreeText: true },

@@ -65,7 +65,7 @@ function readLabels(stores: Stores): readonly string[] {
 
 test.each([
   ['raft', ['Append 1, tea', '1 copy, needs 3', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
-  ['multi-paxos', ['Accept 1, tea', '1 accepted, needs 3', 'Accepted 1, tea', 'holds the lease']],
+  ['multi-paxos', ['Accept 1, tea', '1 accept, needs 3', 'Accepted 1, tea', 'holds the lease']],
   ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
   [
     'pbft',

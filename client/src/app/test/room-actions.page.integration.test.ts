@@ -155,6 +155,8 @@ test('the on-screen headline reports that the leader is not responding when its 
 
 test('an almost stopped clock and a partition make the old leader serve a stale read', async () => {
   const stores = await openScreen('multi-paxos', 3);
+  const { sim, quorate } = connectionOf(stores);
+  await sim.waitFor(quorate.speed.set(1 / 40));
   const leader = getMember(stores, findLeaders(narrationOf(stores))[0]);
   const writer = getMember(
     stores,
@@ -163,7 +165,7 @@ test('an almost stopped clock and a partition make the old leader serve a stale 
   const path = '/lunch';
   await press(stores, submitCommandVia(writer, { op: 'put', path, value: 'pizza' }));
   await press(stores, skewClock(leader, 'crawl'));
-  // A person takes a few seconds between the menus.
+  // At the default speed, a person has a few seconds between the menus.
   await vi.advanceTimersByTimeAsync(3_000);
   await press(stores, partitionNodes([leader.id]));
   await press(stores, submitCommandVia(writer, { op: 'put', path, value: 'tea' }));

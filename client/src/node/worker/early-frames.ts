@@ -4,8 +4,8 @@ import type { NodeId } from '@quorate/shared/core';
 const limits = { frames: 256, bytes: 256 * 1024 };
 
 /**
- * Holds the frames from or to some peers while a run of a user's program starts. The voters become ready at different
- * times, and several assignments promise that no message is lost, so their solutions do not retransmit.
+ * Holds the frames from or to some peers while a run starts, because the voters become ready at different times.
+ * Several assignments promise that no message is lost, and in slow motion a lost vote request costs many seconds.
  */
 export class EarlyFrames {
   readonly #byPeer: Map<NodeId, Uint8Array[]>;
@@ -28,5 +28,25 @@ export class EarlyFrames {
     const frames = this.#byPeer.get(peer) ?? [];
     this.#byPeer.delete(peer);
     return frames;
+  }
+}
+
+/** Maximum number of frames that are held for the next run, and the size of each. */
+const nextRunLimits = { frames: 64, frameBytes: 512 };
+
+/** Holds the latest small frames from peers that have started a run of which this node does not know yet. */
+export class NextRunFrames {
+  readonly #frames: (readonly [from: NodeId, frame: Uint8Array])[] = [];
+
+  /** Keeps a copy of a frame. Returns false if it is too large to be part of an election. */
+  hold(from: NodeId, frame: Uint8Array): boolean {
+    if (frame.length > nextRunLimits.frameBytes) return false;
+    if (this.#frames.push([from, frame.slice()]) > nextRunLimits.frames) this.#frames.shift();
+    return true;
+  }
+
+  /** Removes and returns all frames, in order. */
+  release(): readonly (readonly [from: NodeId, frame: Uint8Array])[] {
+    return this.#frames.splice(0);
   }
 }

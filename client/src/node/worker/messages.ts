@@ -196,3 +196,6 @@ export type NodeAdmission = {
   /** The tabs that are or were entitled to issue tickets. */
   readonly issuers: readonly NodeId[];
 };
+
+/** The size of a round-trip probe between two workers, and of its echo. Every other frame is longer. */
+export const probeBytes = 2;

@@ -11,9 +11,15 @@ import {
 } from '@quorate/shared/runtime';
 import { WireError } from '@quorate/shared/wire';
 import type { NodeCrypto } from './crypto.js';
-import { EarlyFrames } from './early-frames.js';
+import { EarlyFrames, NextRunFrames } from './early-frames.js';
 import { EndedRuns } from './ended-runs.js';
-import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
+import {
+  probeBytes,
+  type RunConfig,
+  type ToWorkerMessage,
+  type WorkerRequest,
+  type WorkerResponse,
+} from './messages.js';
 import type { WorkerPorts } from './ports.js';
 import type { TimeoutTuner } from './timeout-tuner.js';
 import type { TraceReporter } from './trace-reporter.js';
@@ -62,8 +68,9 @@ export class NodeWorker {
    */
   #queuedCommands: PageCommand[] | null = [];
   #node: NodeState | null = null;
-  /** The frames that have arrived while a user's program is being loaded. */
+  /** The frames that have arrived while the newest run is starting. */
   #earlyFrames = new EarlyFrames();
+  readonly #nextRunFrames = new NextRunFrames();
   #newestRun: string | null = null;
   /** This node's Byzantine behaviour in each run. The page sends it before the run starts. */
   readonly #byzantineSpecs = new Map<string, ByzantineSpec>();
@@ -79,10 +86,7 @@ export class NodeWorker {
       shouldRepeat: (to) => this.#node?.tuner.shouldRepeat(to) === true,
       requestBackup: (peer) => ports.post({ type: 'wantBackup', peer }),
       sendViaPage: (to, frame) => this.#network.sendViaPage(to, frame, 'protocol'),
-      onFrame: (from, frame) => {
-        if (this.#node?.tuner.receive(from, frame)) return;
-        if (!this.#earlyFrames.hold(from, frame)) this.#node?.runtime.receive(from, frame);
-      },
+      onFrame: (from, frame) => this.#deliverFrame(from, frame),
       onViolation: (from, { message }) =>
         ports.post({ type: 'violation', from, code: 'malformed', reason: message }),
     });
@@ -117,12 +121,21 @@ export class NodeWorker {
 
   /**
    * Handles a network frame that the page has forwarded. Frames do not join the queue of commands, so a busy
-   * cluster cannot fill a slow node's memory. Except for `EarlyFrames`, frames for a run that has not started are
-   * dropped, and the protocol retransmits them.
+   * cluster cannot fill a slow node's memory. Frames for a run that has not started are dropped, except for the few
+   * that `early-frames.ts` holds.
    */
   #receiveFrame({ from, frame, isBulk }: Frame): void {
     if (isBulk) this.#node?.runtime.receive(from, frame);
     else this.#channels.receiveViaPage(from, frame);
+  }
+
+  #deliverFrame(from: NodeId, frame: Uint8Array): void {
+    const hold = (): boolean => this.#nextRunFrames.hold(from, frame);
+    // A late echo of a probe would count as a long round trip.
+    if (this.#node === null) return void (frame.length > probeBytes && hold());
+    const { tuner, runtime, ended } = this.#node;
+    if (tuner.receive(from, frame) || this.#earlyFrames.hold(from, frame)) return;
+    runtime.receive(from, frame, (run) => run !== this.#newestRun && !ended.has(run) && hold());
   }
 
   /** Applies a change to a link at once, because a data channel loses messages until it has a listener. */
@@ -259,9 +272,18 @@ export class NodeWorker {
     const { registry, runtime, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
-    this.#earlyFrames = new EarlyFrames();
+    const isProgram = protocol === customManifest.name;
+    const holdsFrames = voters.includes(runtime.self) && (isProgram || hasFastElections(options));
+    const peers = holdsFrames ? voters.filter((voter) => voter !== runtime.self) : [];
+    this.#earlyFrames = new EarlyFrames(peers);
     this.#network.awaitLinks([]);
-    const begin = (loaded: AnyProtocol, ready?: () => void): void => {
+    for (const [from, frame] of this.#nextRunFrames.release()) this.#deliverFrame(from, frame);
+    const ready = (): void => {
+      for (const peer of peers)
+        for (const frame of this.#earlyFrames.release(peer)) this.#deliverFrame(peer, frame);
+    };
+    const begin = (loaded: AnyProtocol): void => {
+      this.#network.awaitLinks(peers);
       runtime.startRun(
         { run, protocol: loaded, voters, options: loaded.parseOptions(options), instances },
         ready,
@@ -270,18 +292,12 @@ export class NodeWorker {
       runtime.setFaults(run, faults);
       runtime.setBreakpoints(run, breakpoints);
     };
-    if (protocol === customManifest.name) {
+    if (isProgram) {
       // Only voters download and run a user's program.
       if (!voters.includes(runtime.self)) return;
       this.#queuedCommands = [];
-      const peers = voters.filter((voter) => voter !== runtime.self);
-      this.#earlyFrames = new EarlyFrames(peers);
       return this.#ports.loadProgram(customManifest.parseOptions(options), (loaded) => {
-        this.#network.awaitLinks(peers);
-        begin(loaded, () => {
-          for (const peer of peers)
-            for (const frame of this.#earlyFrames.release(peer)) runtime.receive(peer, frame);
-        });
+        begin(loaded);
         this.#drainQueue();
       });
     }
@@ -385,6 +401,15 @@ export class NodeWorker {
     if (this.#answers.length > 0) this.#ports.post({ type: 'answers', answers: this.#answers });
     this.#answers = [];
   }
+}
+
+function hasFastElections(options: unknown): boolean {
+  return (
+    typeof options === 'object' &&
+    options !== null &&
+    'fastElections' in options &&
+    options.fastElections === true
+  );
 }
 
 /** Returns an error's message, followed by that of its root cause. */

@@ -1,7 +1,8 @@
 import { byzantineQuorumSize, KeyedTokenBuckets, majority, type NodeId } from '@quorate/shared/core';
 import type { Clock, Network, Run } from '@quorate/shared/runtime';
+import { probeBytes } from './messages.js';
 
-/** The first byte of a probe and of its echo. The second byte is a token. No other frame is that short. */
+/** The first byte of a probe and of its echo. The second byte is a token. */
 const tags = { probe: 0xfe, echo: 0xff } as const;
 /** Added to the token by a node that has recently seen loss itself. */
 const lossFlag = 0x80;
@@ -130,7 +131,7 @@ export class TimeoutTuner {
   /** Handles a probe or an echo. Returns false for any other frame. */
   receive(from: NodeId, frame: Uint8Array): boolean {
     const [tag, flaggedToken = 0] = frame;
-    if (frame.length !== 2 || (tag !== tags.probe && tag !== tags.echo)) return false;
+    if (frame.length !== probeBytes || (tag !== tags.probe && tag !== tags.echo)) return false;
     const { clock, getServers } = this.#context;
     if (flaggedToken >= lossFlag && getServers().includes(from)) {
       const isNews = !this.#isNetworkLossy;

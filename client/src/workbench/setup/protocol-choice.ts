@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { defaultProtocolName, getTextbookOptions } from '@quorate/shared/manifest';
+import { defaultProtocolName, getFreeClusterOptions } from '@quorate/shared/manifest';
 import type { Json } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Stores } from '../stores/index.js';
@@ -37,7 +37,7 @@ export function getChosenOptions(protocol: string, nodes = usualGroupSize): Opti
   if (protocol === 'gossip' && nodes <= maxSmallRoomNodes) return { fanOutMax: nodes <= 3 ? 1 : 2 };
   return (
     pickedOptions.value[protocol] ?? {
-      ...getTextbookOptions(protocol),
+      ...getFreeClusterOptions(protocol),
       ...(protocol === 'pbft' && pbftTimeouts),
     }
   );

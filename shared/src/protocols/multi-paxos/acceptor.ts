@@ -10,6 +10,7 @@ import { notifyLocalClientOfLeader, respondWithRetryToAllPending } from '../comm
 import {
   type ClockSpeed,
   getBallotOwner,
+  getStaggeredTimeout,
   grantLease,
   lastIndex,
   recordLeaderClockSpeed,
@@ -181,12 +182,16 @@ export function raisePromisedBallot(step: MultiPaxosStepContext, ballot: Epoch):
 const maxBackoffDoublings = 4;
 
 /** Restarts the election timer with a random timeout, so that two servers rarely start phase 1 together. */
-export function resetElectionTimer(step: MultiPaxosStepContext): void {
-  const { random, options, failedBallots } = step.state;
+export function resetElectionTimer(step: MultiPaxosStepContext, isFirstStart = false): void {
+  const { random, options, failedBallots, voters } = step.state;
   const maxTimeoutMs =
     options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, failedBallots - 1), maxBackoffDoublings);
   const afterMs = nextInt(random, options.electionTimeoutMinMs, maxTimeoutMs);
-  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs });
+  // The timeout must outlast this server's lease grant.
+  const staggered =
+    options.fastElections &&
+    getStaggeredTimeout(step.state, voters, isFirstStart, options.electionTimeoutMinMs + 1);
+  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs, ...staggered });
 }
 
 /** Returns whether the sender owns the ballot and the ballot is not an implausibly large jump. */

@@ -67,6 +67,8 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
     case 'start':
       recoverMultiPaxosState(state, event.disk);
       applyChosenValues(step);
+      // A server that has never promised a ballot has granted no lease.
+      if (state.options.fastElections && state.promised === 0) return resetElectionTimer(step, true);
       blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':

@@ -29,6 +29,11 @@ export type MultiPaxosOptions = LeaderClientOptions & {
   readonly electionTimeoutMaxMs: number;
   /** Heartbeat interval. At most half of `electionTimeoutMinMs`. */
   readonly heartbeatMs: number;
+  /**
+   * In slow motion, makes the first voter of a new cluster time out at once, and staggers the followers' election
+   * timeouts.
+   */
+  readonly fastElections: boolean;
   /** Lets the leader serve reads locally while it holds a lease from a majority. */
   readonly leaseReads: boolean;
   /**
@@ -62,6 +67,7 @@ export const optionSpecs = {
   electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
   electionTimeoutMaxMs: { defaultValue: 300, min: 100, max: 60_000 },
   heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
+  fastElections: false,
   leaseReads: true,
   clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
   window: { defaultValue: 1_024, min: 1, max: 4_096 },

@@ -18,7 +18,13 @@ import type {
   ServerMessage,
 } from './messages.js';
 import type { CandidateRole, RaftRole, VoteResponses } from './state.js';
-import { persistHardState, type RaftStepContext, resetElectionTimer, send } from './step.js';
+import {
+  electionTimerName,
+  persistHardState,
+  type RaftStepContext,
+  resetElectionTimer,
+  send,
+} from './step.js';
 
 /**
  * Starts a PreVote or an election after a whole election timeout without a message from the leader (section
@@ -153,6 +159,24 @@ export function onRequestVote(step: RaftStepContext, from: NodeId, message: Requ
     resetElectionTimer(step);
   }
   sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
+}
+
+/**
+ * Postpones this candidate's next election if it must refuse a server that has a newer log and is missing from its
+ * configuration. That server learns this candidate's terms only from refusals, so it would stay one term behind.
+ */
+export function deferToUnknownCandidate(step: RaftStepContext, from: NodeId, request: RequestVote): void {
+  const { options, role, currentTerm, configuration, log } = step.state;
+  if (!options.fastElections || role.name !== 'candidate' || request.term > currentTerm) return;
+  if (
+    !isVoter(configuration, from) &&
+    logs.isOtherLogUpToDate(log, request.lastLogTerm, request.lastLogIndex)
+  )
+    step.effects.push({
+      type: 'setTimer',
+      timer: electionTimerName,
+      afterMs: 2 * options.electionTimeoutMaxMs,
+    });
 }
 
 export function onRequestVoteResponse(

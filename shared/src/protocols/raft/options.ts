@@ -17,6 +17,11 @@ export type RaftOptions = LeaderClientOptions & {
   /** Heartbeat interval. At most half of `electionTimeoutMinMs`. */
   readonly heartbeatMs: number;
   /**
+   * In slow motion, makes the first voter of a new cluster time out at once, and staggers the followers' election
+   * timeouts. At any speed, a candidate with an outdated configuration defers to a newer server.
+   */
+  readonly fastElections: boolean;
+  /**
    * Enables PreVote: a node checks that it could win an election before increasing its term (dissertation
    * 9.6).
    */
@@ -101,6 +106,7 @@ export const optionSpecs = {
   electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
   electionTimeoutMaxMs: { defaultValue: 300, min: 10, max: 60_000 },
   heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
+  fastElections: false,
   preVote: true,
   checkQuorum: true,
   leaderNoOp: true,

@@ -24,6 +24,7 @@ import {
 } from '../common/log/index.js';
 import { getAllVoters } from './configuration.js';
 import {
+  deferToUnknownCandidate,
   forgetLeader,
   isDisruptiveVoteRequest,
   onElectionTimeout,
@@ -87,7 +88,7 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
     case 'start':
       recoverRaftState(state, event.disk);
       blockElectionsForLeaseDuration(state, event.now, null);
-      return resetElectionTimer(step);
+      return resetElectionTimer(step, state.currentTerm === 0);
     case 'deliver':
       // Ignore an InstallSnapshot message that arrives without snapshot data.
       if (event.message.type === 'installSnapshot' && event.snapshot === undefined) return;
@@ -212,6 +213,7 @@ function onServerMessage(step: RaftStepContext, from: NodeId, message: ServerMes
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
   if (!mayAdoptPeerCounter(state, message.term, state.currentTerm)) return;
   if (isDisruptiveVoteRequest(step, from, message)) return;
+  if (message.type === 'requestVote') deferToUnknownCandidate(step, from, message);
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
   // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.
   if (message.type === 'requestPreVoteResponse') return onRequestPreVoteResponse(step, from, message);

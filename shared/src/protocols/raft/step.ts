@@ -7,7 +7,13 @@ import {
   nextInt,
   type WriteId,
 } from '../../core/index.js';
-import { commitEntries, persistLogEntry, truncateAndPersist, writeHardState } from '../common/log/index.js';
+import {
+  commitEntries,
+  getStaggeredTimeout,
+  persistLogEntry,
+  truncateAndPersist,
+  writeHardState,
+} from '../common/log/index.js';
 import { getAllVoters } from './configuration.js';
 import { addConfiguration, rollBackConfigurations } from './extensions/configuration-history.js';
 import * as logs from './log.js';
@@ -28,11 +34,19 @@ export function send(step: RaftStepContext, to: NodeId, message: RaftMessage): v
   step.effects.push({ type: 'send', to, message });
 }
 
+/** The first follower's timeout in slow motion, as a fraction of `electionTimeoutMinMs`. */
+const shortestTimeoutRatio = 0.72;
+
 /** Restarts the election timer with a new random timeout, which makes split votes rare (section 5.2). */
-export function resetElectionTimer(step: RaftStepContext): void {
-  const { random, options } = step.state;
+export function resetElectionTimer(step: RaftStepContext, isFirstStart = false): void {
+  const { random, options, configuration } = step.state;
   const afterMs = nextInt(random, options.electionTimeoutMinMs, options.electionTimeoutMaxMs);
-  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs });
+  // With CheckQuorum, the other followers would reject an earlier candidate.
+  const shortestMs = options.electionTimeoutMinMs * (options.checkQuorum ? 1 : shortestTimeoutRatio);
+  const staggered =
+    options.fastElections &&
+    getStaggeredTimeout(step.state, getAllVoters(configuration), isFirstStart, shortestMs);
+  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs, ...staggered });
 }
 
 export const hardStateKey = 'hardState';

@@ -29,6 +29,19 @@ import { formatZxid } from './zxid.js';
  */
 const maxBackoffDoublings = 3;
 
+/**
+ * Starts a server, which normally looks for a leader. In a new cluster every history is empty and no epoch has been
+ * promised, so with `fastElections` each voter acts as if the first voter had already proposed epoch 1.
+ */
+export function startServer(step: ZabStepContext): void {
+  const { self, voters, options, epochs } = step.state;
+  const [first = self] = voters;
+  if (!options.fastElections || epochs.acceptedEpoch > 0 || !voters.includes(self))
+    lookForLeader(step, 'started');
+  else if (self === first) becomeProspectiveLeader(step, true);
+  else becomeFollower(step, first, true);
+}
+
 /** Gives up the current role, enters the looking state and starts a new election round. */
 export function lookForLeader(step: ZabStepContext, reason: ElectionReason): void {
   const { state, effects } = step;
@@ -40,7 +53,10 @@ export function lookForLeader(step: ZabStepContext, reason: ElectionReason): voi
   }
   if (state.role.name !== 'looking') effects.push({ type: 'cancelTimer', timer: tickTimerName });
   state.leader = null;
-  const role = enterRound(step, nextCounterValue(state.round));
+  // Servers with different links can choose different leaders, so the attempt after a failed one counts votes.
+  const isFirstAttempt =
+    state.role.name === 'looking' ? reason === 'started' : state.role.phase === 'broadcast';
+  const role = enterRound(step, nextCounterValue(state.round), state.options.fastElections && isFirstAttempt);
   addTraceNote(step, 'looking', { round: state.round, reason });
   castVote(step, role);
 }
@@ -59,7 +75,7 @@ function backOffCandidacy({ state, now }: ZabStepContext): void {
 }
 
 /** Enters an election round and discards earlier votes, so that unreachable servers stop counting. */
-function enterRound(step: ZabStepContext, round: number): LookingForLeaderRole {
+function enterRound(step: ZabStepContext, round: number, mayEndEarly: boolean): LookingForLeaderRole {
   const { state, now } = step;
   if (state.role.name === 'looking') stopSettling(step, state.role);
   const role: LookingForLeaderRole = {
@@ -67,6 +83,7 @@ function enterRound(step: ZabStepContext, round: number): LookingForLeaderRole {
     vote: null,
     notifications: {},
     isSettling: false,
+    mayEndEarly,
     since: now,
   };
   state.round = round;
@@ -183,7 +200,7 @@ function receiveVote(
 ): void {
   const { round, history, vote, acked } = message;
   const isNewRound = round > step.state.round;
-  const role = isNewRound ? enterRound(step, round) : before;
+  const role = isNewRound ? enterRound(step, round, before.mayEndEarly) : before;
   const known = role.notifications[from];
   // Keep the best vote seen from this sender in the round, because an older notification may arrive late.
   role.notifications[from] = {
@@ -194,7 +211,23 @@ function receiveVote(
   if (role.vote?.leader === from) role.since = step.now;
   if (updateVote(step, role) || isNewRound) broadcastVote(step, role);
   else if (known === undefined) sendVote(step, role, from);
-  countVotes(step, role);
+  const winner = role.mayEndEarly ? predictWinner(step, role) : null;
+  if (winner === null) return countVotes(step, role);
+  if (winner.leader !== role.vote?.leader) noteVote(step, winner);
+  endElection(step, role, winner.leader);
+}
+
+/** Returns the best candidate once all connected voters have reported their histories and form a quorum. */
+function predictWinner(step: ZabStepContext, { notifications }: LookingForLeaderRole): Vote | null {
+  const { self, voters, connectedVoters } = step.state;
+  if (!voters.includes(self) || connectedVoters.length + 1 < majority(voters.length)) return null;
+  let best: Vote = { leader: self, ...getOwnEpochAndLastZxid(step.state) };
+  for (const leader of connectedVoters) {
+    const history = notifications[leader]?.history;
+    if (history === undefined) return null;
+    if (isBetter(step, { leader, ...history }, best)) best = { leader, ...history };
+  }
+  return best;
 }
 
 /** Reconsiders the vote once this server's history is durable, which allows it to become a candidate. */
@@ -238,10 +271,13 @@ function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
     if (compareCandidates(step, vote, own) >= 0 && isBetter(step, vote, role.vote)) role.vote = vote;
   if (role.vote === null || role.vote === before) return false;
   role.since = step.now;
-  const { leader, epoch, zxid } = role.vote;
-  if (leader !== self)
-    addTraceNote(step, 'votes-for', { to: leader, round: state.round, epoch, zxid: formatZxid(zxid) });
+  noteVote(step, role.vote);
   return true;
+}
+
+function noteVote(step: ZabStepContext, { leader, epoch, zxid }: Vote): void {
+  const { self, round } = step.state;
+  if (leader !== self) addTraceNote(step, 'votes-for', { to: leader, round, epoch, zxid: formatZxid(zxid) });
 }
 
 /**

@@ -32,7 +32,7 @@ import { appendTransactions, commitUpTo, persistEpochs, tickTimerName, type ZabS
 import { compareZxids, formatZxid, nextZxid, type Zxid } from './zxid.js';
 
 /** Starts discovery (phase 1) as a follower by sending its accepted epoch to the prospective leader. */
-export function becomeFollower(step: ZabStepContext, leader: NodeId): void {
+export function becomeFollower(step: ZabStepContext, leader: NodeId, isFirstEpoch = false): void {
   const { state, now } = step;
   const role: FollowingRole = {
     name: 'following',
@@ -43,7 +43,8 @@ export function becomeFollower(step: ZabStepContext, leader: NodeId): void {
     round: 0,
   };
   state.role = role;
-  sendDiscoveryRequest(step, role);
+  if (isFirstEpoch) onLeaderInfo(step, role, { type: 'leaderInfo', epoch: 1 });
+  else sendDiscoveryRequest(step, role);
   startTickTimer(step);
 }
 

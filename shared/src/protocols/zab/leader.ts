@@ -27,7 +27,7 @@ import {
 import { persistEpochs, type ZabStepContext } from './step.js';
 
 /** Starts discovery (phase 1) as the prospective leader. */
-export function becomeProspectiveLeader(step: ZabStepContext): void {
+export function becomeProspectiveLeader(step: ZabStepContext, isFirstEpoch = false): void {
   const { state, now } = step;
   const role: LeadingRole = {
     name: 'leading',
@@ -42,7 +42,10 @@ export function becomeProspectiveLeader(step: ZabStepContext): void {
   };
   state.role = role;
   addTraceNote(step, 'prospective-leader-elected', { round: state.round });
-  proposeEpoch(step, role);
+  if (isFirstEpoch) {
+    for (const voter of state.voters) if (voter !== state.self) role.followers[voter] = newFollower(0, now);
+    promiseOwnEpoch(step, role, 1);
+  } else proposeEpoch(step, role);
   startTickTimer(step);
 }
 
@@ -106,17 +109,22 @@ function proposeEpoch(step: ZabStepContext, role: LeadingRole): void {
   const { state } = step;
   const followers = Object.entries(role.followers);
   if (followers.length + 1 < majority(state.voters.length)) return;
-  const { epochs, self } = state;
+  const { epochs } = state;
   const epoch = nextCounterValue(
     epochs.acceptedEpoch,
     ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch),
   );
   // The counter is at its maximum, which only a Byzantine node can cause.
   if (epoch === epochs.acceptedEpoch) return;
+  promiseOwnEpoch(step, role, epoch);
+  for (const [node] of followers) sendWhenDurable(step, node, { type: 'leaderInfo', epoch });
+}
+
+function promiseOwnEpoch(step: ZabStepContext, role: LeadingRole, epoch: Epoch): void {
+  const { epochs, self } = step.state;
   role.epoch = epoch;
   persistEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
   addTraceNote(step, 'epoch-promised', { to: self, term: epoch });
-  for (const [node] of followers) sendWhenDurable(step, node, { type: 'leaderInfo', epoch });
 }
 
 /**
@@ -153,7 +161,10 @@ export function tryStartSynchronization(step: ZabStepContext, role: LeadingRole)
   const quorum = majority(voters.length);
   if (willing.length + 1 < quorum) {
     const unwilling = answered.length - willing.length;
-    if (connectedVoters.length + 1 - unwilling >= quorum) return null;
+    // The links of a new cluster may not be up yet.
+    const reachable =
+      state.options.fastElections && role.epoch === 1 ? voters.length : connectedVoters.length + 1;
+    if (reachable - unwilling >= quorum) return null;
     return newer.length > 0 ? 'behind-followers' : 'later-epoch';
   }
   role.phase = 'synchronization';

@@ -26,6 +26,11 @@ export type ZabOptions = LeaderClientOptions & {
    * have a lot of data to receive.
    */
   readonly initLimit: number;
+  /**
+   * Makes the first voter the prospective leader of epoch 1, and ends a later election as soon as a server knows the
+   * histories of all connected voters.
+   */
+  readonly fastElections: boolean;
   /** Maximum transactions per message. */
   readonly transactionsPerMessageMax: number;
   /** Maximum payload bytes per message. */
@@ -63,6 +68,7 @@ export const optionSpecs = {
   tickMs: { defaultValue: 50, min: 20, max: 250 },
   syncLimit: { defaultValue: 8, min: 4, max: 20 },
   initLimit: { defaultValue: 40, min: 4, max: 100 },
+  fastElections: false,
   transactionsPerMessageMax: { defaultValue: 512, min: 1, max: maxTransactionsPerMessage },
   bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
   inflightMessagesMax: { defaultValue: 8, min: 1, max: 256 },

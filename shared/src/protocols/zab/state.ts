@@ -56,6 +56,8 @@ export type LookingForLeaderRole = {
   readonly notifications: { [node: NodeId]: ReceivedVote };
   /** True while this server has a quorum of votes and waits one tick for a better candidate. */
   isSettling: boolean;
+  /** True if the election may end without a count of votes. See the option `fastElections`. */
+  readonly mayEndEarly: boolean;
   /** Time at which this server cast its vote or last received a message from its candidate. */
   since: number;
 };
@@ -202,7 +204,7 @@ export function createZabState({ self, voters, options, seed }: ProcessInit<ZabO
     history: createLog({ zxid: initialZxid }),
     ...createLogApplyProgress(),
     round: 0,
-    role: { name: 'looking', vote: null, notifications: {}, isSettling: false, since: 0 },
+    role: { name: 'looking', vote: null, notifications: {}, isSettling: false, mayEndEarly: false, since: 0 },
     leader: null,
     candidacyBackoff: { times: 0, untilMs: 0 },
     snapshotRecipients: [],

@@ -22,6 +22,7 @@ import {
   onVoterDown,
   onVoterUp,
   onVoteTimeout,
+  startServer,
 } from './election.js';
 import {
   getFollowerOrObserverTable,
@@ -81,7 +82,7 @@ function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
   switch (event.type) {
     case 'start':
       recoverFromDisk(state, event.disk);
-      return lookForLeader(step, 'started');
+      return startServer(step);
     case 'deliver':
       // Ignore a SNAP message that arrives without snapshot data.
       if (event.message.type === 'snap' && event.snapshot === undefined) return;

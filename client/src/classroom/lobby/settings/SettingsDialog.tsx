@@ -26,7 +26,7 @@ import { roomSettingsText } from './text.js';
 import './settings.css';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
-const electionMs = 250;
+const electionMs = 175;
 /** The number of spare nodes to add when a teacher rehearses a class without students' phones. */
 const rehearsalSpareCount = 5;
 

@@ -7,3 +7,4 @@ export * from './invariant-definitions.js';
 export * from './lease.js';
 export * from './log.js';
 export * from './reads.js';
+export * from './staggered-timeout.js';
