@@ -1,14 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
-import {
-  chooseFromNodeMenu,
-  getHeadline,
-  getLog,
-  getNodeRows,
-  showRoom,
-  typeCommand,
-} from '../support/screens/cluster-view.js';
+import { getHeadline, getLog, getNodeRows, showRoom, typeCommand } from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import { getHostTab, getItemOrThrow } from '../support/tabs.js';
@@ -37,30 +30,35 @@ async function readLog(page: Page, name: string): Promise<string[]> {
     .filter((entry) => entry !== '' && !entry.includes('no-op'));
 }
 
-test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
-  const page = await startFromLobby('Best-effort broadcast');
-  await typeCommand(page, 'good morning');
-  for (const name of ['ada', 'jun', 'minji', 'sora'])
-    await expect.poll(() => readLog(page, name)).toEqual(['good morning']);
-  await expect(getHeadline(page)).toHaveText(/^All delivered \S+’s “good morning”\.$/);
-  await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
-  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
-  await expect(getHeadline(page)).toHaveText('ada crashed. 2 of 3 delivered “hello”.');
-  await expect(getNodeRows(page).filter({ hasText: 'lacks ' })).toHaveCount(1);
-});
-
-test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
-  const page = await startFromLobby('Reliable broadcast');
-  await chooseFromNodeMenu(page, 'ada', 'Crash mid-broadcast');
-  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
-  // The run pauses automatically while a node lacks the message.
-  const resumeIfPaused = async (): Promise<void> => {
-    const { paused } = await page.evaluate(() => window.quorate.status());
-    if (paused) await page.evaluate(() => window.quorate.resume());
-  };
-  for (const name of ['jun', 'minji', 'sora'])
-    await expect.poll(() => resumeIfPaused().then(() => readLog(page, name))).toEqual(['hello']);
-});
+for (const [protocol, outcome, label] of [
+  ['Best-effort broadcast', /^sora crashed, and “pizza” never reached \w+ and \w+\.$/, 'lacks pizza'],
+  ['Reliable broadcast', /^sora crashed, but \w+ relayed “pizza” to \w+ and \w+\.$/, 'pizza via '],
+] as const)
+  test(`${protocol}: the screen shows the outcome of closing the sender’s tab after its first copy`, async () => {
+    const page = await startFromLobby(protocol);
+    const sender = getItemOrThrow(tabs, 3).page;
+    await typeCommand(sender, 'tea');
+    await expect(getHeadline(page)).toHaveText('All delivered sora’s “tea”.');
+    // At this speed the copies leave a minute apart, so a busy machine cannot miss the interval.
+    await page.evaluate(() => window.quorate.speed.set(1 / 1_000));
+    await sender.waitForFunction(() => window.quorate.status().speed < 1);
+    await typeCommand(sender, 'pizza');
+    await page.waitForFunction(() =>
+      window.quorate
+        .trace()
+        .some(
+          (event) =>
+            event.type === 'arrived' &&
+            event.run === window.quorate.status().run &&
+            event.info.kind === 'Broadcast' &&
+            event.info.summary['sequence'] === 2,
+        ),
+    );
+    await sender.close();
+    await page.evaluate(() => window.quorate.speed.set(1 / 40));
+    await expect(getHeadline(page)).toHaveText(outcome);
+    await expect(getNodeRows(page).filter({ hasText: label })).toHaveCount(2);
+  });
 
 test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
   const page = await startFromLobby('Best-effort broadcast');

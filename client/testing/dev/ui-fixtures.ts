@@ -6,7 +6,7 @@ import {
   createLinkCutFaults,
   createPartitionFaults,
 } from '../../src/cluster/state/faults/partition-faults.js';
-import { crashMidBroadcast } from '../../src/course/broadcast/mid-broadcast-crash.js';
+import { broadcastPartially } from '../../src/course/broadcast/set-up.js';
 import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { leaveQuorumWithOneAcceptance } from './interrupted-proposal.js';
@@ -125,8 +125,9 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
   },
   'partial-broadcast': async (stage) => {
     const [host, sender, receiver] = takeNodes(3, await start(stage, 'best-effort'));
-    await crashMidBroadcast(stage, { message: 'hello', sender, receivers: [host, receiver] });
-    await stage.resume();
+    const hold = await broadcastPartially(stage, { message: 'hello', sender, receivers: [host, receiver] });
+    await stage.crash(sender);
+    await hold.release();
     await stage.sleep(5_000);
   },
   'best-effort': async (stage) => {

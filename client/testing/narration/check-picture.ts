@@ -92,6 +92,8 @@ function nameRole(node: RealNode, real: RealCluster): string {
   const latest = real.findLatestBroadcast();
   if (latest === undefined) return '';
   if (latest.author === node.id) return `sent ${latest.value}`;
+  const relayer = latest.relays.get(node.id);
+  if (relayer !== undefined) return `${latest.value} via ${real.nameOf(relayer)}`;
   return `${latest.holders.includes(node) ? 'delivered' : 'lacks'} ${latest.value}`;
 }
 
@@ -105,7 +107,7 @@ function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean
       Number(count) === Math.min(real.quorum, countResponses(what, node, real))
     );
   const suspects = real.nodes.filter(({ id }) => String(node.detail['suspects']).split(' ').includes(id));
-  const more = suspects.length > 1 ? ` +${suspects.length - 1}` : '';
+  const names = suspects.map(({ name }) => name).sort();
   const next = (node.slots?.executed ?? 0) + 1;
   const listApplied = ({ log }: RealNode) => JSON.stringify(log.filter((entry) => entry?.isApplied));
   const labels: Record<string, boolean> = {
@@ -124,7 +126,9 @@ function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean
       log.slice(next - 1).some((entry) => entry?.isCommitted),
     ),
   };
-  return labels[label] ?? suspects.some(({ name }) => label === `suspects ${name}${more}`);
+  return (
+    labels[label] ?? label === `suspects ${names.length > 2 ? `${names.length} nodes` : names.join(' & ')}`
+  );
 }
 
 function countResponses(what: string, node: RealNode, { protocol }: RealCluster): number {

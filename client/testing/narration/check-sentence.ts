@@ -1,4 +1,5 @@
 import { stripMarkup } from '../../src/ui/text/sentence.js';
+import { broadcastClaims } from './check-broadcast-sentence.js';
 import { omitPath, type RealCluster, type RealEntry, type RealNode } from './real-cluster.js';
 
 /** The parts of a sentence that vary. `a` and `b` are the first two nodes, and `n` and `m` the first two numbers. */
@@ -34,10 +35,6 @@ const faultClaims: Claims = {
   'No quorum: nothing can be chosen|@ V is waiting, because too few nodes are up for a quorum': ({ real }) =>
     real.running.length < real.quorum,
   '# of # nodes are running': ({ real, n, m }) => n === real.running.length && m === real.nodes.length,
-  '@ (is|are) suspected of having crashed': (parts) =>
-    areAll(parts, ({ id }) =>
-      parts.real.running.some(({ detail }) => String(detail['suspects']).includes(id)),
-    ),
 };
 
 const leaderClaims: Claims = {
@@ -111,19 +108,6 @@ const commandClaims: Claims = {
     real.listEvents('note', a.id).findLast(({ code }) => code.startsWith('value-'))?.data['value'] === value,
   'V has been accepted': ({ real, value }) => real.nodes.some(({ log }) => log[1]?.value === value),
   'V is chosen': ({ real, value }) => real.nodes.some(({ log }) => log[2]?.value === value),
-  'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
-  'All delivered @ V': (parts) => isDeliveredBy(parts, parts.real.running.length, parts.real.running.length),
-  'All delivered V and V, but in different orders': ({ real, values }) => {
-    const orders = real.running.map(({ log }) =>
-      log.flatMap((entry) => values.filter((each) => each === entry?.value)),
-    );
-    return orders.every((order) => new Set(order).size === 2) && new Set(orders.map(String)).size > 1;
-  },
-  '# of # delivered @ V': (parts) => isDeliveredBy(parts, parts.n, parts.m),
-  '@ crashed. # of # delivered V': (parts) => !parts.a.isUp && isDeliveredBy(parts, parts.n, parts.m),
-  '@ crashed mid-broadcast: # delivered V, # ha(s|ve) not': (parts) =>
-    (!parts.a.isUp || parts.real.listEvents('started', parts.a.id).length > 1) &&
-    isDeliveredBy(parts, parts.n, parts.n + parts.m),
 };
 
 const byzantineClaims: Claims = {
@@ -163,7 +147,13 @@ const byzantineClaims: Claims = {
     hasDiverged,
 };
 
-const claims = Object.entries({ ...faultClaims, ...leaderClaims, ...commandClaims, ...byzantineClaims });
+const claims = Object.entries({
+  ...faultClaims,
+  ...leaderClaims,
+  ...commandClaims,
+  ...broadcastClaims,
+  ...byzantineClaims,
+});
 
 /** Returns why an English headline is false, or nothing if it is true. A sentence that matches no pattern fails. */
 export function findFalseSentence(markedUp: string, real: RealCluster): readonly string[] {
@@ -239,11 +229,6 @@ function countPrepares(parts: Parts): readonly number[] {
       phase !== 'executed' && isNamed(parts, log[sequence - 1]) ? prepares : [],
     ),
   );
-}
-
-function isDeliveredBy(parts: Parts, count: number, running: number): boolean {
-  const latest = parts.real.findLatestBroadcast();
-  return isNamed(parts, latest) && latest?.holders.length === count && running === parts.real.running.length;
 }
 
 /** Checks each "value to recipients" of a sentence against the messages that have left its first node. */

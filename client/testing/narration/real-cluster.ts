@@ -1,4 +1,4 @@
-import { type Observation, serverInstanceName, truncateText } from '@quorate/shared/core';
+import { formatBroadcastId, type Observation, serverInstanceName, truncateText } from '@quorate/shared/core';
 import type { ClusterHistory } from '@quorate/shared/simulator';
 import { describeEntry } from '@quorate/shared/store';
 import { maxCommandTextLength, type TraceEvent } from '@quorate/shared/trace';
@@ -145,7 +145,7 @@ export class RealCluster {
     return this.isIsolated(id) ? 1 : this.running.filter((each) => !this.isIsolated(each.id)).length;
   }
 
-  /** Returns the broadcast that was last to be delivered anywhere, and the running nodes that have delivered it unaltered. */
+  /** Returns the broadcast that was last to be delivered anywhere, the nodes that have delivered it unaltered, and who relayed it to each. */
   findLatestBroadcast() {
     const firsts = new Map<string, { author: string; request: string; value: string }>();
     for (const { origin: author, originIncarnation, sequence, preview: value } of this.listEvents(
@@ -157,10 +157,17 @@ export class RealCluster {
     const latest = [...firsts.values()].at(-1);
     if (latest === undefined) return undefined;
     const { author, request, value } = latest;
-    const holders = this.running.filter(({ log }) =>
+    const holders = this.nodes.filter(({ log }) =>
       log.some((each) => each?.author === author && each.request === request && each.value === value),
     );
-    return { author, value, holders };
+    const relays = new Map<string, string>();
+    for (const { id } of holders) {
+      const first = this.listEvents('delivery', id).find(
+        (each) => formatBroadcastId(each) === `${author}/${request}` && each.preview === value,
+      );
+      if (first?.relayedBy !== undefined && id !== author) relays.set(id, first.relayedBy);
+    }
+    return { ...latest, holders, relays };
   }
 
   isStale({ isLeader, epoch }: RealNode): boolean {
@@ -213,7 +220,7 @@ export class RealCluster {
       }
       default:
         return this.listEvents('delivery', id)
-          .filter(({ isRecovered }) => !isRecovered)
+          .filter((event, _, all) => !event.isRecovered && !all.some((first) => isRedelivery(event, first)))
           .map(({ origin, preview, originIncarnation, sequence }) => ({
             ...final,
             author: origin,
@@ -222,6 +229,17 @@ export class RealCluster {
           }));
     }
   }
+}
+
+type Delivery = Extract<TraceEvent, { type: 'delivery' }>;
+
+/** A node without a log receives earlier broadcasts again after a restart. */
+function isRedelivery(event: Delivery, first: Delivery): boolean {
+  return (
+    first.incarnation < event.incarnation &&
+    first.digest === event.digest &&
+    formatBroadcastId(first) === formatBroadcastId(event)
+  );
 }
 
 /** Returns an output of the example Raft program: the value that it has applied, or the term that it leads. */

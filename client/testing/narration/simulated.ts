@@ -6,7 +6,7 @@ import {
   type SeedSimulationOptions,
   simulatedRunId,
 } from '@quorate/shared/simulator';
-import type { MessageId, TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/shared/trace';
 import type { QuorumConfig } from '../../src/cluster/state/membership/voters.js';
 import { applyTraceEvent, markNodeCrashed } from '../../src/cluster/state/narration/narration.js';
 import type { Narration } from '../../src/cluster/state/narration/narration-state.js';
@@ -32,8 +32,6 @@ export type NarrationSample = {
   readonly when: EventTime;
   readonly voters: QuorumConfig['voters'];
   readonly recent: readonly ActualNodeStates[];
-  /** The messages in flight, with the times at which they were sent. */
-  readonly inFlight: ReadonlyMap<MessageId, number>;
 };
 
 type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
@@ -60,10 +58,6 @@ const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
   'peer',
 ]);
 /**
- * A message in flight for longer than this many ms of cluster time counts as lost, even on congested links.
- */
-const maxFlightMs = 5_000;
-/**
  * Fault types that are not injected, because an affected node cannot report its state promptly and
  * accurately.
  */
@@ -85,13 +79,8 @@ export function checkNarrationInSimulations(
   for (const seed of seeds) {
     let narration: Narration = emptyNarration;
     let recent: readonly ActualNodeStates[] = [];
-    const sentAtMs = new Map<MessageId, number>();
     const onTrace = (events: readonly TraceEvent[], world: World): void => {
       const atMs = world.scheduler.nowMs;
-      for (const event of events) {
-        if (event.type === 'sent') sentAtMs.set(event.message, atMs);
-        else if (event.type === 'delivered' || event.type === 'lost') sentAtMs.delete(event.message);
-      }
       if (events.every(({ type }) => networkEventTypes.has(type))) return;
       const when = { atMs, seenMs: atMs / speed };
       const nodes = statesOf(world);
@@ -100,12 +89,8 @@ export function checkNarrationInSimulations(
       for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
       // A state lasts until the next sample, so keep every state that ended within the tolerance.
       recent = [...recent, { atMs, nodes }].filter((_, i, all) => (all[i + 1]?.atMs ?? atMs) >= atMs - lagMs);
-      for (const [message, sentMs] of sentAtMs) {
-        if (atMs - sentMs <= maxFlightMs) break;
-        sentAtMs.delete(message);
-      }
       const voters = world.nodes.map(({ id }) => id);
-      check({ seed, narration, events, when, voters, recent, inFlight: sentAtMs });
+      check({ seed, narration, events, when, voters, recent });
     };
     runSeedSimulation({ protocol, nodes: 5, seed, steps, faults, onTrace });
   }

@@ -1,3 +1,4 @@
+import type { BroadcastId } from './delivery.js';
 import type { AcceptedCommandBatch, DiskOp, WrittenEntry } from './disk.js';
 import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, InstanceName, NodeId } from './ids.js';
@@ -200,6 +201,10 @@ export interface Protocol<State, ClientState, Message, Options> {
   entryIn?(write: DiskOp): WrittenEntry | null;
   /** Returns the last command or value that a message carries, if any. The UI uses it to show what a node has sent. */
   valueIn?(message: Message): WrittenEntry['command'] | undefined;
+  /** Returns the broadcasts whose payloads a message carries. */
+  broadcastsIn?(message: Message, sender: NodeId): readonly BroadcastId[];
+  /** Returns the time from the first to the last copy of a node's own broadcast in slow motion, in cluster ms. */
+  staggerMs?(options: Options): number;
   /**
    * Returns the proposals that a server accepts by making these disk writes. Protocols whose leader may
    * equivocate implement this instead of `entryIn`. If `isRecovered`, the writes recreate a whole disk.

@@ -20,6 +20,7 @@ import { maxSlowMotionTimerSpeed, snapshotAbandonTimeoutMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
 import type { OutboundPipeline } from './messages/outbound.js';
 import { SendAfterWriteQueue } from './messages/send-after-write-queue.js';
+import { staggerCopies } from './messages/stagger.js';
 import type { EncodedDiskOp } from './ports.js';
 import { ProcessLoop, type Stepper } from './process-loop.js';
 import { ProgramFailure } from './program-failure.js';
@@ -166,9 +167,10 @@ export class Instance implements Stepper {
     const effects = this.process.step(this.state, event);
     node.options.onStep?.(spec.run, this.name, this.state, event, effects);
     this.receivedSnapshot = snapshot;
+    const delays = staggerCopies(this.run, effects);
     for (const effect of effects) {
       if (!this.running) return;
-      if (this.isWithinQuota(event, effect)) this.performEffect(effect);
+      if (this.isWithinQuota(event, effect)) this.performEffect(effect, delays?.get(effect));
     }
     this.receivedSnapshot = null;
     if (node.tracing) this.traceRole();
@@ -201,11 +203,11 @@ export class Instance implements Stepper {
     this.trace({ type: 'role', role, epoch, leader });
   }
 
-  private performEffect(effect: Effect<unknown>): void {
+  private performEffect(effect: Effect<unknown>, sendDelayMs = 0): void {
     const { node, spec, tracer } = this.run;
     switch (effect.type) {
       case 'send':
-        return this.send(effect);
+        return sendDelayMs === 0 ? this.send(effect) : this.sendLater(effect, sendDelayMs);
       case 'persist':
         if (node.tracing) tracer.reportWrite(this.loop, effect.ops);
         return this.persist(effect.write, encodeDiskOps(effect.ops));
@@ -276,6 +278,14 @@ export class Instance implements Stepper {
     const held = this.heldSends.hold(effect);
     if (held === 'due') this.emit(effect);
     else if (held === 'lost') this.run.tracer.overflow(this.name, effect.to);
+  }
+
+  private sendLater(effect: Send, delayMs: number): void {
+    // A breakpoint takes effect within the step that hits it.
+    if (this.targets.breakpoints.matchesSend(effect)) return this.send(effect);
+    this.run.node.clock.schedule(delayMs, () => {
+      if (this.running) this.loop.guard(() => this.send(effect));
+    });
   }
 
   private emit({ to, instance: target = this.name, message }: Send): void {

@@ -210,6 +210,8 @@ export type TraceEventBody =
       readonly digest: string;
       readonly preview: string;
       readonly isRecovered: boolean;
+      /** The node whose copy arrived first, unless that is the origin. */
+      readonly relayedBy?: NodeId;
     }
   /** The node's role, epoch or leader changed. */
   | {

@@ -239,6 +239,7 @@ const schemas = {
     digest: name,
     preview: v.pipe(v.string(), v.maxLength(maxPayloadPreviewLength)),
     isRecovered: v.boolean(),
+    relayedBy: v.exactOptional(name),
   }),
   role: event('role', { role: name, epoch, leader: v.nullable(name) }),
   snapshot: event('snapshot', {

@@ -4,7 +4,6 @@ import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import { StageCancelledError } from '../../activities/stage/stage.js';
-import { chooseReceivers, crashMidBroadcast } from '../../course/broadcast/mid-broadcast-crash.js';
 
 /*
  * Runs each script at full speed with a long delay after each of its steps, as on a busy laptop. A
@@ -22,24 +21,6 @@ async function start(protocol: string, count: number) {
   await stage.sleep(2_000);
   return { stage, voters };
 }
-
-test.each(['best-effort', 'reliable', 'gossip'])(
-  '%s: a sender that crashes mid-broadcast reaches exactly the chosen nodes',
-  async (protocol) => {
-    const { stage, voters } = await start(protocol, 4);
-    const [sender, one, other] = takeNodes(3, voters);
-    const receivers = chooseReceivers(stage, sender) ?? [];
-    expect(receivers).toEqual([one, other]);
-    const deliverers = () => stage.events().flatMap((event) => (event.type === 'delivery' ? event.node : []));
-    await crashMidBroadcast(stage, { message: 'hello', sender, receivers });
-    await stage.sleep(5_000);
-    expect(deliverers().sort()).toEqual([sender, one, other].sort());
-    expect(stage.isUp(sender)).toBe(false);
-    await stage.resume();
-    await stage.sleep(5_000);
-    expect(deliverers()).toHaveLength(protocol === 'best-effort' ? 3 : 5);
-  },
-);
 
 test.each([5, 7])(
   'an interrupted proposal among %i voters leaves a quorum with one acceptance',

@@ -7,13 +7,11 @@ import { createPartitionFaults } from '../../cluster/state/faults/partition-faul
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
-import { performAction } from '../../workbench/actions/action.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { getNarratedRun } from '../../workbench/run-protocol.js';
 import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
 beforeEach(() => stubBrowser());
 
@@ -96,18 +94,6 @@ test('the headline for a PBFT commit states the quorum size and how many Byzanti
     'A quorum (3 of 4) committed it. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = 1.',
   );
 });
-
-test.each(['best-effort', 'reliable'])(
-  '%s broadcast: the on-screen headline explains what can happen after the sender’s crash',
-  async (protocol) => {
-    const { app, stores } = await start(protocol, 5);
-    await app.sim.waitFor(app.quorate.speed.set(1 / 20));
-    performAction(crashWhileBroadcasting(app.sim.host.id), stores);
-    const seen = (await headlinesDuring(stores, 100)).join('\n');
-    expect(seen).toMatch(/Ada (has )?crashed/);
-    expect(seen).toMatch(/relays|gossips|can still arrive/);
-  },
-);
 
 test('a command that commits after its first log entry was overwritten is described on screen as a retry', async () => {
   const { app, stores, leader, others } = await start('raft', 3);

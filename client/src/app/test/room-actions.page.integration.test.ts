@@ -10,7 +10,7 @@ import { Stage } from '../../activities/stage/stage.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
-import { type Action, isActionAvailable, performAction } from '../../workbench/actions/action.js';
+import { type Action, isActionAvailable } from '../../workbench/actions/action.js';
 import { replaySlowly } from '../../workbench/actions/run-actions.js';
 import { hasSharedWork, switchProtocol } from '../../workbench/actions/switch-protocol.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
@@ -25,7 +25,6 @@ import {
 import { getClusterMembers } from '../../workbench/members.js';
 import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { crashWhileBroadcasting } from '../scripted-faults/mid-broadcast-crash.js';
 
 /* Performs the actions of the bar and the menus in a simulated room. */
 
@@ -67,13 +66,6 @@ function waitForEvent(stores: Stores, kind: TimelineEvent['kind']): Promise<Time
   return advanceTimeUntilFound(kind, () => narrationOf(stores).events.find((event) => event.kind === kind));
 }
 
-async function resumeAfterCrash(stores: Stores): Promise<void> {
-  const { sim, quorate } = connectionOf(stores);
-  await waitForEvent(stores, 'crashed');
-  expect(quorate.status().paused).toBe(true);
-  await sim.waitFor(quorate.resume());
-}
-
 /** Maximum number of timeline events in a scenario, so that a class can follow it. */
 const maxTimelineEvents = 7;
 
@@ -91,8 +83,6 @@ async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['
 function getMember(stores: Stores, node = stores.roster.self?.id) {
   return getClusterMembers(stores).find(({ id }) => id === node) ?? expect.fail(`${node} is not shown`);
 }
-
-const crashOwnBroadcast = ({ roster }: Stores) => crashWhileBroadcasting(roster.self?.id ?? '');
 
 /** Performs an action that must be on offer, and waits until it has succeeded. */
 async function press(stores: Stores, action: Action): Promise<void> {
@@ -177,65 +167,6 @@ test('an almost stopped clock and a partition make the old leader serve a stale 
       ?.invariants.some(({ verdict }) => verdict === 'violated'),
   );
   await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
-});
-
-test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
-  const stores = await openScreen('best-effort', 5);
-  await press(stores, crashOwnBroadcast(stores));
-  await resumeAfterCrash(stores);
-  const { sim, quorate } = connectionOf(stores);
-  await sim.waitFor(quorate.restart());
-  await expectTimeline(stores, 'broadcast', 'crashed', 'restarted');
-});
-
-test.each(['reliable', 'gossip'])(
-  '%s broadcast delivers to all nodes even if the sender crashes part-way',
-  async (protocol) => {
-    const stores = await openScreen(protocol, 5);
-    await press(stores, crashOwnBroadcast(stores));
-    await resumeAfterCrash(stores);
-    await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
-  },
-);
-
-const classSizes = [
-  ['best-effort', 14],
-  ['reliable', 9],
-  ['reliable', 14],
-  ['gossip', 12],
-] as const;
-
-test.each(isFull ? classSizes : classSizes.slice(0, 1))(
-  '%s: a mid-broadcast crash completes in a room of %i tabs with non-voters',
-  async (protocol, tabs) => {
-    const stores = await openScreen(protocol, tabs);
-    await press(stores, crashOwnBroadcast(stores));
-  },
-);
-
-if (isFull)
-  test('the mid-broadcast crash is disabled for gossip in a room too large to trace every node', async () => {
-    const stores = await openScreen('gossip', 13);
-    expect(crashOwnBroadcast(stores).disabledReason?.(stores)).toContain('gossip lesson');
-    connectionOf(stores).sim.tab(12).close();
-    await advanceTimeUntilFound(
-      'it is enabled',
-      () => crashOwnBroadcast(stores).disabledReason?.(stores) === null,
-    );
-  });
-
-test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
-  const stores = await openScreen('best-effort', 3);
-  const { sim, quorate } = connectionOf(stores);
-  performAction(crashOwnBroadcast(stores), stores);
-  await advanceTimeUntilFound('the message is sent', () => narrationOf(stores).broadcasts.size > 0);
-  await sim.waitFor(quorate.stop());
-  await sim.waitFor(quorate.start({ protocol: 'best-effort' }));
-  await sim.waitFor(quorate.broadcast('again'));
-  await expectTimeline(stores, 'broadcast');
-  await advanceTimeUntilFound('all nodes have delivered it', () => narrationOf(stores).events.length > 1);
-  expect(quorate.status()).toMatchObject({ running: true, paused: false });
-  expect(stores.commands.actionError.value).toBeNull();
 });
 
 test('the Paxos timeline shows both phases of an interrupted proposal and of the next one', async () => {

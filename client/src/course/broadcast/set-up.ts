@@ -2,11 +2,10 @@ import type { NodeId } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { type Nodes, takeNodes, without } from '../../activities/stage/nodes.js';
-import type { Stage } from '../../activities/stage/stage.js';
+import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { areConnected, closeUpSpeed, startRun } from '../../activities/stage/start.js';
 import type { StartOptions } from '../../api/types.js';
 import { getSuspects } from '../../protocols/reliable/view.js';
-import { broadcastPartially } from './mid-broadcast-crash.js';
 
 /** Reliable broadcast as in the textbook: without anti-entropy, only a suspicion makes a node relay. */
 export const textbookReliableBroadcast = { syncEveryMs: 0 };
@@ -141,6 +140,38 @@ export function listDataMessages(
   events: readonly TraceEvent[],
 ): readonly Extract<TraceEvent, { readonly type: 'sent' }>[] {
   return events.flatMap((event) => (event.type === 'sent' && event.info.entries > 0 ? event : []));
+}
+
+type PartialBroadcast = {
+  readonly message: string;
+  readonly sender: NodeId;
+  /** The nodes that deliver the message, apart from the sender. */
+  readonly receivers: readonly NodeId[];
+};
+
+/**
+ * Broadcasts a message, and waits until exactly the sender and the given receivers have delivered it. Returns
+ * the hold that keeps it from the other nodes.
+ */
+export async function broadcastPartially(
+  stage: Stage,
+  { message, sender, receivers }: PartialBroadcast,
+): Promise<Hold> {
+  const reached = [sender, ...receivers];
+  const hold = await stage.hold({ event: 'send', minEntries: 1, exceptTo: reached }, reached);
+  await stage.resume();
+  const { traceCursor } = stage.status;
+  await stage.submit(sender, message);
+  await stage.until(() => {
+    const deliveries = stage
+      .events(traceCursor)
+      .flatMap((event) => (event.type === 'delivery' && event.origin === sender ? event : []));
+    const sequence = deliveries.find(({ node, preview }) => node === sender && preview === message)?.sequence;
+    return reached.every((node) =>
+      deliveries.some((each) => each.node === node && each.sequence === sequence),
+    );
+  });
+  return hold;
 }
 
 /** How many of a crashed sender's receivers have delivered its message. A violation is one of agreement. */

@@ -1,15 +1,17 @@
 import { defineSentences, formatEventField, getNodeNameFromField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import type { BroadcastText } from '../common/broadcast/view.js';
+import type { BroadcastText } from '../common/broadcast/text.js';
 
 /** Text for best-effort broadcast. */
 export const bestEffortText = defineText('bestEffort', {
   name: 'Best-effort broadcast',
   description: 'all nodes deliver, unless the sender crashes',
   guarantee: 'Your node sends it to each node directly. If it crashes midway, some never deliver it.',
-  spreadsWhy: (by: string) => `${by} sends it directly to every node.`,
-  senderCrashedWhy: 'Only messages that are already in flight can still arrive.',
-  neverDeliveredWhy: 'In best-effort broadcast, receivers do not relay messages.',
+  spreadsWhy: (by: string) =>
+    `${by} sends a copy to each node in turn. A crash now would lose the unsent copies.`,
+  senderCrashedWhy: 'Best-effort broadcast has no relays. Only copies from the sender can still arrive.',
+  partitionedWhy: 'No node relays it. The sender resends it once the links are restored.',
+  catchUpWhy: 'The sender resends it to a node that reconnects, unless the sender crashes first.',
   timers: {
     retransmit: 'retransmission',
     'release-links': 'close unused links',

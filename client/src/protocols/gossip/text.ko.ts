@@ -19,8 +19,10 @@ export const gossip: typeof gossipText.value = {
   description: '스스로 복구되는 스패닝 트리로 퍼뜨립니다(Plumtree)',
   guarantee: '모든 정상 노드에 전달될 때까지 이웃끼리 가십(gossip)으로 중계합니다.',
   spreadsWhy: (by) =>
-    `가십(gossip): ${appendKoreanParticle(by, '이/가')} 몇몇 이웃에 보내고, 이웃이 다시 중계합니다.`,
-  senderCrashedWhy: '메시지를 받은 노드가 가십(gossip)으로 이웃에 중계합니다.',
+    `${appendKoreanParticle(by, '이/가')} 몇몇 이웃에 보내면 이웃이 중계합니다. 나머지는 타임아웃 뒤에 요청합니다.`,
+  senderCrashedWhy: '가십(gossip)에서는 받은 노드마다 자기 이웃에 메시지를 중계하거나 ID를 알립니다.',
+  partitionedWhy: '링크가 복구되면 이웃끼리 가진 메시지를 비교합니다(안티 엔트로피).',
+  catchUpWhy: '다시 연결된 노드는 이웃을 찾아 놓친 메시지를 받습니다(안티 엔트로피).',
   fields: {
     eager: '메시지 중계(eager)',
     lazy: 'ID만 알림(lazy)',

@@ -8,7 +8,7 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
 import { formatCount } from '../../ui/text/sentence.js';
-import type { BroadcastText } from '../common/broadcast/view.js';
+import type { BroadcastText } from '../common/broadcast/text.js';
 
 /** Reasons for removing a gossip neighbour. */
 const neighbourDown: { readonly [why: string]: string } = {
@@ -22,8 +22,11 @@ export const gossipText = defineText('gossip', {
   name: 'Gossip',
   description: 'gossip over a self-repairing spanning tree (Plumtree)',
   guarantee: 'Neighbours relay it by gossip until all correct nodes deliver it.',
-  spreadsWhy: (by: string) => `Gossip: ${by} sends it to a few neighbours, which relay it.`,
-  senderCrashedWhy: 'Any node that has delivered it gossips it to its neighbours.',
+  spreadsWhy: (by: string) =>
+    `${by} sends it to a few neighbours, which relay it. Others request it after a timeout.`,
+  senderCrashedWhy: 'In gossip, every receiver relays or announces a message to its own neighbours.',
+  partitionedWhy: 'Once the links are restored, neighbours compare their messages (anti-entropy).',
+  catchUpWhy: 'A node that reconnects finds neighbours, and gets what it missed from them (anti-entropy).',
   fields: {
     eager: 'forwards to (eager)',
     lazy: 'announces to (lazy)',

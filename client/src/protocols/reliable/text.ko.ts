@@ -13,8 +13,11 @@ export const reliable: typeof reliableText.value = {
   name: '신뢰성 브로드캐스트',
   description: '한 정상 노드에 전달되면 모든 정상 노드에 전달됩니다',
   guarantee: '정상 노드 하나에 전달되면 모든 정상 노드에 전달됩니다.',
-  spreadsWhy: (by) => `${appendKoreanParticle(by, '이/가')} 모든 노드에 직접 보냅니다.`,
-  senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 받은 노드가 나머지에 중계합니다.',
+  spreadsWhy: (by) =>
+    `${appendKoreanParticle(by, '이/가')} 노드마다 차례로 사본을 보냅니다. 도중에 다운되면 받은 노드가 이어서 보냅니다.`,
+  senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 송신자의 다운을 의심하는 노드가 대신 중계합니다.',
+  partitionedWhy: '받은 노드가 디스크에 보관했다가 링크가 복구되면 보냅니다.',
+  catchUpWhy: '다시 연결된 노드는 다른 노드와 로그를 비교해 놓친 메시지를 받습니다.',
   timers: {
     sync: '안티 엔트로피',
     retransmit: '재전송',
@@ -45,6 +48,7 @@ export const reliable: typeof reliableText.value = {
 };
 
 export const suspicion: typeof suspicionText.value = {
-  suspected: (names) => `${summarizeNames(names)}의 다운이 의심됩니다.`,
-  suspectedWhy: '장애 감지기는 핑에 응답하지 않는 노드를 의심합니다.',
+  suspects: (observers, suspects) =>
+    `${appendKoreanParticle(summarizeNames(observers), '이/가')} ${summarizeNames(suspects)}의 다운을 의심합니다.`,
+  suspectsWhy: '장애 감지기는 다운과 링크 단절을 구별하지 못합니다.',
 };

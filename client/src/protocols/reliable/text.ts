@@ -9,15 +9,18 @@ import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
 import { pluralize } from '../../ui/text/sentence.js';
-import type { BroadcastText } from '../common/broadcast/view.js';
+import type { BroadcastText } from '../common/broadcast/text.js';
 
 /** Text for reliable broadcast and its failure detector. */
 export const reliableText = defineText('reliable', {
   name: 'Reliable broadcast',
   description: 'all correct nodes deliver, or none does',
   guarantee: 'If one correct node delivers it, all correct nodes do.',
-  spreadsWhy: (by: string) => `${by} sends it directly to every node.`,
-  senderCrashedWhy: 'Any node that has delivered it relays it to the others.',
+  spreadsWhy: (by: string) =>
+    `${by} sends a copy to each node in turn. After a crash, its receivers would take over.`,
+  senderCrashedWhy: 'In reliable broadcast, a node that suspects the sender relays the sender’s messages.',
+  partitionedWhy: 'Every node that has it keeps it on disk, and sends it once the links are restored.',
+  catchUpWhy: 'A node that reconnects compares its log with the others’, and gets what it missed.',
   timers: {
     sync: 'anti-entropy',
     retransmit: 'retransmission',
@@ -49,7 +52,7 @@ export const reliableText = defineText('reliable', {
 
 /** The headline while some node is suspected. */
 export const suspicionText = defineText('suspicion', {
-  suspected: (names: readonly string[]) =>
-    `${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} suspected of having crashed.`,
-  suspectedWhy: 'A failure detector suspects a node that stops answering its pings.',
+  suspects: (observers: readonly string[], suspects: readonly string[]) =>
+    `${summarizeNames(observers)} ${pluralize(observers.length, 'suspects', 'suspect')} ${summarizeNames(suspects)}.`,
+  suspectsWhy: 'To a failure detector, a crash and cut links look the same.',
 });

@@ -1,12 +1,16 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { createBroadcastView } from '../common/broadcast/view.js';
+import { createBroadcastView, trackDeliveries } from '../common/broadcast/view.js';
 import type { NarratedRun, ProtocolView, Report } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
   text: reliableText,
   trace: {
+    narrate: (narration, event, when) => noteSuspicions(trackDeliveries(narration, event, when), event, when),
     mergeRules: {
       'note:node-suspected': { kind: 'reports', keys: ['node', 'isReported'] },
       'note:node-trusted': { kind: 'reports', keys: ['node'] },
@@ -27,14 +31,35 @@ export function getSuspects(observation: Observation | null | undefined): readon
   return typeof suspects === 'string' ? suspects.split(' ') : [];
 }
 
-/** Names the suspected nodes. Returns null if there are none, or if there is a broadcast to describe instead. */
+/** Keeps one note per node, which records when its suspects last changed. */
+function noteSuspicions(narration: Narration, event: TraceEvent, { seenMs }: EventTime): Narration {
+  if (event.type !== 'state') return narration;
+  const suspects = getSuspects(event.observation).join();
+  const previous = narration.notes.find(({ node }) => node === event.node);
+  if (suspects === (previous?.data['suspects'] ?? '')) return narration;
+  const note = { node: event.node, code: 'suspects', data: { suspects }, seenMs };
+  return { ...narration, notes: [...narration.notes.filter((each) => each !== previous), note] };
+}
+
+/** Says who suspects whom. Returns null if no node is suspected, or if there is a broadcast to describe instead. */
 function describeSuspicions({ state, nameOf }: NarratedRun): Report | null {
-  const running = [...state.nodes.values()].filter(({ nodeState }) => nodeState === 'running');
-  // A node's report is untrusted, and could put any text in the headline.
-  const reported = running.flatMap(({ observation }) => getSuspects(observation));
-  const suspects = new Set(reported.filter((node) => state.nodes.has(node)));
-  if (suspects.size === 0 || state.narration.broadcasts.size > 0) return null;
+  if (state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
-  const names = [...suspects].map(nameOf).toSorted().map(markUpNodeName);
-  return { text: text.suspected(names), why: text.suspectedWhy, isOngoing: true };
+  const toNames = (nodes: readonly NodeId[]) => nodes.map(nameOf).sort().map(markUpNodeName);
+  const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
+  for (const { id, nodeState, observation } of state.nodes.values()) {
+    // A node's report is untrusted, and could put any text in the headline.
+    const suspects = getSuspects(observation).filter((node) => state.nodes.has(node));
+    if (nodeState !== 'running' || suspects.length === 0) continue;
+    groups.set(suspects.join(), {
+      suspects,
+      observers: [...(groups.get(suspects.join())?.observers ?? []), id],
+    });
+  }
+  const [largest, second = ''] = [...groups.values()]
+    .sort((a, b) => b.observers.length - a.observers.length)
+    .map(({ observers, suspects }) => text.suspects(toNames(observers), toNames(suspects)));
+  if (largest === undefined) return null;
+  const seenMs = state.narration.notes.at(-1)?.seenMs ?? 0;
+  return { text: largest, why: `${second} ${text.suspectsWhy}`.trim(), seenMs, isOngoing: true };
 }

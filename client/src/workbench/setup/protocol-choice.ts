@@ -29,12 +29,26 @@ export function chooseProtocol(name: string): void {
 const maxSmallRoomNodes = 9;
 const usualGroupSize = 4;
 
+/**
+ * Leaves almost five seconds at the default speed to close a sender's tab. The last copy is still acknowledged before
+ * its retransmission is due.
+ */
+const staggerMs = 120;
+/** With the defaults, a broadcast could take minutes at the default speed to bypass a cut link or to cross a healed one. */
+const quickRepair = { reliable: { syncEveryMs: 200 }, gossip: { repairMs: 100, ihaveTimeoutMs: 150 } };
+
 /** With PBFT's defaults, replacing a silent primary would take almost a minute at the default speed. */
 const pbftTimeouts = { retryMinMs: 200, viewTimeoutMs: 400 };
 
 /** Returns the options with which the lobby starts a protocol on this many nodes. */
 export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
-  if (protocol === 'gossip' && nodes <= maxSmallRoomNodes) return { fanOutMax: nodes <= 3 ? 1 : 2 };
+  const isSmall = nodes <= maxSmallRoomNodes;
+  if (protocol === 'best-effort') return { staggerMs };
+  if (protocol === 'reliable') return { staggerMs, ...(isSmall && quickRepair.reliable) };
+  if (protocol === 'gossip')
+    return isSmall
+      ? { staggerMs: staggerMs / 2, fanOutMax: nodes <= 3 ? 1 : 2, ...quickRepair.gossip }
+      : { staggerMs };
   return (
     pickedOptions.value[protocol] ?? {
       ...getFreeClusterOptions(protocol),

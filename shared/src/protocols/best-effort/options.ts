@@ -19,6 +19,8 @@ export type BestEffortOptions = {
   readonly pendingMax: number;
   /** Size of the largest payload. */
   readonly payloadBytesMax: number;
+  /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
+  readonly staggerMs: number;
 };
 
 export const optionSpecs = {
@@ -26,6 +28,7 @@ export const optionSpecs = {
   windowMax: { defaultValue: 64, min: 1, max: 1_024 },
   pendingMax: { defaultValue: 1_024, min: 1, max: 16_384 },
   payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
+  staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
 } as const;
 
 const minRetransmitMs = 10;

@@ -17,6 +17,8 @@ export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMess
   mutator: bestEffortMutator,
   describe: describeMessage,
   valueIn: (message) => (message.type === 'broadcast' ? message.payload : undefined),
+  broadcastsIn: (message, origin) => (message.type === 'broadcast' ? [{ ...message, origin }] : []),
+  staggerMs: ({ staggerMs }) => staggerMs,
   faultModel: {
     ...bestEffortManifest.faultModel,
     sampleOptions,

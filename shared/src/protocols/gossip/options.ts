@@ -79,6 +79,8 @@ export type GossipOptions = {
   readonly storedBytesMax: number;
   /** Size of the largest payload. */
   readonly payloadBytesMax: number;
+  /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
+  readonly staggerMs: number;
   /**
    * With the `fifo` option, how long an out-of-order message waits for the missing earlier ones before they
    * are skipped permanently.
@@ -122,6 +124,7 @@ export const optionSpecs = {
   storedMessagesMax: { defaultValue: 4_096, min: 16, max: 65_536 },
   storedBytesMax: { defaultValue: 8 * 1024 * 1024, min: 16 * 1024, max: 64 * 1024 * 1024 },
   payloadBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: payloadBytesLimit },
+  staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
   fifoGapMs: { defaultValue: 30_000, min: 1_000, max: 60_000 },
 } as const;
 

@@ -23,6 +23,11 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
     return message.type === 'gossip' ? message.message.payload : undefined;
   },
   criticalTimeoutMs: ({ ihaveTimeoutMs }) => ihaveTimeoutMs,
+  broadcastsIn: (message) => {
+    if (message.type === 'repair') return message.messages.map((each) => each.message);
+    return message.type === 'gossip' ? [message.message] : [];
+  },
+  staggerMs: ({ staggerMs }) => staggerMs,
   faultModel: {
     ...gossipManifest.faultModel,
     sampleOptions,

@@ -44,6 +44,8 @@ export type ReliableBroadcastOptions = {
   readonly storeBytesMax: number;
   /** Size of the largest payload. */
   readonly payloadBytesMax: number;
+  /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
+  readonly staggerMs: number;
   /** Options of the underlying failure detector. */
   readonly detector: DetectorOptions;
 };
@@ -65,6 +67,7 @@ export const optionSpecs = {
   storeMax: { defaultValue: 8_192, min: 4, max: 65_536 },
   storeBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
   payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
+  staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
   detector: (given: unknown): DetectorOptions => parseDetectorOptions(given, detectorDefaults),
 } as const;
 

@@ -53,6 +53,8 @@ export const reliableBroadcastProtocol: Protocol<
     isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
   valueIn: (message) => ('messages' in message ? message.messages.at(-1)?.payload : undefined),
   criticalTimeoutMs: ({ retransmitMs, detector }) => Math.min(retransmitMs, detector.indirectTimeoutMs),
+  broadcastsIn: (message) => ('messages' in message ? message.messages : []),
+  staggerMs: ({ staggerMs }) => staggerMs,
   faultModel: {
     ...reliableBroadcastManifest.faultModel,
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest

@@ -181,8 +181,7 @@ export class InboundPipeline {
         { type: 'deliver', from, message, snapshot: digestField(spec, snapshot) },
         snapshot,
       );
-    if (node.tracing)
-      tracer.trace(name, { type: 'delivered', message: id, from, info: spec.protocol.describe(message) });
+    if (node.tracing) tracer.traceReceipt(name, id, from, message);
     if (name === serverInstanceName) this.outbound.observe(from, message);
     loop?.dispatch({ type: 'deliver', from, message });
   }

@@ -3,6 +3,8 @@ import {
   type DiskContents,
   type DiskOp,
   type Effect,
+  evictOldest,
+  formatBroadcastId,
   type InstanceName,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
@@ -34,11 +36,16 @@ import { RecentCommands } from './recent-commands.js';
 type CutLinks = Extract<TraceEventBody, { type: 'cuts' }>['links'];
 type CommittedEntry = Extract<Effect<unknown>, { type: 'commit' }>['entries'][number];
 
+/** Maximum number of received broadcasts whose sender is remembered for their delivery events. */
+const maxFirstSenders = 256;
+
 /** Writes one run's events to the node's trace, and buffers the commands that the UI shows. */
 export class RunTracer {
   readonly recent = new RecentCommands();
   private readonly commandReporter = new CommandReporter();
   private readonly proposalReporter = new ProposalReporter();
+  /** The node from which each recent broadcast first arrived. A protocol may deliver it in a later step. */
+  private readonly firstSenders = new Map<string, NodeId>();
   private readonly spec: RunSpec;
   private readonly node: NodeServices;
 
@@ -129,10 +136,22 @@ export class RunTracer {
     if (links.join() !== before.join()) this.trace(serverInstanceName, { type: 'cuts', links });
   }
 
+  /** Traces that a process is about to handle a message. */
+  traceReceipt(name: InstanceName, id: string, from: NodeId, message: unknown): void {
+    const { protocol } = this.spec;
+    this.trace(name, { type: 'delivered', message: id, from, info: protocol.describe(message) });
+    for (const broadcast of protocol.broadcastsIn?.(message, from).map(formatBroadcastId) ?? []) {
+      if (!this.firstSenders.has(broadcast)) this.firstSenders.set(broadcast, from);
+      evictOldest(this.firstSenders, maxFirstSenders);
+    }
+  }
+
   /** Traces the broadcasts, if any, that a process's output delivers. */
   traceDeliveries(name: InstanceName, output: unknown): void {
     const traceDelivery = (delivery: DeliveredBroadcast, isRecovered: boolean): void => {
-      this.trace(name, toDeliveryEvent(delivery, isRecovered));
+      const event = toDeliveryEvent(delivery, isRecovered);
+      const from = this.firstSenders.get(formatBroadcastId(delivery)) ?? delivery.origin;
+      this.trace(name, from === delivery.origin ? event : { ...event, relayedBy: from });
       this.recent.deliver(delivery);
     };
     if (isDeliveredBroadcast(output)) traceDelivery(output, false);

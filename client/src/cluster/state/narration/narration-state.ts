@@ -27,12 +27,16 @@ export type NodeStateForNarration = {
   readonly observation: Observation | null;
 };
 
-/** A broadcast message, with its sender, the sender's incarnation and the nodes that have delivered it. */
+/** A broadcast message and the nodes that have delivered it. */
 export type TrackedBroadcast = {
   readonly origin: NodeId;
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   readonly text: string;
-  readonly deliveredBy: ReadonlySet<NodeId>;
+  /** Each node's first delivery. `seenMs` is on this tab's clock. */
+  readonly deliveredBy: ReadonlyMap<
+    NodeId,
+    { readonly seenMs: number; readonly relayedBy: NodeId | undefined }
+  >;
 };
 
 /** A note from a node's trace, with the time at which this tab saw it. */

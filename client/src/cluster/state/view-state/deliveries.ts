@@ -20,8 +20,8 @@ export type DeliveriesByNode = ReadonlyMap<
 export const maxDeliveries = 200;
 
 /**
- * Adds a delivered message to a node's list, in delivery order. Deliveries that the node reports again after
- * a restart are ignored.
+ * Adds a delivered message to a node's list, in delivery order. A message is listed once, although a restarted
+ * node may read it from its log or, if it has none, receive it again.
  */
 export function addDeliveredMessage(
   all: DeliveriesByNode,
@@ -30,8 +30,11 @@ export function addDeliveredMessage(
   const { node, origin, preview, incarnation } = event;
   const known = all.get(node) ?? { before: 0, shown: [] };
   const id = formatBroadcastId(event);
-  if (event.isRecovered && known.shown.some((each) => each.id === id && each.incarnation <= incarnation))
-    return all;
+  const isRepeatOf = (first: DeliveredMessage): boolean =>
+    event.isRecovered
+      ? first.incarnation <= incarnation
+      : first.incarnation < incarnation && first.preview === preview;
+  if (known.shown.some((each) => each.id === id && isRepeatOf(each))) return all;
   const shown = known.shown.filter((each) => each.id !== id || each.incarnation <= incarnation);
   const later = shown.findIndex((each) => each.incarnation > incarnation);
   shown.splice(later < 0 ? shown.length : later, 0, { id, origin, preview, incarnation });

@@ -4,8 +4,8 @@ import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { broadcastPartially } from '../mid-broadcast-crash.js';
 import {
+  broadcastPartially,
   crashAfterCopies,
   dataMessages,
   listNodesYetToUpdateSuspicion,

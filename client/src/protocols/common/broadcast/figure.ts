@@ -8,11 +8,8 @@ import { labelsText } from '../figure.text.js';
 
 export const broadcastFigure: ProtocolFigure = {
   describeNode(node, run) {
-    const text = labelsText.value;
-    const latest = findLatest(run);
-    const progress = latest?.deliveredBy.has(node.id) ? text.delivered : text.notDelivered;
     return {
-      role: latest === undefined ? '' : (latest.origin === node.id ? text.sender : progress)(latest.text),
+      role: describeProgress(node, run),
       value: run.state.deliveries.get(node.id)?.shown.at(-1)?.preview,
       status: describeSuspects(node, run),
     };
@@ -67,10 +64,27 @@ function findCarried({ from, info }: TrackedMessage, { state }: DrawnRun): Track
   return carried;
 }
 
+/** Says whether a node has the latest broadcast, and who relayed it. */
+function describeProgress({ id }: ReportedNode, run: DrawnRun): string {
+  const text = labelsText.value;
+  const latest = findLatest(run);
+  if (latest === undefined) return '';
+  if (latest.origin === id) return text.sender(latest.text);
+  const delivery = latest.deliveredBy.get(id);
+  if (delivery === undefined) return text.notDelivered(latest.text);
+  const { relayedBy = '' } = delivery;
+  return run.state.nodes.has(relayedBy)
+    ? text.relayed(latest.text, run.nameOf(relayedBy))
+    : text.delivered(latest.text);
+}
+
 function describeSuspects({ observation }: ReportedNode, { state, nameOf }: DrawnRun): Detail | undefined {
-  const [first, ...others] = String(observation.detail['suspects'])
+  const text = labelsText.value;
+  const names = String(observation.detail['suspects'])
     .split(' ')
-    .filter((id) => state.nodes.has(id));
-  if (first === undefined) return undefined;
-  return { text: labelsText.value.suspects(nameOf(first) + (others.length > 0 ? ` +${others.length}` : '')) };
+    .filter((id) => state.nodes.has(id))
+    .map(nameOf)
+    .sort();
+  if (names.length === 0) return undefined;
+  return { text: names.length > 2 ? text.suspectsMany(names.length) : text.suspects(names) };
 }

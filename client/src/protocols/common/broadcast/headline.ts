@@ -1,85 +1,297 @@
-import type { MessageId } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/shared/core';
 import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
+import type { ViewState } from '../../../cluster/state/view-state/state.js';
+import { quoteUserText } from '../../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
+import type { NarratedRun, Report } from '../../protocol-view.js';
+import { type BroadcastText, broadcastText } from './text.js';
 
-/**
- * The data for the one-sentence status shown on screen for a broadcast protocol. `of` is the number of
- * running nodes, and `has` is how many of them have delivered the message.
- */
-export type BroadcastHeadline =
-  | { readonly kind: 'idle' }
-  | (Pick<TrackedBroadcast, 'origin' | 'text'> & { readonly has: number; readonly of: number } & (
-        | { readonly kind: 'delivered-by-all' }
-        /**
-         * The message is still spreading. If `isSenderDown`, its sender has crashed, but some nodes may yet
-         * receive it.
-         */
-        | { readonly kind: 'spreading'; readonly isSenderDown: boolean }
-        /**
-         * The sender has crashed and no other node relays the message, so some nodes will never deliver it.
-         */
-        | { readonly kind: 'partially-delivered' }
-      ))
-  | { readonly kind: 'all-down' };
-
-export type BroadcastHeadlineInput = {
-  /** True if only the sender transmits a message. */
-  readonly isNeverRelayed: boolean;
-  readonly inFlight: ReadonlyMap<MessageId, unknown>;
-};
-
-/**
- * How long to wait after a sender crashes for its last messages to appear in the trace, in ms on this tab's
- * clock.
- */
+/** How long the last messages of a crashed sender may take to appear in the trace, in ms on this tab's clock. */
 const crashSettleMs = 1_000;
 
-/**
- * Returns the one-sentence status to show on screen for a broadcast protocol. It reports how many nodes
- * have delivered the latest message. `nowMs` is on this tab's clock.
- */
-export function computeBroadcastHeadline(
-  narration: Narration,
-  context: BroadcastHeadlineInput,
-  nowMs: number,
-): BroadcastHeadline {
-  const { members, broadcasts } = narration;
-  const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
-  const last = [...broadcasts.values()].at(-1);
-  const counted = last && {
-    origin: last.origin,
-    text: last.text,
-    has: running.filter((node) => last.deliveredBy.has(node)).length,
-    of: running.length,
-  };
-  if (last !== undefined && counted !== undefined && isPartiallyDelivered(narration, last, context, nowMs))
-    return { kind: 'partially-delivered', ...counted };
-  if (counted === undefined) return { kind: 'idle' };
-  // With no node running, "all have delivered it" would be true only vacuously.
-  if (running.length === 0) return { kind: 'all-down' };
-  if (counted.has === counted.of) return { kind: 'delivered-by-all', ...counted };
-  return { kind: 'spreading', ...counted, isSenderDown: members.get(counted.origin)?.isUp === false };
+/** Describes what has become of the latest broadcast, and why. Returns null while this page lacks the nodes' traces. */
+export function describeBroadcast(
+  run: NarratedRun,
+  own: BroadcastText,
+  isNeverRelayed: boolean,
+): Report | null {
+  const { narration, nodes, down } = run.state;
+  if (!run.quorum.voters.every((node) => nodes.get(node)?.observation || down.has(node))) return null;
+  const latest = [...narration.broadcasts].at(-1);
+  return latest === undefined
+    ? describeIdle(run)
+    : new BroadcastOutcome(run, latest, own, isNeverRelayed).describe();
 }
 
-/**
- * Returns whether some running node will never deliver the broadcast: the protocol does not relay, the sender
- * has crashed, and none of the sender's messages is still in flight.
- */
-export function isPartiallyDelivered(
-  { members, events }: Narration,
-  { origin, incarnation, deliveredBy }: TrackedBroadcast,
-  { isNeverRelayed, inFlight }: BroadcastHeadlineInput,
-  nowMs: number,
-): boolean {
-  const sender = members.get(origin);
-  const crash = events.findLast((event) => event.kind === 'crashed' && event.nodes.includes(origin));
+function describeIdle({ state }: NarratedRun): Report | null {
+  const text = broadcastText.value;
+  const nodes = [...state.narration.members.keys()];
+  const isKnown =
+    nodes.some((node) => hasAllDeliveries(state, node)) &&
+    !nodes.some((node) => readCount(state, node, 'delivered') > 0);
+  return isKnown ? { text: text.nothing, why: text.nothingWhy, seenMs: 0 } : null;
+}
+
+function readCount({ nodes }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {
+  return Number(nodes.get(node)?.observation?.detail[field]);
+}
+
+/** Returns whether this page has a trace of each of a node's incarnations, and as many deliveries as the node reports. */
+function hasAllDeliveries(state: ViewState, node: NodeId): boolean {
+  const { before = 0, shown = [] } = state.deliveries.get(node) ?? {};
+  const incarnations = [...state.tallies.keys()].filter((key) => key.startsWith(`${node} `)).length;
   return (
-    isNeverRelayed &&
-    sender !== undefined &&
-    (!sender.isUp || sender.incarnation > incarnation) &&
-    nowMs - (crash?.seenMs ?? 0) >= crashSettleMs &&
-    [...members].some(([node, { isUp }]) => isUp && !deliveredBy.has(node)) &&
-    ![...inFlight.keys()].some((message) => message.startsWith(`${origin}:${incarnation}:`))
+    incarnations >= readCount(state, node, 'incarnation') &&
+    before + shown.length >= readCount(state, node, 'delivered')
   );
+}
+
+/** Builds the sentence about one broadcast at the displayed time. */
+class BroadcastOutcome {
+  readonly #text = broadcastText.value;
+  readonly #run: NarratedRun;
+  readonly #own: BroadcastText;
+  readonly #isNeverRelayed: boolean;
+  readonly #id: string;
+  readonly #broadcast: TrackedBroadcast;
+  readonly #sender: string;
+  readonly #value: string;
+  readonly #isSenderDown: boolean;
+  readonly #running: readonly NodeId[];
+  /** The nodes that are not known to have delivered the broadcast, whether or not they are running. */
+  readonly #missing: readonly NodeId[];
+  readonly #firstDeliveryMs: number;
+  readonly #lastDeliveryMs: number;
+
+  constructor(
+    run: NarratedRun,
+    [id, broadcast]: readonly [string, TrackedBroadcast],
+    own: BroadcastText,
+    isNeverRelayed: boolean,
+  ) {
+    const { members } = run.state.narration;
+    const { origin, text, deliveredBy } = broadcast;
+    const nodes = [...new Set([...run.quorum.voters, ...members.keys(), ...Object.keys(run.status.nodes)])];
+    const times = [...deliveredBy.values()].map(({ seenMs }) => seenMs);
+    this.#run = run;
+    this.#own = own;
+    this.#isNeverRelayed = isNeverRelayed;
+    this.#id = id;
+    this.#broadcast = broadcast;
+    this.#sender = this.#name(origin);
+    this.#value = quoteUserText(text);
+    this.#isSenderDown = run.state.down.has(origin) || members.get(origin)?.isUp === false;
+    this.#running = nodes.filter((node) => members.get(node)?.isUp && !run.state.down.has(node));
+    this.#missing = nodes.filter(
+      (node) => node !== origin && !deliveredBy.has(node) && run.tabOf(node)?.presence !== 'left',
+    );
+    this.#firstDeliveryMs = Math.min(...times);
+    this.#lastDeliveryMs = Math.max(...times);
+  }
+
+  describe(): Report {
+    const { state } = this.#run;
+    if (this.#running.length === 0)
+      return {
+        text: this.#text.allDown,
+        why: '',
+        seenMs: this.#findCrashMs(this.#run.quorum.voters),
+        isOngoing: true,
+      };
+    const missing = this.#missing.filter((node) => hasAllDeliveries(state, node));
+    const waiting = missing.filter((node) => this.#running.includes(node));
+    if (waiting.length > 0)
+      return {
+        ...(this.#describeAltered(waiting) ?? this.#describeLoss(missing) ?? this.#describeWait(waiting)),
+        isOngoing: true,
+      };
+    return (
+      this.#describeRescue() ??
+      this.#describeLoss(missing) ??
+      this.#describeAbsence(missing) ??
+      this.#describeCompletion()
+    );
+  }
+
+  #describeAltered(waiting: readonly NodeId[]): Report | null {
+    const { deliveries } = this.#run.state;
+    const victims = waiting.filter((node) =>
+      deliveries
+        .get(node)
+        ?.shown.some(({ id, preview }) => id === this.#id && preview !== this.#broadcast.text),
+    );
+    if (victims.length === 0) return null;
+    return {
+      text: this.#text.altered(this.#names(victims), this.#value),
+      why: this.#text.alteredWhy,
+      seenMs: this.#lastDeliveryMs,
+    };
+  }
+
+  /** Describes a crashed sender's broadcast that no node is going to pass on. */
+  #describeLoss(missing: readonly NodeId[]): Report | null {
+    const { state, nowMs } = this.#run;
+    const { origin, deliveredBy } = this.#broadcast;
+    const isInFlight = [...state.flights.values()].some(
+      ({ to, info }) => info.entries > 0 && missing.includes(to),
+    );
+    if (missing.length === 0 || !this.#hasSenderCrashed() || isInFlight) return null;
+    const { seenMs } =
+      state.narration.events.findLast((event) => event.kind === 'crashed' && event.nodes.includes(origin)) ??
+      {};
+    if (seenMs !== undefined && nowMs - seenMs < crashSettleMs) return null;
+    if (this.#isNeverRelayed)
+      return this.#afterCrash(
+        this.#text.lost(this.#cause(), this.#value, this.#names(missing)),
+        this.#text.lostWhy,
+      );
+    const mayHaveCopy = (node: NodeId): boolean =>
+      node !== origin && (deliveredBy.has(node) || !missing.includes(node));
+    return this.#running.some(mayHaveCopy)
+      ? null
+      : this.#afterCrash(this.#text.noHolder(this.#cause(), this.#value), this.#text.noHolderWhy);
+  }
+
+  /** Describes a broadcast that some running nodes may still deliver. */
+  #describeWait(waiting: readonly NodeId[]): Report {
+    const { cut, events } = this.#run.state.narration;
+    const { origin } = this.#broadcast;
+    const [text, names] = [this.#text, this.#names(waiting)];
+    const holders = this.#running.filter((node) => !this.#missing.includes(node));
+    const sources = holders.filter((node) => !this.#isNeverRelayed || node === origin);
+    const isCutFrom = (source: NodeId): boolean =>
+      waiting.every((node) => cut.some(([from, to]) => from === source && to === node));
+    const change = events.findLast(
+      (event) => event.kind === 'cut' || (event.kind === 'restarted' && waiting.includes(event.node)),
+    );
+    const seenMs = Math.max(this.#lastDeliveryMs, change?.seenMs ?? 0);
+    if (sources.length > 0 && sources.every(isCutFrom))
+      return { text: text.partitioned(this.#value, names), why: this.#own.partitionedWhy, seenMs };
+    if (this.#isSenderDown)
+      return this.#afterCrash(
+        text.interrupted(this.#cause(), this.#value, names),
+        this.#own.senderCrashedWhy,
+      );
+    const isCatchingUp = change !== undefined && change.seenMs > this.#lastDeliveryMs;
+    const why = isCutFrom(origin)
+      ? text.detourWhy(this.#sender)
+      : isCatchingUp
+        ? this.#own.catchUpWhy
+        : this.#own.spreadsWhy(this.#sender);
+    return { text: text.spreads(this.#sender, this.#value, names), why, seenMs };
+  }
+
+  /** Describes a broadcast that other nodes have relayed for its failed sender. */
+  #describeRescue(): Report | null {
+    const { relayers, receivers } = this.#listRelays();
+    const hasFailed = this.#hasSenderCrashed() || this.#isSenderDown;
+    if (relayers.length === 0 || !hasFailed) return null;
+    return this.#afterCrash(
+      this.#text.rescued(this.#cause(), relayers, this.#value, receivers),
+      this.#own.senderCrashedWhy,
+    );
+  }
+
+  /** Describes a broadcast that is missing only at nodes that are down. */
+  #describeAbsence(missing: readonly NodeId[]): Report | null {
+    if (missing.length === 0) return null;
+    const isSilent = missing.some((node) => this.#run.wasSilent(node));
+    return {
+      text: this.#text[isSilent ? 'unconfirmed' : 'missed'](this.#names(missing), this.#sender, this.#value),
+      why: this.#isSenderDown ? this.#own.senderCrashedWhy : this.#own.catchUpWhy,
+      seenMs: this.#findCrashMs(missing),
+    };
+  }
+
+  #describeCompletion(): Report {
+    const [text, sender, value, seenMs] = [this.#text, this.#sender, this.#value, this.#lastDeliveryMs];
+    const { deliveredBy } = this.#broadcast;
+    if (this.#missing.length > 0)
+      return { text: text.atLeast(deliveredBy.size, sender, value), why: text.atLeastWhy, seenMs };
+    if (this.#isSenderDown)
+      return this.#afterCrash(text.outlived(this.#cause(), value), text.outlivedWhy(sender));
+    const other = this.#findReordered();
+    if (other !== undefined)
+      return { text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy, seenMs };
+    const { relayers, receivers } = this.#listRelays();
+    const why = relayers.length === 0 ? text.directWhy(sender) : text.relayedWhy(relayers, receivers);
+    const recovery = this.#run.state.narration.events.findLast(
+      (event) =>
+        (event.kind === 'restarted' || event.kind === 'cut') &&
+        event.seenMs > this.#firstDeliveryMs &&
+        event.seenMs <= seenMs,
+    );
+    if (recovery?.kind === 'restarted')
+      return { text: text.returned(this.#name(recovery.node), value), why, seenMs };
+    const hasHealed = recovery?.kind === 'cut' && recovery.links.length === 0;
+    return { text: hasHealed ? text.healed(value) : text.allDelivered(sender, value), why, seenMs };
+  }
+
+  /** Returns a different value that all nodes have delivered, some before this broadcast and some after it. */
+  #findReordered(): string | undefined {
+    const { narration, deliveries } = this.#run.state;
+    const orders = [...this.#broadcast.deliveredBy.keys()].map(
+      (node) => deliveries.get(node)?.shown.map(({ id }) => id) ?? [],
+    );
+    return [...narration.broadcasts].findLast(
+      ([id, { text, deliveredBy }]) =>
+        text !== this.#broadcast.text &&
+        deliveredBy.size >= orders.length &&
+        orders.every((order) => order.includes(id)) &&
+        new Set(orders.map((order) => order.indexOf(id) < order.indexOf(this.#id))).size > 1,
+    )?.[1].text;
+  }
+
+  /** Returns the names of the nodes whose relayed copy was the first to arrive somewhere, and of their receivers. */
+  #listRelays() {
+    const { origin, deliveredBy } = this.#broadcast;
+    // A node's report is untrusted, and could put any text in the headline.
+    const relays = [...deliveredBy].flatMap(([to, { relayedBy: from }]) =>
+      from !== undefined && to !== origin && this.#run.tabOf(from) !== undefined ? { from, to } : [],
+    );
+    return {
+      relayers: this.#names(relays.map(({ from }) => from)),
+      receivers: this.#names(relays.map(({ to }) => to)),
+    };
+  }
+
+  /** Returns whether the sender is known to have crashed since the broadcast. It may have restarted. */
+  #hasSenderCrashed(): boolean {
+    const { origin, originIncarnation } = this.#broadcast;
+    const { state, wasSilent } = this.#run;
+    return (
+      (this.#isSenderDown && !wasSilent(origin)) ||
+      readCount(state, origin, 'incarnation') > originIncarnation
+    );
+  }
+
+  #cause(): string {
+    const hasLeft = this.#run.tabOf(this.#broadcast.origin)?.presence === 'left';
+    return this.#text.causes[hasLeft ? 'left' : this.#hasSenderCrashed() ? 'crashed' : 'silent'](
+      this.#sender,
+    );
+  }
+
+  #afterCrash(text: string, why: string): Report {
+    const { origin } = this.#broadcast;
+    return { text, why, seenMs: this.#findCrashMs([origin]), crashedNode: origin };
+  }
+
+  /** Returns the time of the latest crash among these nodes, or of the last delivery if that is later. */
+  #findCrashMs(nodes: readonly NodeId[]): number {
+    const crash = this.#run.state.narration.events.findLast(
+      (event) => event.kind === 'crashed' && event.nodes.some((node) => nodes.includes(node)),
+    );
+    return Math.max(this.#lastDeliveryMs, crash?.seenMs ?? 0);
+  }
+
+  #name(node: NodeId): string {
+    return markUpNodeName(this.#run.nameOf(node));
+  }
+
+  #names(nodes: readonly NodeId[]): readonly string[] {
+    return [...new Set(nodes)].map((node) => this.#name(node)).sort();
+  }
 }
 
 /** Counts the recent broadcasts that some running nodes have delivered and others have not. */

@@ -11,7 +11,7 @@ import { type GossipOptions, minAntiEntropyIntervalMs, optionSpecs, parseOptions
 /** Samples random gossip options for one simulation from their full ranges. */
 export function sampleOptions(random: RandomState): GossipOptions {
   const sampled: { [name: string]: unknown } = {};
-  const { variant: _, fanOutMax, fanOutAmong, ...numbersAndFlags } = optionSpecs;
+  const { variant: _, staggerMs, fanOutMax, fanOutAmong, ...numbersAndFlags } = optionSpecs;
   for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(numbersAndFlags))
     sampled[name] = typeof option === 'boolean' ? nextBoolean(random, 0.4) : sampleNumber(random, option);
   const antiEntropyMs = Number(sampled['antiEntropyMs']);
@@ -24,7 +24,8 @@ export function sampleOptions(random: RandomState): GossipOptions {
     storedBytesMax: Math.max(Number(sampled['storedBytesMax']), Number(sampled['payloadBytesMax'])),
   });
   // The checks of an overlay assume that a node pushes to every eager neighbour.
-  return options.variant === 'fan-out' ? { ...options, fanOutMax: sampleNumber(random, fanOutMax) } : options;
+  const limit = options.variant === 'fan-out' ? sampleNumber(random, fanOutMax) : options.fanOutMax;
+  return { ...options, fanOutMax: limit, staggerMs: sampleNumber(random, staggerMs) };
 }
 
 /**

@@ -1,0 +1,119 @@
+import type { RealCluster, RealNode } from './real-cluster.js';
+
+/** The parts of a sentence that vary. `nodes` has the named nodes in order, and `n` is the first number. */
+type Parts = {
+  readonly real: RealCluster;
+  readonly sentence: string;
+  readonly nodes: readonly RealNode[];
+  readonly values: readonly string[];
+  readonly n: number;
+};
+type Claim = (parts: Parts) => boolean;
+type Facts = NonNullable<ReturnType<typeof readFacts>>;
+
+/** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
+export const broadcastClaims: Record<string, Claim> = {
+  'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
+  '@ V has yet to reach @': about(({ lists, sender, waiting }) => lists([sender], waiting)),
+  'Links are cut, so V can’t reach @': about(
+    ({ real, lists, sender, holders, waiting }) =>
+      lists(waiting) &&
+      [waiting, real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)].some(
+        (side) => side.every(({ id }) => real.isIsolated(id)),
+      ),
+  ),
+  '@ (crashed|left|stopped responding) before V reached @': about(
+    ({ lists, sender, waiting }) => !sender.isUp && lists([sender], waiting),
+  ),
+  '@ (crashed|left), and V never reached @': about(
+    ({ real, lists, sender, hasCrashed, missing }) =>
+      real.protocol === 'best-effort' && hasCrashed && lists([sender], missing),
+  ),
+  '@ (crashed|left), and no other running node has V': about(
+    ({ lists, sender, hasCrashed, holders }) =>
+      hasCrashed && lists([sender]) && holders.every((node) => node === sender || !node.isUp),
+  ),
+  '@ (crashed|left|stopped responding), but @ relayed V( to @)?': about(
+    ({ real, lists, sender, hasCrashed, relays, waiting }) => {
+      const relayers = [...new Set(relays.values())].map((id) => real.node(id));
+      const receivers = relayers.length === 1 ? [...relays.keys()].map((id) => real.node(id)) : [];
+      return hasCrashed && waiting.length === 0 && lists([sender], relayers, receivers);
+    },
+  ),
+  '@ (crashed|left|stopped responding), but V reached everyone': about(
+    ({ lists, sender, missing }) => !sender.isUp && lists([sender]) && missing.length === 0,
+  ),
+  '@ (crashed, and missed|stopped responding, and may lack) @ V': about(
+    ({ lists, sender, missing, waiting }) => waiting.length === 0 && lists(missing, [sender]),
+  ),
+  '@ delivered an altered copy of V': about(({ lists, author, request, waiting }) =>
+    lists(
+      waiting.filter(({ log }) => log.some((each) => each?.author === author && each.request === request)),
+    ),
+  ),
+  'All delivered @ V': about(({ lists, sender, missing }) => lists([sender]) && missing.length === 0),
+  '@ returned, and V reached everyone': about(
+    ({ real, nodes, missing }) =>
+      missing.length === 0 && nodes.every(({ id }) => real.listEvents('started', id).length > 1),
+  ),
+  'The network healed, and V reached everyone': about(
+    ({ real, missing }) =>
+      missing.length === 0 && real.listEvents('cuts').some(({ links }) => links.length === 0),
+  ),
+  'At least # delivered @ V': about(
+    ({ nodes, sender, holders, n }) => nodes[0] === sender && holders.length >= n,
+  ),
+  'All delivered V and V, but in different orders': ({ real, values }) => {
+    const orders = real.nodes.map(({ log }) =>
+      log.flatMap((entry) => values.filter((each) => isShownAs(entry?.value ?? '', each))),
+    );
+    return orders.every((order) => new Set(order).size === 2) && new Set(orders.map(String)).size > 1;
+  },
+  '@ suspects? @': (parts) =>
+    parts.real.running.some(({ detail: { suspects } }) =>
+      listsGroups(parts, [
+        parts.real.running.filter(({ detail }) => detail['suspects'] === suspects),
+        parts.real.nodes.filter(({ id }) => String(suspects).split(' ').includes(id)),
+      ]),
+    ),
+};
+
+/** Returns a claim that the sentence quotes the latest broadcast, and that `isTrue` holds for it. */
+function about(isTrue: (facts: Facts) => boolean): Claim {
+  return (parts) => {
+    const facts = readFacts(parts);
+    return facts !== undefined && isShownAs(facts.value, parts.values[0] ?? '') && isTrue(facts);
+  };
+}
+
+function readFacts(parts: Parts) {
+  const { real } = parts;
+  const latest = real.findLatestBroadcast();
+  if (latest === undefined) return undefined;
+  const sender = real.node(latest.author);
+  const missing = real.nodes.filter((node) => node !== sender && !latest.holders.includes(node));
+  return {
+    ...parts,
+    ...latest,
+    sender,
+    missing,
+    waiting: missing.filter(({ isUp }) => isUp),
+    hasCrashed: !sender.isUp || !latest.request.startsWith(`${sender.detail['incarnation']}/`),
+    lists: (...groups: readonly (readonly RealNode[])[]) => listsGroups(parts, groups),
+  };
+}
+
+/** Returns whether a sentence names exactly these groups in this order. It gives only the size of a large group. */
+function listsGroups({ nodes, sentence }: Parts, groups: readonly (readonly RealNode[])[]): boolean {
+  const rest = [...nodes];
+  const isListed = (group: readonly RealNode[]): boolean => {
+    if (sentence.includes(`${group.length} nodes`) && group.length > 4) return true;
+    const named = rest.splice(0, group.length);
+    return group.every((node) => named.includes(node));
+  };
+  return groups.every(isListed) && rest.length === 0;
+}
+
+function isShownAs(value: string, shown: string): boolean {
+  return shown.endsWith('…') ? value.startsWith(shown.slice(0, -1)) : value === shown;
+}
