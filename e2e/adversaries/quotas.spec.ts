@@ -22,7 +22,7 @@ test('the teacher can remove a student who fills the store, and sees no notice a
   expect(await ada.submit({ op: 'put', path: '/lunch', value: 'pizza' })).toMatchObject({ ok: true });
 
   await host.page.bringToFront();
-  const notice = host.page.locator('.quota-notice');
+  const notice = host.page.locator('.notice', { hasText: 'quota' });
   await expect(notice).toContainText('may have exceeded their quota for space in the store');
   expect((await host.room()).quotaReports).toMatchObject([{ member: await eve.id() }]);
   await notice.getByRole('button', { name: 'Remove' }).click();

@@ -68,7 +68,7 @@ test('after a server upgrade, tabs that loaded the old build can still join a ro
   ).toPass();
   await ada.page.keyboard.press('l');
   await expect(ada.page.locator('html')).toHaveAttribute('lang', 'ko');
-  await expect(ada.page.locator('.notices .error')).toBeHidden();
+  await expect(ada.page.locator('.notice .error')).toBeHidden();
 });
 
 test('a network check that is open during a server upgrade reloads and passes again @full', async ({

@@ -107,7 +107,7 @@ test('on a phone, the playground keeps the keyboard focus, and the inspector lea
   await crashLeader(page);
   await expect(page.locator('tr[data-look=crashed]')).toBeAttached();
   await page.keyboard.press('Control+z');
-  await expect(page.locator('.notices').getByText('New branch')).toBeFocused();
+  await expect(page.locator('#app > p').getByText('New branch')).toBeFocused();
   await openNodeInspector(page, 'Kim');
   const inspector = page.getByRole('complementary');
   await expect(inspector).toBeFocused();

@@ -236,7 +236,7 @@ test('the playground can fork a simulation at an earlier time and keeps both bra
   const continueButton = page.getByRole('button', { name: 'Branch from here' });
   await expect(continueButton).toBeEnabled();
   await continueButton.click();
-  await expect(page.locator('.notices')).toHaveText('New branch');
+  await expect(page.locator('#app > p')).toHaveText('New branch');
   await expect(page.getByRole('heading', { name: /(is|are) the leader\.$/ })).toBeVisible();
   await expect(continueButton).toBeHidden();
   await page.reload();
@@ -267,7 +267,7 @@ test('the playground submits from any node, undoes that, and replays its link in
   await other.close();
 
   await chooseFromTopBarMenu(page, 'Undo…', 'Undo last action');
-  await expect(page.locator('.notices')).toHaveText('New branch');
+  await expect(page.locator('#app > p')).toHaveText('New branch');
   await expect(page.getByRole('row', { name: /^Jun .*you/ })).toBeAttached();
   await expect(page.locator('.cluster-scene').getByText('pizza')).toHaveCount(0);
   expect(errors).toEqual([]);

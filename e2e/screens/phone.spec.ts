@@ -144,7 +144,7 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   for (const words of ['You sent a vote for', '표를 보냈습니다']) {
     await expect(box).toContainText(words);
     for (const [width, height, expected] of [
-      [360, 640, 90],
+      [360, 640, 96],
       [844, 390, 48],
     ] as const) {
       await page.setViewportSize({ width, height });
@@ -160,11 +160,35 @@ test('a notice covers neither the question nor the choices of a poll', async ({ 
   await open(page, 'host=0&tabs=9&fixture=poll');
   await page.locator('body[data-fixture=ready] .poll-page').waitFor();
   await page.evaluate(() => window.dev.sim.host.quorate.stopSignaling());
-  await expect(page.locator('.notices > *')).toBeVisible();
+  await expect(page.locator('.notice')).toBeVisible();
   const [notices, choices] = await Promise.all(
-    ['.notices', '.answer-list'].map((selector) =>
+    ['.notice', '.answer-list'].map((selector) =>
       page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON()),
     ),
   );
   expect(notices.top).toBeGreaterThan(choices.bottom);
+});
+
+test('notices appear one at a time, cover nothing and move nothing', async ({ page }) => {
+  await open(page, 'tabs=5&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  const measure = (selector: string): Promise<DOMRect> =>
+    page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
+  const scene = await measure('.cluster-scene');
+  await page.evaluate(() => {
+    window.dev.cluster.control.resume = () => Promise.reject(new Error('The test refuses to resume.'));
+    return window.quorate.stopSignaling();
+  });
+  await page.keyboard.press('Space');
+  const notice = page.locator('.notice');
+  for (const text of [/refuses to resume/, /Signaling is off/]) {
+    await expect(notice).toHaveText([text]);
+    const { top, bottom } = await measure('.notice');
+    expect(top).toBeGreaterThanOrEqual((await measure('.headline')).bottom);
+    expect(bottom).toBeLessThanOrEqual(scene.top);
+    expect(await measure('.cluster-scene')).toEqual(scene);
+    await expect(getActionBar(page)).toBeInViewport({ ratio: 1 });
+    await notice.getByRole('button', { name: 'Close' }).click();
+  }
+  await expect(notice).toHaveCount(0);
 });

@@ -72,11 +72,9 @@ export function Root({ getActions, customPage, home }: RootProps) {
         </Slot>
       )}
       {isRoom && <Slot name="belowTopBar" />}
-      <div class="notices">
-        <NoticeLine />
-        {isRoom && <Slot name="notices" />}
-        {isRoom && <NodeFailureNotice />}
-      </div>
+      <NoticeLine />
+      {isRoom && <Slot name="notices" />}
+      {isRoom && <NodeFailureNotice />}
       <Page {...{ customPage, home }} />
       {isRoom && <Slot name="background" />}
       <Overlay actions={getActions()} />
@@ -108,7 +106,7 @@ function NoticeLine() {
   const notice = useConnection()?.notice.value ?? null;
   if (notice === null) return null;
   return (
-    <Notice key={notice} role="alert">
+    <Notice key={notice} kind="warning">
       <p class="error">{noticesText.value[notice]}</p>
     </Notice>
   );

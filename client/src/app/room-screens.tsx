@@ -86,7 +86,7 @@ function SelectedScreen() {
     case 'cluster':
       return (
         <>
-          {room !== null && !isSpectator(room) && <KeepScreenOnHint isBanner />}
+          {room !== null && !isSpectator(room) && <KeepScreenOnHint isNotice />}
           <ClusterView />
         </>
       );

@@ -6,14 +6,14 @@ import './styles/controls.css';
 import { type ComponentChildren, render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { language, languageError, restoreLanguage } from './text/language.js';
-import { applyTheme, theme } from './theme.js';
+import { followForcedColours } from './theme.js';
 
 /**
  * Renders a page in the user's theme and language. It waits for the language to load, so that English never
  * flashes first.
  */
 export function mountPage(page: ComponentChildren, element: Element): void {
-  applyTheme(theme.peek());
+  followForcedColours();
   void restoreLanguage().then(() =>
     render(
       <>
@@ -37,7 +37,7 @@ function LanguageStatus() {
   }, [language.value]);
   if (languageError.value === null) return null;
   return (
-    <p class="error notice" role="alert">
+    <p class="error page-error" role="alert">
       {languageError.value}
     </p>
   );

@@ -9,6 +9,22 @@ const epochColourCount = 21;
 
 export const theme = signal<Theme>(initialTheme());
 
+/** The theme that suits the system's high-contrast palette, or null if there is none. It overrides `theme`. */
+export const forcedTheme = signal<Theme | null>(null);
+
+/** Applies the current theme, and again whenever high contrast is turned on, turned off or inverted. */
+export function followForcedColours(): void {
+  const forced = matchMedia('(forced-colors: active)');
+  const light = matchMedia('(prefers-color-scheme: light)');
+  const update = (): void => {
+    const systemTheme = light.matches ? 'light' : 'dark';
+    forcedTheme.value = forced.matches ? systemTheme : null;
+    applyTheme(theme.peek());
+  };
+  for (const query of [forced, light]) query.addEventListener('change', update);
+  update();
+}
+
 /** Applies a theme and persists the choice. */
 export function setTheme(next: Theme): void {
   savePreference(storageKey, next);
@@ -17,7 +33,7 @@ export function setTheme(next: Theme): void {
 
 /** Applies a theme without persisting it. */
 export function applyTheme(next: Theme): void {
-  document.documentElement.dataset['theme'] = next;
+  document.documentElement.dataset['theme'] = forcedTheme.peek() ?? next;
   theme.value = next;
 }
 

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { SelectHandler } from '../figure/ShapeView.js';
 import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
+import { NoticeArea } from '../ui/Notice.js';
 import { ActionBar } from './actions/ActionBar.js';
 import { ActionButton } from './actions/action.js';
 import { isShowingNow, replaySlowly } from './actions/run-actions.js';
@@ -32,12 +33,11 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
   return (
     <main class="cluster-view">
       <header>
-        {sentence ?? (
-          <>
-            <Headline />
-            <Slot name="headlineControls" />
-          </>
-        )}
+        <div class="cluster-caption">
+          {sentence ?? <Headline />}
+          <NoticeArea />
+        </div>
+        {sentence === undefined && <Slot name="headlineControls" />}
       </header>
       <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
         {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}

@@ -34,7 +34,7 @@ type SlotProps = {
   page: NoProps;
   /** Rows that stay for a whole activity, and so take space of their own. */
   belowTopBar: NoProps;
-  /** Passing notices on every screen of a room. They lie over a screen that shows a run. */
+  /** Components that may render a `Notice`, on every screen of a room. */
   notices: NoProps;
   /** For components that only run effects, on every screen of a room. */
   background: NoProps;

@@ -121,3 +121,36 @@ export async function findSeriousAxeViolations(page: Page): Promise<readonly str
       nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)} ${failureSummary}`),
     );
 }
+
+/** Finds controls that are off the side of the page, covered, or too small for their labels. An open menu or dialog is checked alone. */
+export function findUnusableControls(page: Page): Promise<readonly string[]> {
+  return page.evaluate((tolerance) => {
+    const { clientWidth, scrollWidth } = document.documentElement;
+    const layers = document.querySelectorAll('body, dialog[open], .menu:is([open], .context-menu) > .panel');
+    const controls =
+      [...layers].at(-1)?.querySelectorAll('button, summary, a.button, input, select, textarea') ?? [];
+    const findProblem = (control: Element): string | null => {
+      const { left, right } = control.getBoundingClientRect();
+      if (left < -tolerance || right > clientWidth + tolerance) return 'is off the page';
+      const isCut = (part: Element) =>
+        part.scrollWidth > part.clientWidth + tolerance ||
+        part.scrollHeight > part.clientHeight + 2 * tolerance;
+      if (control.matches('button, .button') && [control, ...control.querySelectorAll('.clip')].some(isCut))
+        return 'is too small for its label';
+      control.scrollIntoView({ block: 'center', behavior: 'instant' });
+      const { x, y, width, height } = control.getBoundingClientRect();
+      return control.contains(document.elementFromPoint(x + width / 2, y + height / 2)) ? null : 'is covered';
+    };
+    const problems = [...controls]
+      .filter(
+        (each) =>
+          each.checkVisibility({ visibilityProperty: true }) &&
+          !each.closest('svg, .visually-hidden, [inert]'),
+      )
+      .flatMap((each) => {
+        const problem = findProblem(each);
+        return problem === null ? [] : [`"${each.ariaLabel ?? each.textContent}" ${problem}`];
+      });
+    return scrollWidth > clientWidth ? ['the page scrolls sideways', ...problems] : problems;
+  }, tolerancePx);
+}

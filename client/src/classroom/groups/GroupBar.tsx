@@ -1,6 +1,7 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PauseIcon } from '../../ui/icons.js';
+import { Notice } from '../../ui/Notice.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
 import {
@@ -54,9 +55,9 @@ export function GroupBar({ group, assignment }: Props) {
       )}
       {!group.own && hasControls && <Diagnosis group={group} assignment={assignment} />}
       {group.own && group.isCalling && (
-        <p class="group-call" role="status">
-          {text.calling}
-        </p>
+        <Notice>
+          <p>{text.calling}</p>
+        </Notice>
       )}
       {offersNext && (
         <div class="group-bar next-activity">
@@ -77,13 +78,15 @@ export function GroupBar({ group, assignment }: Props) {
 export function PausedNotice({ group }: Pick<Props, 'group'>) {
   const { room } = useStores();
   return (
-    <div class={group.own ? 'prompt group-paused' : 'prompt'} role="status">
-      <strong>
-        <PauseIcon /> {groupText.value.pausedBy(getHostName(room))}
-      </strong>
-      {group.own && !canManageRoom(room) && <span>{groupsText.value.lookUp}</span>}
+    <Notice kind={group.own ? 'request' : 'status'} onClose={null}>
+      <p>
+        <strong>
+          <PauseIcon /> {groupText.value.pausedBy(getHostName(room))}
+        </strong>{' '}
+        {group.own && !canManageRoom(room) && groupsText.value.lookUp}
+      </p>
       <ActionButton action={toggleAllPaused} />
-    </div>
+    </Notice>
   );
 }
 
@@ -94,13 +97,13 @@ function Diagnosis({ group: { number, isCalling }, assignment }: Props) {
   const status = group && describe(group);
   if (status?.kind !== 'stuck') return null;
   return (
-    <p class="prompt">
-      <span>
+    <Notice onClose={null}>
+      <p>
         <strong>{status.headline}</strong>
         {status.detail && ` · ${status.detail}`}
-      </span>
+      </p>
       {isCalling && <ActionButton action={toggleCall} />}
-    </p>
+    </Notice>
   );
 }
 

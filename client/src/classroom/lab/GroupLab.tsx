@@ -20,7 +20,7 @@ export function GroupLab() {
     return (
       <>
         {!navigation.isProjector && <Slot name="activityBar" props={{}} />}
-        <p class="error notice" role="alert">
+        <p class="error page-error" role="alert">
           {labsText.value.unknownLab}
         </p>
       </>

@@ -1,4 +1,6 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Notice } from '../../ui/Notice.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
 import { ActionButton } from '../../workbench/actions/action.js';
@@ -42,8 +44,13 @@ export function isWaitingForHost({ cluster }: Stores<'cluster'>): boolean {
   return !isRunActive(cluster) && !canControl(cluster);
 }
 
+const noticeMs = 30_000;
+
 /** Asks the user to keep the screen on if their phone grants no wake lock, for example over plain HTTP. */
-export function KeepScreenOnHint({ isBanner = false }: { readonly isBanner?: boolean }) {
-  if (canKeepScreenOn.value || !isMobileDevice()) return null;
-  return <p class={isBanner ? 'hint keep-screen-on' : 'muted'}>{lobbyText.value.keepScreenOn}</p>;
+export function KeepScreenOnHint({ isNotice = false }: { readonly isNotice?: boolean }) {
+  const isNeeded = !canKeepScreenOn.value && isMobileDevice();
+  const hasExpired = useSustainedCondition(isNeeded && isNotice, noticeMs);
+  if (!isNeeded || hasExpired) return null;
+  const hint = <p class="muted">{lobbyText.value.keepScreenOn}</p>;
+  return isNotice ? <Notice kind="hint">{hint}</Notice> : hint;
 }

@@ -28,7 +28,7 @@ export function LostChangeNotice() {
     return () => clearTimeout(timer);
   }, [key]);
   return key === null || key === expired.value ? null : (
-    <Notice key={key} role="alert">
+    <Notice key={key} kind="warning">
       <p>{rejectedUpdatesText.value.lostChange}</p>
     </Notice>
   );

@@ -1,10 +1,9 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { QuotaReport } from '../../api/types.js';
-import { Button } from '../../ui/Button.js';
+import { Notice } from '../../ui/Notice.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
@@ -12,7 +11,6 @@ import { getRoomInfo } from '../../workbench/stores/room.js';
 import { listNamedMembers } from '../lobby/members/member-names.js';
 import { roomControlText } from '../lobby/text.js';
 import { quotaText } from './text.js';
-import './notices.css';
 
 /** Shows the teacher one member who has exceeded a quota. A report that could be false names its sources. */
 export function QuotaNotice() {
@@ -41,7 +39,7 @@ export function QuotaNotice() {
     closed.value = [...closed.value, ...reports.filter((each) => each.member === member).map(caseOf)];
   };
   return (
-    <section class="prompt quota-notice" role="status">
+    <Notice kind="request" onClose={close}>
       <div>
         <p>
           <Sentence text={text[isCertain ? 'exceeded' : 'reported'](nameOf(member), text.quotas[quota])} />
@@ -50,13 +48,8 @@ export function QuotaNotice() {
           <Sentence text={isCertain ? text.contained : text.sources(reporters.map(nameOf))} />
         </p>
       </div>
-      <div class="buttons">
-        <ActionButton action={remove} />
-        <Button kind="quiet" onClick={close}>
-          {commonText.value.close}
-        </Button>
-      </div>
-    </section>
+      <ActionButton action={remove} />
+    </Notice>
   );
 }
 

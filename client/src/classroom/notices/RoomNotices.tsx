@@ -9,7 +9,6 @@ import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton } from '../../workbench/actions/action.js';
@@ -23,7 +22,6 @@ import { roomControlText, signalingText } from '../lobby/text.js';
 import { LostChangeNotice } from './LostChangeNotice.js';
 import { QuotaNotice } from './QuotaNotice.js';
 import { authFailuresText, serverOfflineText } from './text.js';
-import './notices.css';
 
 /** The notices about the room, on each of its screens. */
 export function RoomNotices() {
@@ -66,9 +64,9 @@ function AutoTranslationWarning() {
   usePeriodicRerender(checkIntervalMs);
   if (document.querySelector('#app font') === null) return null;
   return (
-    <p class="error notice" role="alert">
-      {offlineText.value.translated}
-    </p>
+    <Notice kind="warning">
+      <p class="error">{offlineText.value.translated}</p>
+    </Notice>
   );
 }
 
@@ -91,16 +89,16 @@ function AuthenticationWarning() {
       ? [text.tampered[problem](who), text.discarded(who)]
       : [text.kinds[problem](who), text.signaledBy(by)];
   return (
-    <p class="error notice" role="alert">
-      <Sentence text={sentences.join(' ')} />{' '}
-      <Button
-        onClick={() => {
-          closed.value = [...closed.value, caseOf(entry)];
-        }}
-      >
-        {commonText.value.close}
-      </Button>
-    </p>
+    <Notice
+      kind="warning"
+      onClose={() => {
+        closed.value = [...closed.value, caseOf(entry)];
+      }}
+    >
+      <p class="error">
+        <Sentence text={sentences.join(' ')} />
+      </p>
+    </Notice>
   );
 }
 
@@ -185,7 +183,7 @@ function ReopenedRoomPrompt() {
   const savedAtMs = connection?.reopened.value ?? null;
   if (savedAtMs === null) return null;
   return (
-    <section class="prompt" role="status">
+    <Notice kind="request" onClose={null}>
       <p>{text.reopened(formatDateTime(savedAtMs))}</p>
       <div class="buttons">
         <Button kind="main" onClick={() => requireConnection(connection).continueRoom()}>
@@ -193,7 +191,7 @@ function ReopenedRoomPrompt() {
         </Button>
         <ActionButton action={openNewRoom} />
       </div>
-    </section>
+    </Notice>
   );
 }
 
@@ -202,7 +200,7 @@ const noticeMs = 8_000;
 
 /** Names the member who replaced the run that this tab was showing. */
 function NewRunNotice() {
-  const { cluster, room, roster, navigation, commands, viewStore } = useStores();
+  const { cluster, room, roster, navigation } = useStores();
   const { run, protocol, group } = cluster.status.value;
   // Opening another group or starting another activity replaces nobody's run.
   const activity = `${getAssignment(room)?.serial} ${group}`;
@@ -219,10 +217,6 @@ function NewRunNotice() {
   const by = getRoomInfo(room)?.turnover ? null : (getRoomInfo(room)?.lastStartedBy ?? null);
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;
-  // The notice would cover the sentence about the first command.
-  const { broadcasts, uncommitted, committed, proposals } = viewStore.now.value.narration;
-  const hasCommand = [broadcasts, uncommitted, committed, proposals].some(({ size }) => size > 0);
-  if (hasCommand || commands.visibleLastMessage !== null) return null;
   return (
     <Notice key={run}>
       <p>

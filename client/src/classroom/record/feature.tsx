@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
+import { Notice } from '../../ui/Notice.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
 import { useRoom } from '../../workbench/stores/index.js';
@@ -21,16 +22,13 @@ const toggleParticipation: Action = {
 /** The teacher's record of the class, and the notice that students see while it includes their participation. */
 export const classRecord: Feature = {
   slots: {
+    notices: ({ room, navigation }) => !navigation.isProjector && canManageRoom(room) && <StorageNotice />,
     belowTopBar: ({ room, navigation }) =>
-      !navigation.isProjector && (
-        <>
-          {canManageRoom(room) && <StorageNotice />}
-          {getRoomInfo(room)?.participation != null && (
-            <p class="participation-notice" role="status">
-              {recordText.value.participationNotice}
-            </p>
-          )}
-        </>
+      !navigation.isProjector &&
+      getRoomInfo(room)?.participation != null && (
+        <p class="participation-notice" role="status">
+          {recordText.value.participationNotice}
+        </p>
       ),
     background: ({ room }) => canManageRoom(room) && <AttendanceRecorder />,
     menuItems: ({ room }) =>
@@ -56,15 +54,15 @@ function StorageNotice() {
   const text = recordText.value;
   if (!isRecordStored.value)
     return (
-      <p class="error notice" role="alert">
-        {text.notStored}
-      </p>
+      <Notice key="failed" kind="warning">
+        <p class="error">{text.notStored}</p>
+      </Notice>
     );
   if (!isStorageNearlyFull()) return null;
   return (
-    <div class="prompt">
-      <p role="status">{text.nearlyFull}</p>
+    <Notice>
+      <p>{text.nearlyFull}</p>
       <Button onClick={() => downloadRecords(undefined)}>{text.save}</Button>
-    </div>
+    </Notice>
   );
 }

@@ -13,7 +13,7 @@ import type { Feature } from '../../workbench/feature.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { continueWithout } from '../../workbench/membership/actions.js';
 import { membershipText } from '../../workbench/membership/text.js';
-import { useStores } from '../../workbench/stores/index.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, showsLessonOrLab } from '../../workbench/stores/room.js';
 import { getInvitation } from '../lobby/invite/invite.js';
 import { sparesText } from './text.js';
@@ -26,24 +26,38 @@ export const spares: Feature = {
       const movable = getClusterMembers(stores).filter((member) =>
         isActionAvailable(moveToTab(member), stores),
       );
-      return movable.length > 0 && <MoveMenu spares={movable} />;
+      return isAlone(stores) && movable.length > 0 && <MoveMenu spares={movable} />;
     },
-    belowTopBar: ({ roster: { self }, cluster }) =>
-      self?.holder !== undefined && (
-        <p class="prompt" role="status">
-          {cluster.status.value.isMember ? sparesText.value.ownTab(self.name) : sparesText.value.unused}
-        </p>
-      ),
-    notices: ({ room }) =>
-      getCurrentGroup(room) !== null &&
-      !showsLessonOrLab(room) && (
-        <>
-          <AbsentHolderNotice />
-          <NextStepHint />
-        </>
-      ),
+    notices: ({ room }) => (
+      <>
+        <OwnTabNotice />
+        {getCurrentGroup(room) !== null && !showsLessonOrLab(room) && (
+          <>
+            <AbsentHolderNotice />
+            <NextStepHint />
+          </>
+        )}
+      </>
+    ),
   },
 };
+
+/** Returns whether no friend has joined this visitor's cluster. */
+function isAlone({ room }: Stores): boolean {
+  return getCurrentGroup(room)?.members.length === 1;
+}
+
+function OwnTabNotice() {
+  const { roster, cluster } = useStores();
+  if (roster.self?.holder === undefined) return null;
+  const text = sparesText.value;
+  const { isMember } = cluster.status.value;
+  return (
+    <Notice key={isMember} kind="hint">
+      <p>{isMember ? text.ownTab(roster.self.name) : text.unused}</p>
+    </Notice>
+  );
+}
 
 /** The new tab takes over the node with its key and its disk, so the others see a restart. A phone would suspend this tab. */
 function moveToTab({ tab }: Member): Action {
@@ -107,7 +121,7 @@ function AbsentHolderNotice() {
     },
   };
   return (
-    <Notice>
+    <Notice kind="request">
       <p>{text.lost(lost.map(({ name }) => name).join(', '), holder.name)}</p>
       <ActionButton
         action={
@@ -129,7 +143,8 @@ function NextStepHint() {
   // Moving restarts a node, which deposes a leader, so that comes last.
   const spare = unmoved.find(({ look }) => look !== 'leader') ?? unmoved[0];
   const isApt =
-    getCurrentGroup(stores.room)?.members.length === 1 &&
+    isAlone(stores) &&
+    stores.roster.self?.holder === undefined &&
     stores.navigation.overlay.value !== 'code' &&
     getClusterMembers(stores).every(({ look }) => look !== 'crashed') &&
     committed.size === 1 &&
@@ -145,12 +160,12 @@ function TimedHint({ spare, isApt }: { readonly spare: Member; readonly isApt: b
   if (state.current !== 'shown') return null;
   if (isMobileDevice())
     return (
-      <Notice>
+      <Notice kind="hint">
         <p>{sparesText.value.phoneHint}</p>
       </Notice>
     );
   return (
-    <Notice>
+    <Notice kind="hint">
       <p>{sparesText.value.hint}</p>
       <ActionButton action={moveToTab(spare)}>{sparesText.value.moveNamed(spare.name)}</ActionButton>
     </Notice>

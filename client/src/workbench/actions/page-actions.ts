@@ -1,6 +1,6 @@
 import { isRunActive } from '../../cluster/cluster.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
-import { setTheme, theme } from '../../ui/theme.js';
+import { forcedTheme, setTheme, theme } from '../../ui/theme.js';
 import { features } from '../feature.js';
 import { themeText, topBarText } from '../frame/text.js';
 import { requireConnection } from '../stores/connection.js';
@@ -53,6 +53,7 @@ export const toggleRoomCode = {
 export const switchTheme = {
   label: () => themeText.value[theme.value === 'dark' ? 'light' : 'dark'],
   title: () => themeText.value.title,
+  isAvailable: () => forcedTheme.value === null,
   shortcut: { keys: ['t'], help: () => shortcutText.value.switchTheme },
   perform: () => setTheme(theme.value === 'dark' ? 'light' : 'dark'),
 } satisfies Action;

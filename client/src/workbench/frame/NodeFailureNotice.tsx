@@ -26,7 +26,7 @@ export function NodeFailureNotice() {
   const { kind, reason } = failure;
   const isDiskUnreadable = kind === 'unreadable-disk';
   return (
-    <Notice role="alert">
+    <Notice kind="error">
       <div>
         <p class="error">
           {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}

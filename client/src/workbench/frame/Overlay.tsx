@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
+import { FallbackNoticeArea, Notice } from '../../ui/Notice.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, isActionAvailable } from '../actions/action.js';
 import { shortcutText } from '../actions/text.js';
@@ -49,28 +50,32 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
         )}
         {own !== null && (
           <footer>
+            {/* A modal dialog covers the page's notice and makes it inert. */}
+            <ActionError isInDialog />
             <Button onClick={close}>{commonText.value.close}</Button>
           </footer>
         )}
-        {/* A modal dialog covers the rest of the page and makes it inert. */}
-        {which !== null && <ActionError />}
       </dialog>
-      {which === null && !isErrorPage && <ActionError />}
+      {own === null && !isErrorPage && <ActionError isInDialog={false} />}
+      <FallbackNoticeArea />
     </>
   );
 }
 
-/**
- * Shows why the last action failed, above whichever screen is open, until it is dismissed or another action
- * starts.
- */
-function ActionError() {
+/** Shows why the last action failed, until it is dismissed or another action starts. */
+function ActionError({ isInDialog }: { readonly isInDialog: boolean }) {
   const commands = useCommands();
   const message = commands.actionError.value;
   if (message === null) return null;
   const dismiss = (): void => {
     commands.actionError.value = null;
   };
+  if (!isInDialog)
+    return (
+      <Notice kind="error" onClose={dismiss}>
+        <p>{message}</p>
+      </Notice>
+    );
   return (
     <div class="action-error">
       <p role="alert">{message}</p>

@@ -5,11 +5,13 @@ import { useStores } from '../stores/index.js';
 export function LanguageAndThemeButtons() {
   return (
     <>
-      {[switchLanguage, switchTheme].map(({ label, title, perform }, i) => (
-        <button key={i} type="button" title={title()} onClick={perform}>
-          {label()}
-        </button>
-      ))}
+      {[switchLanguage, ...(switchTheme.isAvailable() ? [switchTheme] : [])].map(
+        ({ label, title, perform }, i) => (
+          <button key={i} type="button" title={title()} onClick={perform}>
+            {label()}
+          </button>
+        ),
+      )}
     </>
   );
 }

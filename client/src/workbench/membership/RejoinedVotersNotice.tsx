@@ -30,7 +30,7 @@ export function RejoinedVotersNotice() {
       )
     );
   return (
-    <Notice key={[...rejoined.keys()].join()}>
+    <Notice key={[...rejoined.keys()].join()} kind="request">
       <p>
         <Sentence text={text.rejoined([...rejoined.values()].map(({ name }) => markUpNodeName(name)))} />{' '}
         {!canRestoreVoters({ cluster, roster }) && text.stopFirst}

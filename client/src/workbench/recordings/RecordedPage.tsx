@@ -78,7 +78,7 @@ export function RecordedPage({ runs }: Props) {
         )}
       </header>
       {error !== null && (
-        <p class="error notice" role="alert">
+        <p class="error page-error" role="alert">
           {error}
         </p>
       )}

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { NoticeArea } from '../../../ui/Notice.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { waitText } from '../../stage/text.js';
@@ -200,6 +201,7 @@ function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: S
       </header>
       <HandFigure figure={figure} />
       {note !== undefined && <p class="hand-note">{note}</p>}
+      <NoticeArea />
       <footer>
         <div class="hand-actions" inert={view.isPaused}>
           {children}

@@ -36,14 +36,12 @@ export function LabPage(source: LabSource) {
   return (
     <div class="lab" data-round={round} data-phase={phase} data-goal={goal}>
       <LabBar view={view} group={source.group} />
-      <div class="notices">
-        {view.showsCluster && <PausedByNotice />}
-        {error !== null && (
-          <Notice role="alert">
-            <p class="error">{labsText.value.retrying(formatErrorMessage(error))}</p>
-          </Notice>
-        )}
-      </div>
+      {view.showsCluster && <PausedByNotice />}
+      {error !== null && (
+        <Notice kind="warning">
+          <p class="error">{labsText.value.retrying(formatErrorMessage(error))}</p>
+        </Notice>
+      )}
       <MalformedRoundBoundary revision={revision}>
         <Phase view={view} />
       </MalformedRoundBoundary>

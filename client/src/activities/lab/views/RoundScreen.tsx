@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { NoticeArea } from '../../../ui/Notice.js';
 import { ClusterScene, ClusterView } from '../../../workbench/ClusterView.js';
 import type { Goal } from '../lab.js';
 import type { LabViewProps } from './lab-view.js';
@@ -38,6 +39,7 @@ export function RoundScreen({ view, View, ...parts }: Props) {
           />
         </div>
       )}
+      <NoticeArea />
       <footer>{actions}</footer>
     </main>
   );

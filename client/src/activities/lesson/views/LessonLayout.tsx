@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useMediaQuery } from '../../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { reducedMotion } from '../../../ui/motion.js';
+import { NoticeArea } from '../../../ui/Notice.js';
 import './lesson-page.css';
 
 type Props = {
@@ -57,6 +58,7 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
           {children}
         </div>
         {!isUpright && after}
+        {!isUpright && <NoticeArea />}
       </div>
       <div class="lesson-buttons">{buttons}</div>
       {isUpright && <div class="lesson-after">{after}</div>}

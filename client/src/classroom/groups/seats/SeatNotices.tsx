@@ -32,13 +32,13 @@ export function ClaimPrompt() {
   const claim = info?.groupWork?.claims?.find(({ seat }) => seat !== null && canAnswer(seat));
   if (!claim?.seat) return null;
   return (
-    <section key={claim.node} class="prompt" role="status">
+    <Notice key={claim.node} kind="request" onClose={null}>
       <p>{seatsText.value.request(getMemberName(room, claim.seat), formatClaimCode(claim.node))}</p>
       <div class="buttons">
         <ActionButton action={answerClaim(claim, true)} />
         <ActionButton action={answerClaim(claim, false)} />
       </div>
-    </section>
+    </Notice>
   );
 }
 
@@ -48,7 +48,7 @@ export function NamesakePrompt() {
   const claim = canManageRoom(room) && !getRoomInfo(room)?.groupWork && findReturningStudent(getTabs(room));
   if (!claim) return null;
   return (
-    <Notice key={claim.node}>
+    <Notice key={claim.node} kind="request">
       <p>{seatsText.value.namesake(getMemberName(room, claim.node), getMemberName(room, claim.seat))}</p>
       <ActionButton action={answerClaim(claim, true)} />
     </Notice>
