@@ -1,20 +1,24 @@
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { Component } from 'preact';
 import { getEpochColourCssVar } from '../ui/theme.js';
-import type { InspectorSubject, Shape, Tone } from './shapes.js';
+import { type LinkLine, measureDistance, type Shape, type Subject, type Tone } from './shapes.js';
 import './figure.css';
 
 const colourTokens = { plain: 'text', muted: 'muted', fault: 'fault', good: 'good', inverse: 'on-epoch' };
 
-/** Handles a click on a node or a message. `anchor` is its position in the window. */
-export type SelectHandler = (subject: InspectorSubject, anchor: DOMRect) => void;
+/** Handles a click on a node, a link or a message. `anchor` is its position in the window. */
+export type SelectHandler = (subject: Subject, anchor: DOMRect) => void;
 
 type Props = { readonly shape: Shape; readonly onSelect?: SelectHandler | undefined };
 
 /** Renders one shape as an SVG element, unless it is unchanged, as most of a live figure's are. */
 export class ShapeView extends Component<Props> {
   override shouldComponentUpdate({ shape }: Props): boolean {
-    return shape.type === 'target' || JSON.stringify(shape) !== JSON.stringify(this.props.shape);
+    return (
+      shape.type === 'target' ||
+      shape.type === 'link-area' ||
+      JSON.stringify(shape) !== JSON.stringify(this.props.shape)
+    );
   }
 
   render() {
@@ -59,10 +63,17 @@ function renderShape({ shape, onSelect }: Props) {
     }
     case 'moving':
       return null;
+    case 'link-area':
+      return onSelect === undefined ? null : renderLinkArea(shape.lines, onSelect);
     case 'target':
       if (onSelect === undefined) return null;
       return (
-        <foreignObject {...shape.box} class="figure-target" data-round={shape.box.width === shape.box.height}>
+        <foreignObject
+          {...shape.box}
+          class="figure-target"
+          data-link={shape.subject.link !== undefined}
+          data-round={shape.box.width === shape.box.height}
+        >
           <button
             type="button"
             aria-label={shape.label}
@@ -71,6 +82,25 @@ function renderShape({ shape, onSelect }: Props) {
         </foreignObject>
       );
   }
+}
+
+function renderLinkArea(lines: readonly LinkLine[], onSelect: SelectHandler) {
+  // The finger-wide strokes overlap near the nodes and where links cross, so the topmost may not be the nearest.
+  const selectNearest = (area: SVGGElement, { clientX, clientY }: MouseEvent): void => {
+    const point = new DOMPoint(clientX, clientY).matrixTransform(area.getScreenCTM()?.inverse());
+    const distances = lines.map(({ from, to }) => measureDistance(point, from, to));
+    const nearest = distances.indexOf(Math.min(...distances));
+    const [line, stroke] = [lines[nearest], area.children[nearest]];
+    if (line && stroke) onSelect({ link: line.ends }, stroke.getBoundingClientRect());
+  };
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: each link also has a button
+    <g class="figure-link-area" onClick={(event) => selectNearest(event.currentTarget, event)}>
+      {lines.map(({ ends, from, to }) => (
+        <line key={ends.join()} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+      ))}
+    </g>
+  );
 }
 
 /** Returns a tone as a CSS colour. */

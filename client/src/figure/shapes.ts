@@ -11,7 +11,7 @@ export type Box = Point & Size;
 /** A colour. A number from 1 selects the colour of an epoch or a value. `fault` is red, and only for faults. */
 export type Tone = number | 'plain' | 'muted' | 'fault' | 'good';
 
-/** How a path is painted. `line` has no fill, whereas `outline` hides what is behind it. */
+/** How a path is painted. `line` has no fill, whereas `outline` hides what is behind it. `pale` and `faint` are translucent lines. */
 export type Paint =
   | 'solid'
   | 'outline'
@@ -20,6 +20,8 @@ export type Paint =
   | 'wash'
   | 'line'
   | 'dashed-line'
+  | 'pale'
+  | 'faint'
   | 'guide'
   | 'thick';
 
@@ -33,10 +35,20 @@ export type TextStyle = {
 
 export type TextShape = Point & TextStyle & { readonly type: 'text'; readonly text: string };
 
-/** What the user can select: a node or a message. */
+/** What the user can inspect: a node or a message. */
 export type InspectorSubject =
-  | { readonly node: string; readonly message?: never }
-  | { readonly message: TrackedMessage; readonly node?: never };
+  | { readonly node: string; readonly message?: never; readonly link?: never }
+  | { readonly message: TrackedMessage; readonly node?: never; readonly link?: never };
+
+/** The ids of the two nodes that a link joins. */
+export type LinkEnds = readonly [string, string];
+
+/** What the user can select. */
+export type Subject =
+  | InspectorSubject
+  | { readonly link: LinkEnds; readonly node?: never; readonly message?: never };
+
+export type LinkLine = { readonly ends: LinkEnds; readonly from: Point; readonly to: Point };
 
 /** An interval of cluster time, in ms. */
 export type Interval = { readonly fromMs: number; readonly untilMs: number };
@@ -66,12 +78,14 @@ export type Shape =
       readonly to: Point;
       readonly tone: Tone;
     }
-  /** An invisible button that selects a node or a message. */
+  /** An invisible area around links, in which a tap selects the nearest one. */
+  | { readonly type: 'link-area'; readonly lines: readonly LinkLine[] }
+  /** An invisible button. That of a link serves only keyboards and screen readers. */
   | {
       readonly type: 'target';
       readonly box: Box;
       readonly label: string;
-      readonly subject: InspectorSubject;
+      readonly subject: Subject;
     };
 
 export const fontSize = 13;
@@ -207,6 +221,14 @@ export function interpolate(from: Point, to: Point, fraction: number): Point {
 export function getDirection(from: Point, to: Point): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   return { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
+}
+
+/** Returns the distance from a point to a line segment. */
+export function measureDistance(point: Point, from: Point, to: Point): number {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const along = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
+  const nearest = interpolate(from, to, clamp(along, 0, 1));
+  return Math.hypot(point.x - nearest.x, point.y - nearest.y);
 }
 
 export function clamp(value: number, min: number, max: number): number {

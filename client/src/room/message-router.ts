@@ -156,7 +156,9 @@ export class MessageRouter {
         break;
       case 'overlay':
       case 'broadcast':
-        // Handled by the control plane itself.
+      case 'requestRoundTrip':
+      case 'roundTrip':
+        // Handled by the control plane itself, and by `RoundTrips`.
         return;
       case 'tunnel':
         return this.#components.tunnels.router.receive(from, message);

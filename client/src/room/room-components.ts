@@ -17,6 +17,7 @@ import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
 import { RoomLinks } from './links/room-links.js';
 import { RoomTopology } from './links/room-topology.js';
+import { RoundTrips } from './links/round-trips.js';
 import { QuotaReports } from './quotas/quota-reports.js';
 import { ByzantineController } from './remote-commands/byzantine-controller.js';
 import { PollAnswers } from './remote-commands/poll-answers.js';
@@ -99,6 +100,7 @@ export function createRoomComponents(options: RoomOptions) {
   return {
     ...base,
     flashed,
+    roundTrips: new RoundTrips({ ...base, controlPlane }),
     presence,
     holders,
     saver,

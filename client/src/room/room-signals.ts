@@ -71,6 +71,11 @@ export class RoomSignals {
     return this.#room?.trace.readNodeClocks();
   }
 
+  /** Subscribes to the round-trip time between two tabs. Returns an unsubscribe function, or undefined before joining. */
+  watchRoundTrip(a: string, b: string, listener: (ms: number | null) => void): (() => void) | undefined {
+    return this.#room?.roundTrips.watch(a, b, listener);
+  }
+
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;

@@ -50,6 +50,7 @@ export class Room {
   readonly waiting: WaitingList;
   readonly reachability: Reachability;
   readonly links: RoomLinks;
+  readonly roundTrips: RoomComponents['roundTrips'];
   readonly trace: TraceExchange;
   readonly byzantine: ByzantineController;
   readonly answers: PollAnswers;
@@ -90,6 +91,7 @@ export class Room {
     this.waiting = new WaitingList(components.admission, options.page.scheduler);
     this.reachability = components.reachability;
     this.links = components.links;
+    this.roundTrips = components.roundTrips;
     this.trace = components.trace;
     this.byzantine = components.byzantine;
     this.answers = components.answers;

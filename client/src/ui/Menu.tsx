@@ -41,7 +41,7 @@ export function Menu(props: Props) {
   );
 }
 
-type ContextMenuProps = Pick<PanelProps, 'onClose' | 'children'> & {
+type ContextMenuProps = Pick<PanelProps, 'dropsDown' | 'onClose' | 'children'> & {
   readonly label: string;
   readonly anchor: DOMRect;
 };
@@ -94,6 +94,8 @@ type PanelProps = {
   readonly isOpen: boolean;
   /** What the panel is placed beside. Without it, the panel drops down from its opener. */
   readonly anchor?: DOMRect;
+  /** Places the panel below or above the anchor instead. */
+  readonly dropsDown?: boolean;
   readonly getOpener: () => HTMLElement | SVGElement | null;
   readonly onClose: (reason: 'chosen' | 'dismissed') => void;
   readonly children: ComponentChildren;
@@ -115,13 +117,16 @@ function MenuPanel(props: PanelProps) {
 }
 
 /** Keeps an open menu's panel in place, and reports when it should close. Returns a function that stops doing so. */
-function trackOpenMenu(panel: HTMLElement, { anchor, getOpener, onClose }: PanelProps): () => void {
+function trackOpenMenu(
+  panel: HTMLElement,
+  { anchor, dropsDown, getOpener, onClose }: PanelProps,
+): () => void {
   const listeners = new AbortController();
   const { signal } = listeners;
   const options = { capture: true, signal };
   const opener = getOpener();
   const position = (): void => {
-    if (anchor !== undefined) positionPanel(panel, anchor, placeMenuBeside);
+    if (anchor !== undefined) positionPanel(panel, anchor, dropsDown ? placeMenu : placeMenuBeside);
     else if (opener !== null) positionPanel(panel, opener.getBoundingClientRect(), placeMenu);
   };
   let isChosen = false;

@@ -46,12 +46,6 @@ export const byzantineState: typeof byzantineStateText.value = {
 };
 
 export const nodeState: typeof nodeStateText.value = {
-  unknown: '상태 확인 중',
-  running: '',
-  candidate: '후보',
-  leader: '리더',
-  'stale-leader': '이전 리더',
-  cut: '고립됨',
   silent: '응답 없음',
   crashed: '다운',
   left: '나감',

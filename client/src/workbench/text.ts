@@ -43,14 +43,8 @@ export const byzantineStateText = defineText('byzantineState', {
   was: (how: string) => `was Byzantine: ${how}`,
 });
 
-/** Labels for the state of a node. */
+/** Labels for a node that is not up. */
 export const nodeStateText = defineText('nodeState', {
-  unknown: 'no report yet',
-  running: '',
-  candidate: 'candidate',
-  leader: 'leader',
-  'stale-leader': 'stale leader',
-  cut: 'partitioned',
   silent: 'not responding',
   crashed: 'crashed',
   left: 'left',

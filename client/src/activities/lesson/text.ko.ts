@@ -42,7 +42,7 @@ export const lessonPlayer: typeof playerText.value = {
   scrubber: '장면의 재생 위치',
   clickNode: '표시된 노드를 눌러 보세요.',
   freePlay: '직접 해 보기',
-  freePlayHint: '이제 노드를 눌러 직접 해 보세요.',
+  freePlayHint: '이제 노드나 링크를 눌러 보세요.',
   startOver: '처음부터',
   backToPlan: '수업 계획으로',
   joinList: (values) => values.join(', '),

@@ -43,7 +43,7 @@ export const playerText = defineText('lessonPlayer', {
   scrubber: 'Time in this step',
   clickNode: 'Click a marked node.',
   freePlay: 'Free play',
-  freePlayHint: 'Free play: click any node.',
+  freePlayHint: 'Free play: click a node or link.',
   startOver: 'Start over',
   backToPlan: 'Back to the plan',
   joinList: (values: readonly string[]) => joinNames(values),

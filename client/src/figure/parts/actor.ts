@@ -78,9 +78,18 @@ export function drawActor(
   const value = radius < minValueRadius ? undefined : actor.value;
   const [paint, circleTone, textTone] = getCircleStyle(actor);
   const shapes = [drawCircle(centre, radius, paint, circleTone)];
+  if (isCrashed || actor.isSilent) shapes.push(drawCircle(centre, radius, 'tint', 'muted'));
+  // A lesson may show the value on a crashed node's disk, below a smaller cross.
+  const shift = isCrashed && value !== undefined ? radius / 4 : 0;
   if (value !== undefined)
-    shapes.push(drawText(truncate(value, 2 * radius), centre, { tone: textTone, isBold: true }));
-  else if (isCrashed) shapes.push(drawCross(centre, radius / 3));
+    shapes.push(
+      drawText(
+        truncate(value, 2 * radius),
+        { ...centre, y: centre.y + shift },
+        { tone: textTone, isBold: true },
+      ),
+    );
+  if (isCrashed) shapes.push(drawCross({ ...centre, y: centre.y - 1.7 * shift }, shift || 0.4 * radius));
   if (actor.isByzantine) shapes.push(drawCircle(centre, radius + 3, 'thick', 'fault'));
   if (typeof timer === 'object')
     shapes.push({ type: 'moving', key: id, kind: 'timer', centre, radius: radius + 4, during: timer });
@@ -98,9 +107,7 @@ function getCircleStyle({
   isSilent,
   isTentative,
 }: Actor): readonly [Paint, circle: Tone, text: Tone | 'inverse'] {
-  if (isCrashed) return ['dashed', 'fault', 'muted'];
-  if (isSilent) return ['dashed', 'muted', 'muted'];
-  if (tone === undefined) return ['outline', 'muted', 'muted'];
+  if (isCrashed || isSilent || tone === undefined) return ['outline', 'muted', 'muted'];
   return isTentative ? ['dashed', tone, tone] : ['solid', tone, 'inverse'];
 }
 

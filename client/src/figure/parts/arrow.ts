@@ -36,7 +36,7 @@ const lossFraction = 0.75;
 const unsentDistance = 9;
 
 /**
- * Draws a message: solid once delivered, and dashed on its way. A lost message ends in a cross. One that was
+ * Draws a message: solid once delivered, and pale on its way. A lost message ends in a cross. One that was
  * never sent has a cross at its sender, and no arrowhead.
  */
 export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[] {
@@ -48,12 +48,12 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   if (isFaint && during !== undefined) return [marker];
   if (fate === 'lost') {
     const end = interpolate(from, to, lossFraction);
-    return [drawLine(from, end, 'dashed-line', tone), drawCross(end)];
+    return [drawLine(from, end, 'pale', tone), drawCross(end)];
   }
   const { x, y } = getDirection(from, to);
   if (fate === 'unsent')
     return [
-      drawLine(from, to, 'dashed-line', 'muted'),
+      drawLine(from, to, 'pale', 'muted'),
       drawCross({ x: from.x + unsentDistance * x, y: from.y + unsentDistance * y }, 3),
     ];
   const head = `M${to.x} ${to.y}l${-8 * x - 3.5 * y} ${-8 * y + 3.5 * x}l${7 * y} ${-7 * x}z`;
@@ -62,7 +62,7 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   // The dot shows how far the message has come.
   if (during !== undefined) return [...solid, marker];
   return [
-    drawLine(from, to, 'dashed-line', tone),
+    drawLine(from, to, 'pale', tone),
     drawPath(head, 'outline', tone),
     fate === 'inFlight' ? marker : drawCircle(from, 4, 'solid', tone),
   ];

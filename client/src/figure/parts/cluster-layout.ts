@@ -52,38 +52,19 @@ export function layOutCluster(count: number, size: Size): ClusterLayout {
   return { ...layout, places };
 }
 
-/**
- * Returns the layout that is closest to these places. It stretches them vertically, so that the captions just fit.
- * Of a single row, whose links would coincide, it keeps only the order from left to right.
- */
-export function adoptPlaces(given: readonly Place[], size: Size): ClusterLayout {
-  const [minY, maxY] = [Math.min(...given.map(({ y }) => y)), Math.max(...given.map(({ y }) => y))];
-  if (minY === maxY) {
-    const layout = layOutCluster(given.length, size);
-    const [slots, order] = [sortFromLeft(layout.places), sortFromLeft(given)];
-    return { ...layout, places: given.flatMap((place) => slots[order.indexOf(place)] ?? []) };
-  }
-  const [radius, lines] = size.height < 240 ? [minValueRadius, 2] : [nodeRadius, 3];
-  const captionHeight = captionGap + lines * lineHeight;
-  const getMargin = (edge: number, outside: Place['side']): number =>
-    radius + (given.some(({ y, side }) => y === edge && side === outside) ? captionHeight : captionGap);
-  const top = crownHeight + getMargin(minY, 'above');
-  const range = size.height - top - getMargin(maxY, 'below');
-  const places = given.map((place) => {
-    const gaps = given.flatMap(({ x, y }) => (y === place.y && x !== place.x ? Math.abs(x - place.x) : []));
-    const beside = size.width * (place.side === 'left' ? place.x : 1 - place.x) - radius - 2 * captionGap;
-    const isBeside = place.side === 'left' || place.side === 'right';
-    return {
-      ...place,
-      y: (top + (range * (place.y - minY)) / (maxY - minY)) / size.height,
-      captionWidth: Math.min(maxCaptionWidth, isBeside ? beside : 0.85 * size.width * Math.min(...gaps)),
-    };
-  });
-  return { radius, lines, minCaptionWidth: 0, clearance: 0, places };
-}
-
-function sortFromLeft<Placed extends Point>(places: readonly Placed[]): readonly Placed[] {
-  return places.toSorted((a, b) => a.x - b.x);
+/** Returns the usual layout, with its places reordered so that each is close to the given one. */
+export function adoptPlaces(given: readonly Point[], size: Size): ClusterLayout {
+  const layout = layOutCluster(given.length, size);
+  const pairs = layout.places.map((place, i) => ({ place, wanted: given[i] ?? place }));
+  const measure = (a: Point, b: Point): number => (a.x - b.x) ** 2 + (a.y - b.y) ** 2;
+  for (let pass = 0; pass < pairs.length; pass += 1)
+    for (const a of pairs)
+      for (const b of pairs) {
+        const current = measure(a.place, a.wanted) + measure(b.place, b.wanted);
+        const swapped = measure(b.place, a.wanted) + measure(a.place, b.wanted);
+        if (swapped < current) [a.place, b.place] = [b.place, a.place];
+      }
+  return { ...layout, places: pairs.map(({ place }) => place) };
 }
 
 function arrange(count: number, size: Size, level: DetailLevel, axis: 'rows' | 'columns') {

@@ -16,7 +16,7 @@ export type ClusterActor = Omit<Actor, 'details' | 'caption'> & {
 
 export type ClusterSpec = Pick<Network, 'arrows' | 'links' | 'cuts'> & {
   readonly actors: readonly ClusterActor[];
-  /** Replaces the automatic layout, if it includes every actor. */
+  /** Where the actors were drawn before. If it includes them all, each takes a nearby place on the ring. */
   readonly places?: Places | undefined;
 };
 
@@ -31,7 +31,12 @@ export function cluster({ actors, places: given, ...spec }: ClusterSpec): Panel 
       const others = actors.flatMap((other) => (other === actor ? [] : other.name));
       return place === undefined
         ? []
-        : { ...actor, ...place, caption: fitCaption(actor, others, lines, place) };
+        : {
+            ...actor,
+            ...place,
+            value: actor.isCrashed ? undefined : actor.value,
+            caption: fitCaption(actor, others, lines, place),
+          };
     });
     const targetSize = 2 * radius + (radius < minValueRadius ? clamp(clearance, 0, 2 * captionGap) : 0);
     // Diagonals meet in the middle, where a cross would seem to cut both.

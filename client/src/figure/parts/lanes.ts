@@ -29,7 +29,7 @@ export const eventPadding = 12;
 
 /** Draws a part of an actor's lane. */
 export function drawLifeline(from: Point, to: Point, isFaulty = false): Shape {
-  return isFaulty ? drawLine(from, to, 'dashed-line', 'fault') : drawLine(from, to, 'guide');
+  return isFaulty ? drawLine(from, to, 'pale', 'fault') : drawLine(from, to, 'guide');
 }
 
 /** Draws a message between two lanes. A lost one stops at a cross, and a held one at a pause sign, `gap` before its receiver. */
@@ -45,7 +45,7 @@ export function drawMessage(arrow: Arrow, from: Point, to: Point, gap = 12): rea
   const { x, y } = stepBack(gap);
   return [
     origin,
-    drawLine(from, stepBack(gap + 6), 'dashed-line', tone),
+    drawLine(from, stepBack(gap + 6), 'pale', tone),
     fate === 'lost' ? drawCross({ x, y }, 4) : drawPath(`M${x - 2} ${y - 2}v4m4 0v-4`, 'thick', tone),
   ];
 }

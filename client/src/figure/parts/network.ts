@@ -3,7 +3,6 @@ import {
   type Box,
   centreBox,
   drawBox,
-  drawCross,
   drawLine,
   drawText,
   estimateWidth,
@@ -22,6 +21,7 @@ import { type Actor, crownHeight, crownWidth, drawActor, listCaptionLines, nodeR
 import { type Arrow, drawArrow } from './arrow.js';
 import { type Detail, drawDetail, measureDetail } from './details.js';
 import { drawLabels, type Route } from './label-placement.js';
+import { drawLinkButton, drawLinks, type Link, locateCross } from './link.js';
 
 /** An actor's position as fractions of the panel, and the side of its caption (by default, below). */
 export type Place = Point & { readonly side?: Side };
@@ -34,8 +34,7 @@ export type Network = {
   readonly isNumbered?: boolean;
   /** Omits the labels for which there is no free space. */
   readonly mayOmitLabels?: boolean;
-  /** Pairs of actors that are neighbours in an overlay network. */
-  readonly links?: readonly (readonly [string, string])[];
+  readonly links?: readonly Link[];
   /** Pairs of actors whose link is cut. */
   readonly cuts?: readonly (readonly [string, string])[];
   /** How far along a cut link its cross is, as a fraction from the first actor. The default is the middle. */
@@ -98,21 +97,15 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
     const offset = arrow.isFaint ? 0 : getLaneOffset(arrow, drawn) * Math.min(1, radius / 12);
     return [{ arrow, offset, ...connect(from, to, offset, radius) }];
   });
-  const findLine = (ids: readonly string[]) => {
-    const [a, b] = findEnds(...ids);
-    return a === undefined || b === undefined ? [] : connect(a, b, 0, radius);
-  };
-  const cutLinks = cuts
-    .flatMap(findLine)
-    .flatMap(({ from, to }) => [
-      drawLine(from, to, 'dashed-line', 'fault'),
-      drawCross(interpolate(from, to, crossAt)),
-    ]);
+  const lines = [...links, ...cuts.map((ends): Link => ({ ends, fault: 'cut' }))].flatMap((link) => {
+    const [a, b] = findEnds(...link.ends);
+    return a === undefined || b === undefined ? [] : { crossAt, ...link, ...connect(a, b, 0, radius) };
+  });
   const background = [...drawRegions(spec, placed, box), ...drawPartition(spec, box)];
   const obstacles = [
-    ...(spec.mayOmitLabels ? cuts : [])
-      .flatMap(findLine)
-      .map(({ from, to }) => centreBox(interpolate(from, to, crossAt), { width: 8, height: 8 })),
+    ...lines
+      .filter(({ fault }) => spec.mayOmitLabels && fault === 'cut')
+      .map((line) => centreBox(locateCross(line), { width: 8, height: 8 })),
     ...placed.flatMap(({ body, caption }) => [body, caption]),
     ...(targetSize > 2 * radius ? placed : []).map(({ centre }) =>
       centreBox(centre, { width: targetSize, height: targetSize }),
@@ -123,13 +116,13 @@ function drawNetwork(spec: Network, box: Box): readonly Shape[] {
   ];
   return [
     ...background,
-    ...links.flatMap(findLine).map(({ from, to }) => drawLine(from, to, 'guide')),
-    ...cutLinks,
+    ...drawLinks(lines),
     ...routes.flatMap(({ arrow, from, to }) => drawArrow(arrow, from, to)),
     ...placed.flatMap((each) => [
       ...drawActor(each.actor, each.centre, radius, targetSize),
       ...drawCaption(each),
     ]),
+    ...lines.flatMap(drawLinkButton),
     ...drawLabels(
       routes.filter(({ arrow }) => !arrow.isFaint),
       obstacles,
@@ -241,7 +234,7 @@ function drawPartition({ partitionAt, isHealed }: Network, box: Box): readonly S
     drawLine(
       { x, y: box.y + lineHeight + 2 },
       { x, y: box.y + box.height },
-      isHealed ? 'guide' : 'dashed-line',
+      isHealed ? 'guide' : 'line',
       tone,
     ),
     drawText(figureText.value[label], { x, y: box.y + lineHeight / 2 }, { tone }),

@@ -19,7 +19,7 @@ import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The protocol version of control plane messages. */
-export const controlPlaneVersion = 25;
+export const controlPlaneVersion = 26;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -63,6 +63,7 @@ const ProposedVersionSchema: v.GenericSchema<unknown, ProposedVersion> = v.union
  * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  * - `group` exchanges a group's document, and `groupReport` carries its state to the teacher.
+ * - `requestRoundTrip` asks for the measured round-trip time of one of the receiver's links, and `roundTrip` is the reply.
  * - `tunnel` carries a packet between two tabs that have no link.
  */
 const ControlMessageSchema = v.variant('type', [
@@ -151,6 +152,8 @@ const ControlMessageSchema = v.variant('type', [
     tabs: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRequestedRecords)),
   }),
   v.object({ type: v.literal('requestSummaries') }),
+  v.object({ type: v.literal('requestRoundTrip'), peer: NodeIdSchema }),
+  v.object({ type: v.literal('roundTrip'), peer: NodeIdSchema, ms: v.nullable(CounterSchema) }),
   /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
   v.object({

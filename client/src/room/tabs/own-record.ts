@@ -45,7 +45,8 @@ export type OwnRecordDependencies = {
     | 'isConfirmed'
     | 'isInScope'
     | 'isSilent'
-    | 'hasVanished'
+    | 'hasClosed'
+    | 'listClosedPages'
   >;
 };
 
@@ -61,6 +62,7 @@ export class OwnRecord {
   #newLinksDueMs = 0;
   /** Kept outside the record, because a stored record has the key of an earlier page. */
   #tunnelKey: string | undefined;
+  #page: number | undefined;
   #isUnpublished = false;
   #cancelTimer: (() => void) | null = null;
 
@@ -83,11 +85,16 @@ export class OwnRecord {
       projectorOverlay = null,
       projectorPanel = null,
     } = { ...before, ...change };
+    const stamp = Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove));
+    this.#page ??= stamp;
+    const closedPages = this.#context.reachability.listClosedPages();
     this.#context.roster.set({
       id: self,
       publicKey: identity.publicKey.slice(),
       ticket: identity.admission.ticket,
-      stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
+      stamp,
+      page: this.#page,
+      ...(closedPages.length === 0 ? {} : { closedPages }),
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
       nodeState: change.nodeState ?? before?.nodeState ?? 'idle',

@@ -352,6 +352,8 @@ export class TabPresenceTracker {
     const holder = findSpare(document.version?.document, id)?.holder;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
+    const hasClosed = reachability.hasClosed(id);
+    const isPresent = reachability.isPresent(id) && !hasClosed;
     const state = reachability.isSilent(id) ? 'silent' : link?.state;
     return {
       id,
@@ -363,9 +365,9 @@ export class TabPresenceTracker {
       watching: ticket.watch,
       ...(holder && { holder }),
       ...(holder && browser !== '' && { hasOwnTab: true }),
-      link: isSelf ? 'self' : (state ?? (reachability.isPresent(id) ? 'indirect' : 'closed')),
-      presence: reachability.isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
-      ...(!record.left && reachability.hasVanished(id) && { vanished: true }),
+      link: isSelf ? 'self' : (state ?? (isPresent ? 'indirect' : 'closed')),
+      presence: isPresent ? 'here' : record.left ? 'left' : 'crashed',
+      ...(!record.left && !isPresent && !hasClosed && { vanished: true }),
       nodeState: this.#nodeStateOf(record),
       hidden,
       browser,

@@ -6,7 +6,7 @@ import type { LinkDownReason, LinkInfo, Mesh } from '../../net/index.js';
 import type { RoomDocuments } from '../document/room-documents.js';
 import { chooseActingTabs } from './acting-tab.js';
 import { maxFullMeshSize } from './link-limits.js';
-import { maxTabs, type Roster, type TabRecord } from './roster.js';
+import { maxClosedPages, maxTabs, type Roster, type TabRecord } from './roster.js';
 
 /** The link problems caused by networks that isolate devices or block UDP. */
 const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
@@ -20,7 +20,7 @@ export type ReachabilityDependencies = {
   readonly maxFullMeshSize?: number | undefined;
   readonly mesh: Pick<Mesh, 'links'>;
   readonly document: Pick<RoomDocuments, 'isRemoved' | 'groupOf' | 'group'>;
-  readonly roster: Pick<Roster, 'get' | 'linksOf'>;
+  readonly roster: Pick<Roster, 'get' | 'list' | 'linksOf'>;
 };
 
 /**
@@ -44,8 +44,8 @@ export class Reachability {
   #members: readonly Member[] = [];
   /** The records that tabs had when their links fell silent. */
   readonly #silentRecords = new WeakSet<TabRecord>();
-  /** The tabs whose latest link ended because their page closed. */
-  readonly #closed = new Set<NodeId>();
+  /** The tabs whose latest link ended because their page closed, each with the `page` of its record at that time. */
+  readonly #closed = new Map<NodeId, number | undefined>();
   /** The present tabs that are in scope, other than this one. */
   present: ReadonlySet<NodeId> = new Set();
   /** The present tabs that are reachable over links. */
@@ -195,14 +195,37 @@ export class Reachability {
 
   /** Records why the link to a tab has gone down. */
   recordLinkDown(node: NodeId, reason: LinkDownReason): void {
-    if (reason === 'crashed') this.#closed.add(node);
+    if (reason === 'crashed') this.#closed.set(node, this.#context.roster.get(node)?.page);
     else this.#closed.delete(node);
     evictOldest(this.#closed, maxTabs);
   }
 
-  /** Returns whether a tab is absent although this tab has not seen it close. */
-  hasVanished(node: NodeId): boolean {
-    return !this.isPresent(node) && !this.#closed.has(node);
+  /** Returns the closed pages for this tab's record, including those that it reported before a reload. */
+  listClosedPages(): NonNullable<TabRecord['closedPages']> {
+    const { self, roster } = this.#context;
+    const earlier = (roster.get(self)?.closedPages ?? []).map(({ id, page }) => [id, page] as const);
+    return [...new Map([...earlier, ...this.#closed])]
+      .flatMap(([id, page]) => (page !== undefined && page === roster.get(id)?.page ? { id, page } : []))
+      .filter(({ id }) => !this.peers.has(id) && this.isInScope(id))
+      .slice(-maxClosedPages);
+  }
+
+  /**
+   * Returns whether any tab has seen a tab's latest page close. A closing page cannot retransmit its goodbye, so only
+   * some of its peers may receive it. A report never outweighs a responding link or the server's list.
+   */
+  hasClosed(node: NodeId): boolean {
+    const { roster, document } = this.#context;
+    if (this.isPresent(node) && !this.isLingering(node)) return false;
+    if (this.#closed.has(node) && !this.peers.has(node)) return true;
+    const latest = roster.get(node)?.page;
+    return roster
+      .list()
+      .some(
+        (witness) =>
+          witness.closedPages?.some(({ id, page }) => id === node && page === latest) &&
+          !document.isRemoved(witness.id),
+      );
   }
 
   /** The number of present tabs, including this one. */

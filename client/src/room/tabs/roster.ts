@@ -11,6 +11,9 @@ export const maxTabs = 256;
 /** Maximum length of a projected panel's data, such as a group's number. */
 export const maxProjectorDataLength = 8_192;
 
+/** Maximum number of closed pages that one record reports. */
+export const maxClosedPages = 8;
+
 const TimelinePositionSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
 const ProjectorReplaySchema = v.object({
   serial: CounterSchema,
@@ -40,6 +43,12 @@ export const TabRecordSchema = v.object({
   /** The host's statement of the tab's name, when it was admitted, and whether it only observes. */
   ticket: TicketSchema,
   stamp: CounterSchema,
+  /** Identifies the page load that wrote the record. It is the stamp of that page's first record. */
+  page: v.exactOptional(CounterSchema),
+  /** The pages of other tabs that this tab has seen close. */
+  closedPages: v.exactOptional(
+    v.pipe(v.array(v.object({ id: NodeIdSchema, page: CounterSchema })), v.maxLength(maxClosedPages)),
+  ),
   hidden: v.boolean(),
   left: v.boolean(),
   nodeState: v.picklist(['idle', 'running', 'crashed']),

@@ -8,9 +8,7 @@ import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
 import {
   crashOrRestart,
-  cutLink,
   cutOrRestoreLinks,
-  delayNodeMessages,
   dropNodeMessages,
   expireTimer,
   nodeDownDisabledReason,
@@ -19,6 +17,7 @@ import {
   submitCommandVia,
   submitValueVia,
 } from '../inspector/node-actions.js';
+import { maxMeshNodes } from '../picture/links.js';
 import { useStores } from '../stores/index.js';
 import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';
@@ -33,7 +32,7 @@ const examplePath = '/lunch';
 
 /** What this tab may do to a node: the common actions, and then submenus with the rare ones. */
 export function NodeMenuItems({ member }: Props) {
-  const { cluster, room } = useStores();
+  const { cluster, room, roster } = useStores();
   const isUp = nodeDownDisabledReason(member) === null;
   const canSubmit = (member.isSelf || canActAsAnyNode(room)) && getProtocolKind(cluster) !== 'custom';
   return (
@@ -44,7 +43,8 @@ export function NodeMenuItems({ member }: Props) {
       <Slot name="nodeActions" props={{ member }} />
       <hr />
       {isUp && canSubmit && <SubmitMenu member={member} />}
-      {canControl(cluster) && <NetworkMenu member={member} />}
+      <ActionButton action={dropNodeMessages(member)} />
+      {canControl(cluster) && roster.nodes.value.length > maxMeshNodes && <PartitionMenu member={member} />}
       {isUp && canControl(cluster) && <ClockMenu member={member} />}
       <Slot name="nodeFaults" props={{ member }} />
       <hr />
@@ -82,7 +82,8 @@ function SubmitMenu({ member }: Props) {
   );
 }
 
-function NetworkMenu({ member }: Props) {
+/** Partitions a cluster that is too large for its links to be selected. */
+function PartitionMenu({ member }: Props) {
   const { roster } = useStores();
   const text = actionText.value;
   const others = roster.nodes.value.filter((id) => id !== member.id);
@@ -90,18 +91,7 @@ function NetworkMenu({ member }: Props) {
   const toggle = (id: string) =>
     setSide(side.includes(id) ? side.filter((each) => each !== id) : [...side, id]);
   return (
-    <Submenu title={text.network}>
-      <ActionButton action={dropNodeMessages(member)} />
-      <ActionButton action={delayNodeMessages(member)} />
-      <hr />
-      <h2>{text.cutLink}</h2>
-      <fieldset class="buttons keeps-menu-open" aria-label={text.cutLink}>
-        {others.map((id) => (
-          <ActionButton key={id} action={cutLink(member, id)} />
-        ))}
-      </fieldset>
-      <hr />
-      <h2>{text.partitionWith}</h2>
+    <Submenu title={text.partitionWith}>
       <fieldset class="buttons keeps-menu-open" aria-label={text.partitionWith}>
         {others.map((id) => (
           <Button key={id} pressed={side.includes(id)} onClick={() => toggle(id)}>

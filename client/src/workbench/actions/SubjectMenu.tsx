@@ -2,16 +2,17 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { Button } from '../../ui/Button.js';
-import { ContextMenu, Submenu } from '../../ui/Menu.js';
-import { LinkFaultButtons, MessageStepButtons } from '../inspector/MessageInspector.js';
+import { ContextMenu } from '../../ui/Menu.js';
+import { MessageStepButtons } from '../inspector/MessageInspector.js';
 import { getMessageName } from '../inspector/node-actions.js';
 import { messageText } from '../inspector/text.js';
 import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
 import { actionText } from './action.text.js';
+import { LinkMenu } from './LinkMenu.js';
 import { NodeMenuItems } from './NodeMenuItems.js';
 
-/** The actions of the node or message that was passed to `selection.openMenu`. */
+/** The actions of the node, link or message that was passed to `selection.openMenu`. */
 export function SubjectMenu() {
   const { selection } = useStores();
   const close = (): void => {
@@ -20,6 +21,8 @@ export function SubjectMenu() {
   useEffect(() => close, [selection]);
   if (selection.menu.value === null) return null;
   const { subject, anchor } = selection.menu.value;
+  if (subject.link !== undefined)
+    return <LinkMenu key={subject.link.join()} ends={subject.link} {...{ anchor, close }} />;
   return subject.message === undefined ? (
     <NodeMenu key={subject.node} node={subject.node} {...{ anchor, close }} />
   ) : (
@@ -69,11 +72,6 @@ function MessageMenu({ message, anchor, close }: MenuProps & { readonly message:
         <p class="hint">{messageText.value.status.untracked}</p>
       ) : (
         <MessageStepButtons message={inFlight} />
-      )}
-      {canAct && message.from !== message.to && (
-        <Submenu title={actionText.value.link}>
-          <LinkFaultButtons message={message} />
-        </Submenu>
       )}
       <Button onClick={() => selection.inspect({ message })}>{actionText.value.inspect}</Button>
     </ContextMenu>

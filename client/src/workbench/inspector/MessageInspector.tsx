@@ -55,7 +55,9 @@ export function MessageInspector({ message }: { readonly message: TrackedMessage
         <div class="part faults">
           <h3>{text.laterMessages(from, to)}</h3>
           <div class="buttons">
-            <LinkFaultButtons message={message} />
+            {linkFaults.map((kind) => (
+              <ActionButton key={kind} action={toggleOneWayFault(kind, message)} />
+            ))}
           </div>
         </div>
       )}
@@ -72,11 +74,6 @@ export function MessageStepButtons({ message }: { readonly message: TrackedMessa
       ))}
     </Slot>
   );
-}
-
-/** The buttons that toggle a fault for all later messages on a message's link. */
-export function LinkFaultButtons({ message }: { readonly message: TrackedMessage }) {
-  return linkFaults.map((kind) => <ActionButton key={kind} action={toggleOneWayFault(kind, message)} />);
 }
 
 /**

@@ -9,7 +9,6 @@ import {
   createBidirectionalFaults,
   createClockFault,
   findActiveFaultsBetween,
-  type LinkFaultKind,
   presetDelayMs,
   presetDropRate,
 } from '../../cluster/state/faults/node-faults.js';
@@ -98,23 +97,16 @@ export function partitionNodes(side: readonly string[]): Action {
   };
 }
 
-export function cutLink(member: Member, other: string): Action {
-  return { ...toggleLinkFault('cut', member, other), label: ({ roster }) => roster.nameOf(other) };
-}
-
+/** Toggles the loss of some messages to and from a node. The fault can be removed even if the node is down. */
 export function dropNodeMessages(member: Member): Action {
+  const findActive = ({ cluster }: Stores) =>
+    findActiveFaultsBetween(cluster.faults.value, 'drop', member.id, anyNodeWildcard);
   return {
-    ...toggleLinkFault('drop', member, anyNodeWildcard),
+    ...toggleFaults(findActive, () => createBidirectionalFaults('drop', member.id, anyNodeWildcard)),
     label: () => faultsText.value.drop(Math.round(presetDropRate * 100)),
-    title: () => faultsText.value.dropTitle,
-  };
-}
-
-export function delayNodeMessages(member: Member): Action {
-  return {
-    ...toggleLinkFault('delay', member, anyNodeWildcard),
-    label: () => faultsText.value.slow(commonText.value.ms(presetDelayMs)),
-    title: () => faultsText.value.slowTitle,
+    isAvailable: (stores) =>
+      canControl(stores.cluster) &&
+      (findActive(stores).length > 0 || nodeDownDisabledReason(member) === null),
   };
 }
 
@@ -133,18 +125,6 @@ export function skewClock(member: Member, preset: ClockFaultPreset): Action {
     ...toggleFaults(findActive, (stores) => [create(stores)]),
     label: () => faultsText.value.clock[preset],
     disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? nodeDownDisabledReason(member),
-  };
-}
-
-/** Toggles a fault on both directions of a link. An active fault can be removed even if the node is down. */
-function toggleLinkFault(kind: LinkFaultKind, member: Member, other: string): Omit<Action, 'label'> {
-  const findActive = ({ cluster }: Stores) =>
-    findActiveFaultsBetween(cluster.faults.value, kind, member.id, other);
-  return {
-    ...toggleFaults(findActive, () => createBidirectionalFaults(kind, member.id, other)),
-    disabledReason: (stores) =>
-      stores.commands.controlsDisabledReason() ??
-      (findActive(stores).length > 0 ? null : nodeDownDisabledReason(member)),
   };
 }
 

@@ -17,7 +17,7 @@ const preferredSizes = { nodes: { width: 400, height: 350 }, logs: { width: 430,
 /** Number of each log's newest entries that a screen reader gets. */
 const maxSpokenEntries = 12;
 
-/** Where the nodes are drawn, if they should stay where a lesson drew them. */
+/** Where a lesson drew the nodes, if they should stay close to those places. */
 export const NodePlaces = createContext<Places | undefined>(undefined);
 
 /** Draws the nodes and the messages between them. */

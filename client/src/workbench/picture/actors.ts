@@ -5,6 +5,7 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
 import type { Detail } from '../../figure/parts/details.js';
+import type { LinkEnds } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import type {
   DrawnRun,
@@ -20,6 +21,8 @@ export type PictureSource = DrawnRun & {
   readonly figure: ProtocolFigure;
   readonly members: readonly Member[];
   readonly faults: readonly ActiveFault[];
+  readonly hasLinkMenu: boolean;
+  readonly selectedLink: LinkEnds | undefined;
   readonly isAgreementViolated: boolean;
   isKnownByzantine(node: string): boolean;
   /** Returns the value that a node is submitting. Only its own page knows it before a leader has logged it. */
@@ -53,19 +56,17 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
       role: { text: membershipStatusText.value[membershipRole] },
       status: describeFault(member, source),
     };
-  if (own === undefined || !isResponding(member)) {
+  if (look === 'silent' || look === 'crashed' || look === 'left' || look === 'stopped') {
     const isCrashed = look === 'crashed';
     const isBack =
       member.tab !== undefined && isNodeUp(member.tab) && source.state.narration.members.get(id)?.isReturning;
     const role: Detail =
       look === 'silent' && isBack
         ? { text: pictureText.value.reconnecting }
-        : {
-            text: nodeStateText.value[look],
-            tone: isCrashed || look === 'silent' ? 'fault' : 'muted',
-          };
+        : { text: nodeStateText.value[look], tone: isCrashed ? 'fault' : 'muted' };
     return { ...actor, isCrashed, isSilent: !isCrashed, role };
   }
+  if (own === undefined) return { ...actor, status: describeFault(member, source) };
   const timer = getOwn(report?.timers, own.timer ?? '');
   return {
     ...actor,

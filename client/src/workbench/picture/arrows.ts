@@ -1,4 +1,3 @@
-import { affectsLink } from '@quorate/shared/faults';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
@@ -7,6 +6,7 @@ import { type Interval, truncate } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { describeBackground } from '../../protocols/common/figure.js';
 import { isResponding, type PictureSource } from './actors.js';
+import { isCut } from './links.js';
 import { pictureText } from './text.js';
 
 type MessageArrow = Arrow & { readonly tracked: TrackedMessage; readonly isHeartbeat: boolean };
@@ -18,8 +18,6 @@ const maxArrows = 40;
 const maxMessages = 160;
 /** How long a heartbeat's arrow stays, in cluster ms. It outlasts the interval between two, so it does not blink. */
 const heartbeatLingerMs = 130;
-/** Beyond this number, cut links would hide the messages. */
-const maxCuts = 20;
 
 /** Returns a message with its label and colour. */
 export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
@@ -62,6 +60,7 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
   const convert = (messages: Iterable<TrackedMessage>) =>
     [...messages]
       .filter(({ from, to }) => from !== to && actors.includes(from) && actors.includes(to))
+      .filter((message) => hasSenderCaughtUp(message, source))
       .slice(-maxMessages)
       .map((each) => toArrow(each, source));
   const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
@@ -99,6 +98,14 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
     arrows: [...omitRepeatedLosses(shown, source), ...dots],
     untilMs: Math.min(...expiring.map(getExpiry)),
   };
+}
+
+/** Returns false while only the receiver's trace has a message, which the sender's drawn state may contradict. */
+function hasSenderCaughtUp({ from, sentMs }: TrackedMessage, { state, members }: PictureSource): boolean {
+  const sender = members.find(({ id }) => id === from);
+  // The rest of a closed tab's trace may never arrive, and a paused run needs its messages for single steps.
+  if (sender === undefined || !isResponding(sender) || state.clock.paused) return true;
+  return sentMs <= (state.tracedUntilMs.get(from) ?? Number.NEGATIVE_INFINITY);
 }
 
 function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
@@ -149,32 +156,4 @@ function rank({ tone, tracked }: Arrow): number {
 function keepOnePerLink(arrows: readonly Arrow[]): readonly Arrow[] {
   const byLink = [...new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow]))].slice(-maxArrows);
   return byLink.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, arrow]) => arrow);
-}
-
-function isCut({ faults }: PictureSource, from: string, to: string): boolean {
-  return faults.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, from, to));
-}
-
-/** Returns the links between these actors that are cut both ways, and an arrow for each that is cut one way. */
-export function listCuts(source: PictureSource, actors: readonly string[]) {
-  const links =
-    source.faults.length === 0
-      ? []
-      : actors.flatMap((from) =>
-          actors.flatMap((to) =>
-            from !== to && isCut(source, from, to) ? { from, to, isMutual: isCut(source, to, from) } : [],
-          ),
-        );
-  const cutCounts = new Map(actors.map((node) => [node, links.filter(({ from }) => from === node).length]));
-  // A link starts at the node with more cuts, so that the crosses surround an isolated node.
-  const compare = (a: string, b: string): number =>
-    (cutCounts.get(b) ?? 0) - (cutCounts.get(a) ?? 0) || (a < b ? -1 : 1);
-  const distinct = links.filter(({ from, to, isMutual }) => !isMutual || compare(from, to) < 0);
-  const shown = distinct.filter((_, i) => i % Math.ceil(distinct.length / maxCuts) === 0);
-  return {
-    cuts: shown.filter(({ isMutual }) => isMutual).map(({ from, to }) => [from, to] as const),
-    oneWay: shown
-      .filter(({ isMutual }) => !isMutual)
-      .map(({ from, to }): Arrow => ({ id: `cut ${from} ${to}`, from, to, fate: 'lost', tone: 'fault' })),
-  };
 }

@@ -15,6 +15,7 @@ export const picture: typeof pictureText.value = {
   reconnecting: '다시 연결 중',
   forged: (label) => `위조된 ${label}\n(거부)`,
   faults: { cut: '링크 끊김', delay: '링크 지연', drop: '메시지 유실', duplicate: '메시지 중복' },
+  link: (a, b, fault) => `${a}–${b} 링크${fault ? `, ${fault === 'cut' ? '끊김' : '지연'}` : ''}`,
   diverged: '저장소 다름',
   slowClock: '느린 시계',
   fastClock: '빠른 시계',

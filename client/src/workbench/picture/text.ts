@@ -15,6 +15,8 @@ export const pictureText = defineText('picture', {
   reconnecting: 'reconnecting',
   forged: (label: string) => `forged ${label}\n(rejected)`,
   faults: { cut: 'links cut', delay: 'slow links', drop: 'lossy links', duplicate: 'duplicates' },
+  link: (a: string, b: string, fault?: 'cut' | 'slow') =>
+    `Link between ${a} and ${b}${fault ? `, ${fault}` : ''}`,
   diverged: 'store differs',
   slowClock: 'slow clock',
   fastClock: 'fast clock',

@@ -8,8 +8,9 @@ import { getClusterMembers } from '../members.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { type Stores, useStores } from '../stores/index.js';
-import { findReport, isResponding, type PictureSource, toActor } from './actors.js';
-import { listArrows, listCuts, toArrow } from './arrows.js';
+import { findReport, type PictureSource, toActor } from './actors.js';
+import { listArrows, toArrow } from './arrows.js';
+import { listLinks } from './links.js';
 import { pictureText } from './text.js';
 
 /** Minimum real time for which a message is drawn, in ms. */
@@ -54,15 +55,14 @@ export function getPicture(stores: Stores) {
         ids,
         isLive ? minDisplayMs * state.clock.speed : 1.3 * slowMotionTransitMs,
       );
-      const { cuts, oneWay } = listCuts(source, ids);
+      const { links, oneWay } = listLinks(source, ids);
       return {
         arrows,
         panel: clusterPanel({
           actors,
           places,
           arrows: [...oneWay, ...arrows],
-          cuts,
-          links: listOverlayLinks(source),
+          links,
         }),
         validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
       };
@@ -92,6 +92,8 @@ function getSource(stores: Stores): PictureSource {
     isAgreementViolated:
       stores.navigation.view.value === 'cluster' && findAgreementViolation(stores) !== null,
     faults: viewStore.faults.value,
+    hasLinkMenu: cluster.control !== null,
+    selectedLink: stores.selection.menu.value?.subject.link,
     members: getClusterMembers(stores)
       .filter(({ id, isSelf }) => !hidesLearners || isSelf || [...voters, ...newcomers].includes(id))
       .sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id)),
@@ -114,16 +116,6 @@ function listOwnClient(
   return [
     { id, name: roster.nameOf(id), isSelf: true, isClient: true, role: { text: pictureText.value.client } },
   ];
-}
-
-function listOverlayLinks({ members, figure }: PictureSource): readonly (readonly [string, string])[] {
-  return members.filter(isResponding).flatMap((member) => {
-    const report = findReport(member);
-    const neighbours = (report && figure.listNeighbours?.(report)) ?? [];
-    return members.flatMap(({ id }) =>
-      id < member.id && neighbours.includes(id) ? [[id, member.id] as const] : [],
-    );
-  });
 }
 
 function withFooter(main: Panel, footer: Panel | undefined): Panel {

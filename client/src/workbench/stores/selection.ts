@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Cluster } from '../../cluster/cluster.js';
-import type { InspectorSubject } from '../../figure/shapes.js';
+import type { InspectorSubject, Subject } from '../../figure/shapes.js';
 import type { RoomSignals } from '../../room/index.js';
 import { isSpectator } from './room.js';
 import { onRunChange } from './run-change.js';
@@ -10,9 +10,8 @@ export class SelectionStore {
   /** The subject of the inspector, or null while it is closed. */
   readonly inspected: Signal<InspectorSubject | null> = signal(null);
   readonly inspectedNode: ReadonlySignal<string | null> = computed(() => this.inspected.value?.node ?? null);
-  /** The node or message whose menu is open, and its place in the window. */
-  readonly menu: Signal<{ readonly subject: InspectorSubject; readonly anchor: DOMRect } | null> =
-    signal(null);
+  /** The node, link or message whose menu is open, and its place in the window. */
+  readonly menu: Signal<{ readonly subject: Subject; readonly anchor: DOMRect } | null> = signal(null);
   readonly #room: RoomSignals | null;
 
   constructor(cluster: Cluster, room: RoomSignals | null) {
@@ -28,8 +27,8 @@ export class SelectionStore {
     this.menu.value = null;
   }
 
-  /** Opens the menu of a node's or a message's actions. A spectator has no menu. */
-  openMenu(subject: InspectorSubject, anchor: DOMRect): void {
+  /** Opens the menu of a subject's actions. A spectator has no menu. */
+  openMenu(subject: Subject, anchor: DOMRect): void {
     if (!isSpectator(this.#room)) this.menu.value = { subject, anchor };
   }
 

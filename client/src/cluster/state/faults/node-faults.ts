@@ -1,3 +1,4 @@
+import { affectsLink, anyNodeWildcard, type LinkFault } from '@quorate/shared/faults';
 import type { ActiveFault, Fault } from '../../../api/types.js';
 
 /** The delay that the "Slow" button adds to each message, in ms of cluster time. */
@@ -67,4 +68,25 @@ export function findActiveFaultsBetween(
       fault.kind === kind &&
       ((fault.from === node && fault.to === other) || (fault.from === other && fault.to === node)),
   );
+}
+
+/** Returns the active faults that affect a link in either direction, including those with a wildcard. */
+export function listLinkFaults(faults: readonly ActiveFault[], [a, b]: readonly [string, string]) {
+  return faults.filter(
+    (active): active is ActiveFault & { readonly fault: LinkFault } =>
+      affectsLink(active.fault, a, b) || affectsLink(active.fault, b, a),
+  );
+}
+
+/** Returns faults with the same effect as `fault` on every link between `nodes` except one. */
+export function exemptLink(
+  fault: LinkFault,
+  ends: readonly string[],
+  nodes: readonly string[],
+): readonly LinkFault[] {
+  const { from, to } = fault;
+  if ([from, to].some((end) => end !== anyNodeWildcard && !ends.includes(end))) return [fault];
+  if (from !== anyNodeWildcard && to !== anyNodeWildcard) return [];
+  const end = from === anyNodeWildcard ? 'from' : 'to';
+  return nodes.flatMap((node) => exemptLink({ ...fault, [end]: node }, ends, nodes));
 }

@@ -102,6 +102,7 @@ class ViewStateDraft {
   #state: ViewState;
   #nodes: Map<NodeId, NodeView> | null = null;
   readonly #flights: InFlightMessageTracker;
+  readonly #tracedUntilMs: Map<NodeId, number>;
   readonly #nowMs: number;
   readonly #historyBeforeMs: number;
   #tallies: Map<string, TallyOf> | null = null;
@@ -112,6 +113,7 @@ class ViewStateDraft {
     this.#nowMs = nowMs;
     this.#historyBeforeMs = historyBeforeMs;
     this.#flights = new InFlightMessageTracker(state);
+    this.#tracedUntilMs = new Map(state.tracedUntilMs);
   }
 
   takeEvent(event: TraceEvent): void {
@@ -120,6 +122,7 @@ class ViewStateDraft {
     const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
     this.#takeSpeed(event, localMs);
     const atMs = localToClusterTime(this.#state.clock, localMs);
+    this.#tracedUntilMs.set(event.node, Math.max(atMs, this.#tracedUntilMs.get(event.node) ?? atMs));
     if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
@@ -164,6 +167,7 @@ class ViewStateDraft {
       ...state,
       ...this.#flights.finish(this.#nowMs, clusterMs, state.clock.paused),
       nodes: state.clock.paused ? alignPausedTimers(nodes, clusterMs) : nodes,
+      tracedUntilMs: this.#tracedUntilMs,
       tallies: this.#tallies ?? state.tallies,
     };
   }

@@ -92,6 +92,8 @@ export type ViewState = {
   readonly run: RunId | null;
   readonly clock: DisplayClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
+  /** The cluster time of each node's latest trace event. */
+  readonly tracedUntilMs: ReadonlyMap<NodeId, number>;
   /** The messages that are in transit or in an inbox, oldest first. */
   readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
   /** The messages that a breakpoint withholds at their senders, oldest first. */
@@ -125,6 +127,7 @@ export function emptyViewState(run: RunId | null): ViewState {
     run,
     clock: createDisplayClock(),
     nodes: new Map(),
+    tracedUntilMs: new Map(),
     flights: new Map(),
     held: new Map(),
     completed: [],

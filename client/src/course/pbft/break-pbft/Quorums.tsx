@@ -128,7 +128,11 @@ function OverlapView({ title, ...spec }: Overlap & { readonly title: string }) {
       <h2>{title}</h2>
       <svg viewBox={`0 0 ${minSize.width} ${minSize.height}`} font-size={fontSize} aria-label={title}>
         {draw({ x: 0, y: 0, ...minSize }).map((shape, i) => (
-          <ShapeView key={i} shape={shape} onSelect={(subject) => selection.inspect(subject)} />
+          <ShapeView
+            key={i}
+            shape={shape}
+            onSelect={(subject) => subject.link === undefined && selection.inspect(subject)}
+          />
         ))}
       </svg>
     </section>
