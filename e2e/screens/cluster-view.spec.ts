@@ -8,6 +8,7 @@ import {
   chooseFromNodeMenu,
   crashLeader,
   getHeadline,
+  getLink,
   getNode,
   getNodeRows,
   getResumeButton,
@@ -168,7 +169,7 @@ test('the projector shows the partition and the logs with a poll about them @ful
     }),
   );
   await page.keyboard.press('w');
-  const cutLinks = page.locator('.projector-poll .nodes-picture [data-paint=dashed-line]');
+  const cutLinks = page.locator('.projector-poll .nodes-picture [data-paint=faint][style*=fault]');
   await expect(cutLinks).not.toHaveCount(0);
   for (const entry of ['pizza', 'bulgogi'])
     await expect(page.locator('.projector-poll .logs-picture').getByText(entry).last()).toBeInViewport({
@@ -199,6 +200,30 @@ test('a message’s menu pauses the run until it is dismissed, and offers to dro
       timeout: 3_000,
     });
   }).toPass({ timeout: 30_000 });
+});
+
+test('a tap near any link opens its menu, which shows its path and cuts it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, 'page=lobby&tabs=4');
+  // This protocol sends no messages by itself, whose labels would lie over the links.
+  await page.evaluate(() =>
+    window.quorate.start({ protocol: 'paxos', voters: window.dev.sim.tabs.map(({ id }) => id) }),
+  );
+  const links = getLink(page, 'Link between');
+  await expect(links).toHaveCount(6);
+  for (const link of await links.all()) {
+    const name = (await link.getAttribute('aria-label')) ?? '';
+    const { x, y, width, height } = await link.evaluate((button) => button.getBoundingClientRect());
+    await page.mouse.click(x + width / 2 + 8, y + height / 2 - 8);
+    const menu = page.getByRole('dialog', { name });
+    await expect(menu).toContainText(/WebRTC, direct, \d+\sms/);
+    await menu.getByRole('button', { name: 'Cut' }).click();
+    await expect(link).toHaveAccessibleName(`${name}, cut`);
+  }
+  await links.first().press('Enter');
+  await page.getByRole('button', { name: 'Restore all links' }).click();
+  await expect(getLink(page, ', cut')).toHaveCount(0);
+  await expect(links.first()).toBeFocused();
 });
 
 test('a node’s menu works by keyboard, and returns the focus', async ({ page }) => {

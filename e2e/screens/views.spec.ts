@@ -53,7 +53,7 @@ test('the gossip view shows the overlay network and how a broadcast spreads thro
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
   // A connected overlay of nine nodes has at least eight links.
-  await expect(page.locator('.nodes-picture [data-paint=guide]').nth(7)).toBeAttached();
+  await expect(page.locator('.nodes-picture [data-paint=faint]').nth(7)).toBeAttached();
   const passiveView = page
     .locator('dl > *')
     .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
@@ -245,16 +245,15 @@ test("guests see a notice when the room's host has left @full", async ({ page })
   await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
 });
 
-test('the buttons for delay and link faults toggle their fault @full', async ({ page }) => {
-  await open(page, 'slow=5');
+test('a node’s menu toggles message loss, and partitions a large cluster @full', async ({ page }) => {
+  await open(page, 'slow=5&tabs=7&voters=7');
   await openNodeInspector(page, 'Ada');
   for (const count of [1, 0]) {
-    await chooseFromNodeMenu(page, 'Ada', 'Network', 'Delay 120 ms');
-    await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(count);
+    await chooseFromNodeMenu(page, 'Ada', 'Drop 30%');
+    await expect(page.getByText('Drop 30 %: Ada ↔ all')).toHaveCount(count);
   }
-  const menu = await chooseFromNodeMenu(page, 'Ada', 'Network', 'Jun');
-  await expect(menu.getByRole('button', { pressed: true })).toHaveText('Jun');
-  await expect(page.getByText('Cut: Ada ↔ Jun')).toBeVisible();
+  await chooseFromNodeMenu(page, 'Ada', 'Partition together', 'Jun', /^Partition$/);
+  await expect(page.getByText('Cut: Ada, Jun ↔')).toBeVisible();
 });
 
 test("the picture marks Byzantine nodes, and the inspector gives each strategy's name in both languages @full", async ({

@@ -7,6 +7,7 @@ import { completeTranslations } from '../ui/text/language.js';
 import { ActionButton } from '../workbench/actions/action.js';
 import { requireConnection } from '../workbench/stores/connection.js';
 import { useConnection } from '../workbench/stores/index.js';
+import { preloadStartingScreen } from './starting-screen.js';
 
 const loadDemo = async () => (await import('./demo/DemoPanel.js')).DemoPanel;
 const loadSaveButton = async () => {
@@ -16,7 +17,9 @@ const loadSaveButton = async () => {
 
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */
 export function Home() {
-  if (requireConnection(useConnection()).invitedTo !== null) return <InvitationPage />;
+  const isInvited = requireConnection(useConnection()).invitedTo !== null;
+  useEffect(() => (isInvited ? undefined : preloadStartingScreen()), [isInvited]);
+  if (isInvited) return <InvitationPage />;
   return <HomePage demo={<Lazy load={loadDemo} />} saveButton={<Lazy load={loadSaveButton} isQuiet />} />;
 }
 

@@ -24,6 +24,7 @@ import { useConnection, useStores } from '../workbench/stores/index.js';
 import { isAwaitingDocument, isSpectator, isStudyGroup, showsLessonOrLab } from '../workbench/stores/room.js';
 import { errorsText, noticesText } from '../workbench/stores/text.js';
 import { loadRunScreens } from './load-run-screens.js';
+import { getStartingScreen } from './starting-screen.js';
 
 /** A page that replaces the top bar and the screens. `name` becomes the document's `data-screen` attribute. */
 export type CustomPage = { readonly name: string; readonly content: ComponentChildren };
@@ -113,7 +114,10 @@ function NoticeLine() {
 }
 
 function Page({ customPage, home }: Pick<RootProps, 'customPage' | 'home'>) {
-  switch (usePage()) {
+  const page = usePage();
+  const StartingScreen = getStartingScreen(useStores());
+  if (StartingScreen !== null) return <StartingScreen />;
+  switch (page) {
     case 'home':
       return <>{home}</>;
     case 'joining':

@@ -6,7 +6,7 @@ export { checkDisplayName } from './api/display-name.js';
 export { Quorate } from './api/quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './document/groups/group-report.js';
-export { spareNames } from './document/groups/spares.js';
+export { countSpares, spareNames } from './document/groups/spares.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export { WordingSchema } from './document/lesson.js';
 export {

@@ -39,6 +39,11 @@ export function getNode(page: Page, name: string): Locator {
   return page.locator('.nodes-picture').getByRole('button', { name, exact: true });
 }
 
+/** Returns the buttons of the links whose names contain this text, such as "Ada and Jun" or ", cut". */
+export function getLink(page: Page, name: string): Locator {
+  return page.locator('.nodes-picture [data-link=true]').getByRole('button', { name });
+}
+
 /** Returns the nodes' rows in the picture's table for screen readers. */
 export function getNodeRows(page: Page): Locator {
   return page.locator('tr[data-look]');
@@ -92,9 +97,8 @@ export async function crashLeader(page: Page): Promise<void> {
 export async function partitionLeader(page: Page): Promise<void> {
   const leader = await findNodeName(page, 'leader');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  const menu = await chooseFromNodeMenu(page, leader, 'Network');
-  await menu.getByRole('group', { name: 'Partition together' }).getByRole('button').first().click();
-  await chooseFromMenu(menu, ['Partition']);
+  await getLink(page, leader).first().press('Enter');
+  await chooseFromMenu(page.getByRole('dialog'), ['Partition these two']);
 }
 
 /** Makes the leader of Multi-Paxos read pizza after its successor has written tea. */

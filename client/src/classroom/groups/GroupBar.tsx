@@ -27,6 +27,7 @@ import {
 import { hasFinished } from './activity.js';
 import { formatMemberNames } from './names.js';
 import { useGroupStatus } from './overview/useGroupStatus.js';
+import { StartingCluster } from './StartingCluster.js';
 import { groupsText } from './text.js';
 import './group-bar.css';
 
@@ -117,15 +118,7 @@ export function StoppedCluster() {
   const isOverdue = useSustainedCondition(isFirstRun, firstRunMs);
   // A friend who has just been seated has not received the group's document yet.
   const isArriving = isStudyGroup(room) && !isHost(room) && viewStore.now.value.run === null;
-  if (isFirstRun && !isOverdue && isArriving) return <LinkingPage />;
-  if (isFirstRun && !isOverdue)
-    return (
-      <main class="home">
-        <p class="intro" role="status">
-          {groupsText.value.starting}
-        </p>
-      </main>
-    );
+  if (isFirstRun && !isOverdue) return isArriving ? <LinkingPage /> : <StartingCluster />;
   return (
     <main class="home">
       <h1>{groupsText.value.notRunning}</h1>

@@ -22,7 +22,6 @@ export const groups: typeof groupsText.value = {
   endCall: '호출 해제',
   project: '프로젝터에 띄우기',
   labs: '실습',
-  starting: '노드를 시작하는 중…',
   chooseNext: '다음 활동 고르기',
   restart: '새로 시작',
   restartTitle: '디스크를 비우고 장애를 없앤 뒤, 이 그룹만 새로 시작합니다',

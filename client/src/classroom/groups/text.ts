@@ -22,7 +22,6 @@ export const groupsText = defineText('groups', {
   endCall: 'Clear the call',
   project: 'Show on projector',
   labs: 'Labs',
-  starting: 'Starting the nodes…',
   chooseNext: 'Choose the next activity',
   restart: 'Start a new run',
   restartTitle: 'Starts a new run for this group, with empty disks and no faults',

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import type { Panel } from '../figure.js';
+import { getCentre, measureDistance } from '../shapes.js';
+import { nodeRadius } from './actor.js';
 import { type ClusterActor, cluster } from './cluster.js';
 import { clusterLogs, foldConfigurations, measureClusterLogs } from './cluster-logs.js';
 import { voteCount } from './details.js';
@@ -51,6 +53,33 @@ test.each([4, 9, 30, 40])('marks the viewer among %i nodes', (count) => {
   expect(
     listTexts(cluster({ actors: createActors(count) })).filter((text) => text.endsWith('you')),
   ).toHaveLength(1);
+});
+
+test('keeps every link clear of the other nodes, even if a lesson drew three in a row', () => {
+  const given = [{ x: 0.5, y: 0.1 }, ...[0.1, 0.5, 0.9].map((x) => ({ x, y: 0.8 }))];
+  const places = new Map(given.map((place, i) => [`${i}`, { ...place, side: 'below' } as const]));
+  const centres = cluster({ actors: createActors(4), places })
+    .draw(phone)
+    .flatMap((shape) => (shape.type === 'target' ? getCentre(shape.box) : []));
+  for (const a of centres)
+    for (const b of centres)
+      for (const other of centres.filter((each) => each !== a && each !== b))
+        expect(measureDistance(other, a, b)).toBeGreaterThan(nodeRadius);
+});
+
+test('crosses out only a crashed node, and dashes only an uncommitted value', () => {
+  const listPaints = (spec: Parameters<typeof cluster>[0]) =>
+    cluster(spec)
+      .draw(phone)
+      .flatMap((shape) => (shape.type === 'path' ? `${shape.paint} ${shape.tone}` : []));
+  const node = { id: '0', name: 'Ada', value: 'tea', tone: 1, isTentative: true };
+  const crashed = listPaints({ actors: [{ ...node, isCrashed: true }] });
+  const silent = listPaints({ actors: [{ ...node, isSilent: true }] });
+  const arrows = (['lost', 'held'] as const).map((fate) => ({ id: fate, from: '0', to: '1', fate }));
+  const faulty = listPaints({ actors: createActors(2), arrows, cuts: [['0', '1']] });
+  expect(crashed).toEqual([...silent, 'thick fault']);
+  expect([...crashed, ...faulty].join()).not.toContain('dashed');
+  expect(listPaints({ actors: [node] })).toEqual(['dashed 1']);
 });
 
 function createRow(name: string, length: number) {

@@ -4,10 +4,11 @@ import { requireProtocol } from '../../api/require-protocol.js';
 import { checkProtocolOptions } from '../../api/validation.js';
 import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
+import { countSpares } from '../document/groups/spares.js';
 import type { Room } from '../room.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
-import { chooseHolder, countSpares, listExcluded, listPeople } from './table-voters.js';
+import { chooseHolder, listExcluded, listPeople } from './table-voters.js';
 
 function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);

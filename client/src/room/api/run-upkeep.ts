@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import type { DocumentChange } from '../document/changes.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
-import { findSpare, listSpares } from '../document/groups/spares.js';
+import { countSpares, findSpare, listSpares } from '../document/groups/spares.js';
 import type { ObservedMembership, ObservedRun } from '../monitor/observed-run.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
@@ -12,14 +12,7 @@ import type { Room } from '../room.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { startGroupRun } from './new-run.js';
-import {
-  chooseHolder,
-  countSpares,
-  isAtTable,
-  isFreeCluster,
-  listExcluded,
-  listPeople,
-} from './table-voters.js';
+import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from './table-voters.js';
 
 /** Durations in real ms. */
 const waitMs = {

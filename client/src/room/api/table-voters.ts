@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
 import type { RoomDocument } from '../document/document.js';
-import { filledClusterSize, listSpares } from '../document/groups/spares.js';
+import { listSpares } from '../document/groups/spares.js';
 import type { Room } from '../room.js';
 import { isResponding } from '../spares/request-spares.js';
 
@@ -35,12 +34,6 @@ export function listPeople(room: Room): NodeId[] {
 export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] {
   if (!isFreeCluster(room.document)) return [];
   return listPeople(room).filter((node) => !servers.includes(node) && isAtTable(room, node));
-}
-
-/** Returns the number of spare nodes that this many people need. Those who can tolerate a fault alone need none. */
-export function countSpares(protocol: string, people: number): number {
-  const fewest = findManifest(protocol)?.faultModel.maxByzantineNodes ? 4 : 3;
-  return people < fewest ? filledClusterSize - people : 0;
 }
 
 /** Chooses the person who runs new spares. Those of an earlier holder need not be registered again. */

@@ -51,6 +51,7 @@ function createRoom(fullMax = maxFullMeshSize) {
     const roster = {
       get: (node: NodeId) => createTabRecord(node),
       getSigned: () => undefined,
+      list: () => [],
       linksOf: (node: NodeId) => (closed.has(node) ? [] : [...(tabs.get(node)?.reachability.peers ?? [])]),
     };
     const identity = createFakeIdentityProvider(id, (run) => world.clock.soon(run));

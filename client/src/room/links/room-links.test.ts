@@ -39,6 +39,7 @@ function roomLinks() {
   };
   const roster = {
     get: () => undefined,
+    list: () => [],
     linksOf: (node: NodeId) => {
       looks.count += 1;
       return reportedLinks.get(node) ?? [];

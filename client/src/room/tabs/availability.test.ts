@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { isKnownToBeDown } from '../../api/availability.js';
 
 test('a vanished phone does not count as up again until it returns', () => {
   const sim = createSimulatedRoom(3, 1);
@@ -39,3 +40,31 @@ test.each([
       );
   },
 );
+
+test('all tabs agree that a tab has closed if one received its goodbye, but only until it reopens', () => {
+  const sim = createSimulatedRoom(3, 1);
+  const [unlucky, closing] = [sim.tab(1), sim.tab(2)];
+  const read = () =>
+    [sim.host, unlucky].map(({ room }) =>
+      room.info().tabs.some((tab) => tab.id === closing.id && isKnownToBeDown(tab)),
+    );
+  sim.advance(1_000);
+  for (const each of sim.network.connections)
+    if (each.owner === closing.id && each.remote?.owner === unlucky.id) each.vanish();
+  closing.close();
+  sim.advance(6_000);
+  expect(read()).toEqual([true, true]);
+  for (const reloaded of [unlucky, sim.host]) {
+    reloaded.close();
+    reloaded.open();
+    sim.advance(6_000);
+    expect(read()).toEqual([true, true]);
+  }
+  sim.host.freeze();
+  closing.open();
+  sim.advanceUntil(() => unlucky.room.reachability.responds(closing.id));
+  sim.advance(1_000);
+  closing.kill();
+  sim.advance(40_000);
+  expect(read()[1]).toBe(false);
+});

@@ -36,10 +36,10 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
         getFigure={() => [panel]}
         label={pictureText.value.nodes}
         preferredSize={preferredSizes.nodes}
-        onSelect={onSelect}
+        onSelect={picture.isStarting ? undefined : onSelect}
         renderMotion={(shapes, scale) => <Motion {...{ shapes, scale }} />}
       />
-      <ClusterTable picture={picture} />
+      {!picture.isStarting && <ClusterTable picture={picture} />}
     </section>
   );
 }

@@ -21,6 +21,8 @@ export type PictureSource = DrawnRun & {
   readonly figure: ProtocolFigure;
   readonly members: readonly Member[];
   readonly faults: readonly ActiveFault[];
+  /** Whether the first run has yet to start, so that some members and links may not exist. */
+  readonly isStarting: boolean;
   readonly hasLinkMenu: boolean;
   readonly selectedLink: LinkEnds | undefined;
   readonly isAgreementViolated: boolean;
@@ -46,6 +48,8 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
   const own = report && source.figure.describeNode(report, source);
   const isByzantine = member.byzantineStrategies !== null;
   const actor = { id, name, isSelf, isByzantine, value: own?.value };
+  if (source.isStarting && !(member.tab && isNodeUp(member.tab)))
+    return { ...actor, isSilent: true, role: { text: pictureText.value.starting } };
   // A node without a vote has no role in the protocol, and never times out.
   const { membershipRole } = member;
   if ((membershipRole === 'newcomer' || membershipRole === 'learner') && isResponding(member))

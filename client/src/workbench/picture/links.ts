@@ -1,5 +1,6 @@
 import { affectsLink } from '@quorate/shared/faults';
 import { listLinkFaults } from '../../cluster/state/faults/node-faults.js';
+import { getLinkState } from '../../cluster/state/membership/link-state.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import type { Link } from '../../figure/parts/link.js';
@@ -33,6 +34,7 @@ export function listLinks(source: PictureSource, actors: readonly string[]) {
   const faulty = affected.filter((_, i) => i % Math.ceil(affected.length / maxFaultyLinks) === 0);
   const usual = listPairs(members)
     .filter(([a, b]) => isMesh || areNeighbours(a, b, source))
+    .filter(([a, b]) => !source.isStarting || getLinkState(a.tab, b.tab) !== 'none')
     .map(([a, b]): LinkEnds => [a.id, b.id]);
   const countFaulty = (node: string): number => affected.filter((ends) => ends.includes(node)).length;
   const distinct = new Map([...usual, ...faulty].map((ends) => [ends.join(), ends]));

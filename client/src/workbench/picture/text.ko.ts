@@ -12,6 +12,8 @@ export const picture: typeof pictureText.value = {
   heldBy: (name) => `${name}의 탭에서 실행`,
   ownTab: '별도 탭에서 실행',
   byzantine: (role) => `비잔틴, ${role}`,
+  starting: '시작하는 중',
+  linking: '노드들이 서로 연결하고 있습니다.',
   reconnecting: '다시 연결 중',
   forged: (label) => `위조된 ${label}\n(거부)`,
   faults: { cut: '링크 끊김', delay: '링크 지연', drop: '메시지 유실', duplicate: '메시지 중복' },

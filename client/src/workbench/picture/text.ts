@@ -12,6 +12,8 @@ export const pictureText = defineText('picture', {
   heldBy: (name: string) => `in ${name}’s tab`,
   ownTab: 'in its own tab',
   byzantine: (role: string) => `Byzantine, ${role}`,
+  starting: 'starting',
+  linking: 'The nodes are connecting to each other.',
   reconnecting: 'reconnecting',
   forged: (label: string) => `forged ${label}\n(rejected)`,
   faults: { cut: 'links cut', delay: 'slow links', drop: 'lossy links', duplicate: 'duplicates' },

@@ -1,5 +1,8 @@
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
 import { getProtocolKind } from '../../cluster/cluster.js';
+import type { Member } from '../../cluster/state/membership/member.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Panel, Places } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
@@ -20,29 +23,33 @@ const minDisplayMs = 1_300;
 const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted' }) };
 const emptyLog: LogSource = { length: 0, getCell: () => ({}) };
 
+/** The nodes to draw while a cluster's first run has not started yet. */
+export const StartingMembers = createContext<readonly Member[] | undefined>(undefined);
+
 /** Returns the picture of the displayed run. */
 export function usePicture(): Picture {
-  return getPicture(useStores());
+  return getPicture(useStores(), useContext(StartingMembers));
 }
 
 export type Picture = ReturnType<typeof getPicture>;
 
 /** Returns the picture of the displayed run. It reads signals. */
-export function getPicture(stores: Stores) {
-  const source = getSource(stores);
+export function getPicture(stores: Stores, starting?: readonly Member[]) {
+  const source = { ...getSource(stores), ...(starting && { members: starting, isStarting: true }) };
   const { members, figure, state } = source;
   const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
   const rows = members.map((member) => {
     const report = findReport(member);
     const log: LogSource = report
       ? figure.getLog(report, source)
-      : member.membershipRole === 'newcomer'
+      : source.isStarting || member.membershipRole === 'newcomer'
         ? emptyLog
         : unknownLog;
     return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
   });
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
   return {
+    isStarting: source.isStarting,
     members,
     actors,
     rows,
@@ -92,6 +99,7 @@ function getSource(stores: Stores): PictureSource {
     isAgreementViolated:
       stores.navigation.view.value === 'cluster' && findAgreementViolation(stores) !== null,
     faults: viewStore.faults.value,
+    isStarting: false,
     hasLinkMenu: cluster.control !== null,
     selectedLink: stores.selection.menu.value?.subject.link,
     members: getClusterMembers(stores)

@@ -1,4 +1,5 @@
 import { CounterSchema, type NodeId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { Group } from '../../../api/groups.js';
@@ -8,6 +9,12 @@ export const spareNames = ['Iris', 'Kofi', 'Nele', 'Oto', 'Remy', 'Sofía', 'Tom
 
 /** A group that needs spare nodes is filled up to this many nodes. */
 export const filledClusterSize = 4;
+
+/** Returns the number of spare nodes that this many people need. Those who can tolerate a fault alone need none. */
+export function countSpares(protocol: string, people: number): number {
+  const fewest = findManifest(protocol)?.faultModel.maxByzantineNodes ? 4 : 3;
+  return people < fewest ? filledClusterSize - people : 0;
+}
 
 export const SpareSlotSchema = v.pipe(CounterSchema, v.maxValue(spareNames.length - 1));
 

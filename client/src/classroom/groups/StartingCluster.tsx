@@ -1,0 +1,51 @@
+import type { NodeInfo } from '../../api/types.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { countSpares, spareNames } from '../../room/index.js';
+import { parseRoute } from '../../ui/platform/routes.js';
+import { ClusterScene, ClusterView } from '../../workbench/ClusterView.js';
+import { Headline } from '../../workbench/headline/Headline.js';
+import { pictureText } from '../../workbench/picture/text.js';
+import { StartingMembers } from '../../workbench/picture/use-picture.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
+import { getAssignment } from '../../workbench/stores/room.js';
+
+/** The cluster screen before a group's first run. Nodes and links come up in the places that the run will give them. */
+export function StartingCluster() {
+  const stores = useStores();
+  return (
+    <StartingMembers.Provider value={listStartingMembers(stores)}>
+      {stores.navigation.isProjector ? (
+        <ClusterScene />
+      ) : (
+        <ClusterView
+          sentence={<Headline replacement={stores.connection?.progress.value ?? pictureText.value.linking} />}
+        />
+      )}
+    </StartingMembers.Provider>
+  );
+}
+
+/** Returns the group's people and the spares that they need, whether or not these exist yet. */
+function listStartingMembers({ room, roster }: Stores): readonly Member[] {
+  const route = parseRoute();
+  const activity = getAssignment(room)?.activity;
+  const create = (name: string, tab?: NodeInfo): Member => ({
+    id: tab?.id ?? name,
+    name: tab ? roster.nameOf(tab.id) : name,
+    tab,
+    node: undefined,
+    look: 'unknown',
+    membershipRole: 'voter',
+    byzantineStrategies: null,
+    pastStrategies: [],
+    clockRate: 1,
+    isSelf: tab?.self === true,
+  });
+  const joined = roster.tabs.filter(({ holder }) => !holder).map((tab) => create(tab.name, tab));
+  const founder = { ...create('name' in route ? route.name : ''), id: 'founder', isSelf: true };
+  const people = joined.length > 0 ? joined : [founder];
+  const count = countSpares(activity?.kind === 'protocol' ? activity.protocol : '', people.length);
+  // The displayed name has a suffix if a person has the same one.
+  const findSpare = (name: string) => roster.tabs.find((tab) => tab.holder && tab.name.startsWith(name));
+  return [...people, ...spareNames.slice(0, count).map((name) => create(name, findSpare(name)))];
+}
