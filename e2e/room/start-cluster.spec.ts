@@ -70,6 +70,23 @@ test('a lone visitor starts a cluster, commits without a closed tab, and becomes
   server,
 }) => exploreAlone(page, server.url));
 
+test('the nodes are drawn in their final places before the room’s screens have loaded', async ({ page, server }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  let release = (): void => undefined;
+  const drawn = new Promise<void>((resolve) => { release = resolve; });
+  await page.route(/\/run-screens-/, (route) => drawn.then(() => route.continue()));
+  await page.goto(server.url);
+  await press(page, 'Start a cluster');
+  const picture = page.locator('.cluster-view .nodes-picture');
+  await expect(picture).toContainText(/you.*Iris.*Kofi.*Nele/, patiently);
+  const measure = () => picture.evaluate((element) => element.getBoundingClientRect());
+  const before = await measure();
+  release();
+  await expect(getNodeRows(page)).toHaveText([/you/, /^Iris/, /^Kofi/, /^Nele/], patiently);
+  const after = await measure();
+  for (const edge of ['top', 'bottom'] as const) expect(Math.abs(after[edge] - before[edge])).toBeLessThan(3);
+});
+
 test('a lone visitor can do the same over plain HTTP @full', async ({ profile, server }) => {
   const url = Object.assign(new URL(server.url), { hostname: insecureHostname });
   await exploreAlone(await (await profile.context()).newPage(), url.href);

@@ -209,7 +209,7 @@ test('a tap near any link opens its menu, which shows its path and cuts it', asy
   await page.evaluate(() =>
     window.quorate.start({ protocol: 'paxos', voters: window.dev.sim.tabs.map(({ id }) => id) }),
   );
-  const links = getLink(page, 'Link between');
+  const links = getLink(page);
   await expect(links).toHaveCount(6);
   for (const link of await links.all()) {
     const name = (await link.getAttribute('aria-label')) ?? '';
@@ -224,6 +224,14 @@ test('a tap near any link opens its menu, which shows its path and cuts it', asy
   await page.getByRole('button', { name: 'Restore all links' }).click();
   await expect(getLink(page, ', cut')).toHaveCount(0);
   await expect(links.first()).toBeFocused();
+});
+
+test('a tap on a heartbeat’s label selects a link', async ({ page }) => {
+  await open(page, 'slow=40&commands=0');
+  const label = page.getByRole('button', { name: /^heartbeat/ }).first();
+  const { x, y, width, height } = await label.evaluate((button) => button.getBoundingClientRect());
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await expect(page.getByRole('dialog', { name: 'Link between' })).toBeVisible();
 });
 
 test('a node’s menu works by keyboard, and returns the focus', async ({ page }) => {

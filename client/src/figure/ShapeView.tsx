@@ -71,7 +71,7 @@ function renderShape({ shape, onSelect }: Props) {
         <foreignObject
           {...shape.box}
           class="figure-target"
-          data-link={shape.subject.link !== undefined}
+          data-yields={shape.yieldsToLinks}
           data-round={shape.box.width === shape.box.height}
         >
           <button

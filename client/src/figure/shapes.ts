@@ -80,12 +80,14 @@ export type Shape =
     }
   /** An invisible area around links, in which a tap selects the nearest one. */
   | { readonly type: 'link-area'; readonly lines: readonly LinkLine[] }
-  /** An invisible button. That of a link serves only keyboards and screen readers. */
+  /** An invisible button. */
   | {
       readonly type: 'target';
       readonly box: Box;
       readonly label: string;
       readonly subject: Subject;
+      /** Lets taps through to a `link-area`, so that the button serves only keyboards and screen readers. */
+      readonly yieldsToLinks?: boolean | undefined;
     };
 
 export const fontSize = 13;

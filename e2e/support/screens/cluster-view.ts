@@ -40,8 +40,8 @@ export function getNode(page: Page, name: string): Locator {
 }
 
 /** Returns the buttons of the links whose names contain this text, such as "Ada and Jun" or ", cut". */
-export function getLink(page: Page, name: string): Locator {
-  return page.locator('.nodes-picture [data-link=true]').getByRole('button', { name });
+export function getLink(page: Page, name = ''): Locator {
+  return page.getByRole('button', { name: new RegExp(`^Link between .*${name}`) });
 }
 
 /** Returns the nodes' rows in the picture's table for screen readers. */

@@ -26,6 +26,8 @@ export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked
   readonly tone?: Tone | undefined;
   /** Whether this is routine traffic, such as a heartbeat. Between nodes, it is only a small moving dot. */
   readonly isFaint?: boolean;
+  /** Whether a tap on the label selects the link below it. */
+  readonly yieldsToLinks?: boolean;
   /** When a message in flight leaves and arrives. By default, it takes one message delay from when it is drawn. */
   readonly during?: Interval | undefined;
 };
@@ -87,7 +89,7 @@ export function measureLabel(lines: readonly string[]): Size {
 
 /** Draws a message's label in a rounded box, which selects the message. */
 export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
-  const { tone = 'muted', tracked } = arrow;
+  const { tone = 'muted', tracked, yieldsToLinks } = arrow;
   const lines = listLabelLines(arrow);
   const x = box.x + box.width / 2;
   return [
@@ -97,6 +99,6 @@ export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
     ),
     ...(tracked === undefined
       ? []
-      : [{ type: 'target', box, label: redact(lines.join(' ')), subject: { message: tracked } } as const]),
+      : [{ type: 'target', box, label: redact(lines.join(' ')), subject: { message: tracked }, yieldsToLinks } as const]),
   ];
 }

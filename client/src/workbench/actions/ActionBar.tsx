@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useContext, useEffect, useRef } from 'preact/hooks';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { Button } from '../../ui/Button.js';
@@ -9,6 +9,7 @@ import { getEpochColourCssVar } from '../../ui/theme.js';
 import { Slot } from '../feature.js';
 import { crashOrRestart, cutOrRestoreLinks } from '../inspector/node-actions.js';
 import { useClusterMembers } from '../members.js';
+import { StartingMembers } from '../picture/use-picture.js';
 import { useStores } from '../stores/index.js';
 import { getPresets } from '../stores/room.js';
 import { ActionButton } from './action.js';
@@ -110,6 +111,7 @@ export function ValueLabel({ value }: { readonly value: string }) {
 function OwnFaultButtons({ lastButton }: Props) {
   const { cluster, commands } = useStores();
   const member = useClusterMembers().find(({ isSelf }) => isSelf);
+  if (useContext(StartingMembers) !== undefined) return <div />;
   if (member === undefined || !isRunActive(cluster))
     return <p class="hint">{commands.sendDisabledReason() ?? actionText.value.client}</p>;
   return (

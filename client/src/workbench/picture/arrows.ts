@@ -47,6 +47,8 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
     tone: warning ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
     isFaint: routine !== undefined,
     isHeartbeat: routine === 'heartbeat',
+    // A heartbeat's label lies on its link all the time.
+    yieldsToLinks: routine === 'heartbeat' && !source.state.clock.paused,
   };
 }
 
