@@ -1,5 +1,5 @@
 import type { FunctionComponent } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { HomePage, InvitationPage } from '../classroom/home/HomePage.js';
 import { homeText } from '../classroom/home/text.js';
 import { commonText } from '../ui/text/common.text.js';
@@ -18,7 +18,7 @@ const loadSaveButton = async () => {
 /** The page before a tab enters a room. A student with an invitation link downloads only the join form. */
 export function Home() {
   const isInvited = requireConnection(useConnection()).invitedTo !== null;
-  useEffect(() => (isInvited ? undefined : preloadStartingScreen()), [isInvited]);
+  useLayoutEffect(() => (isInvited ? undefined : preloadStartingScreen()), [isInvited]);
   if (isInvited) return <InvitationPage />;
   return <HomePage demo={<Lazy load={loadDemo} />} saveButton={<Lazy load={loadSaveButton} isQuiet />} />;
 }

@@ -99,6 +99,14 @@ export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
     ),
     ...(tracked === undefined
       ? []
-      : [{ type: 'target', box, label: redact(lines.join(' ')), subject: { message: tracked }, yieldsToLinks } as const]),
+      : [
+          {
+            type: 'target',
+            box,
+            label: redact(lines.join(' ')),
+            subject: { message: tracked },
+            yieldsToLinks,
+          } as const,
+        ]),
   ];
 }

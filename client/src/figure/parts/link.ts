@@ -36,7 +36,15 @@ export function drawLinks(links: readonly PlacedLink[]): readonly Shape[] {
 export function drawLinkButton(link: PlacedLink): readonly Shape[] {
   const { label, ends } = link;
   if (label === undefined) return [];
-  return [{ type: 'target', box: centreBox(locateCross(link), buttonSize), label, subject: { link: ends }, yieldsToLinks: true }];
+  return [
+    {
+      type: 'target',
+      box: centreBox(locateCross(link), buttonSize),
+      label,
+      subject: { link: ends },
+      yieldsToLinks: true,
+    },
+  ];
 }
 
 export function locateCross({ from, to, crossAt = 0.5 }: PlacedLink): Point {

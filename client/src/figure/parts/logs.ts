@@ -22,6 +22,8 @@ export type LogCell = {
   readonly tone?: Tone | undefined;
   /** Whether the node knows that the entry is committed. */
   readonly isCommitted?: boolean;
+  /** Whether the node has not reported this position, so that `text` is only a placeholder. */
+  readonly isUnknown?: boolean;
   /** Whether the state machine has skipped the entry as a duplicate. */
   readonly isSkipped?: boolean;
   /** Whether the entry changes the cluster's members. Consecutive ones can share a narrow column. */
@@ -152,7 +154,7 @@ function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {
 }
 
 function drawCell(
-  { text, tone = 1, isCommitted, isSkipped = false, overwritten }: LogCell,
+  { text, tone = 1, isCommitted, isUnknown, isSkipped = false, overwritten }: LogCell,
   box: Box,
   { hasHistory }: Logs,
 ): readonly Shape[] {
@@ -166,7 +168,7 @@ function drawCell(
   if (text === undefined)
     return [drawBox(box, 'guide'), ...(overwritten === undefined ? [] : [struck(centre.y)])];
   const shapes = [
-    drawBox(box, isCommitted ? 'solid' : 'dashed', isSkipped ? 'muted' : tone),
+    drawBox(box, isCommitted ? 'solid' : isUnknown ? 'guide' : 'dashed', isSkipped ? 'muted' : tone),
     drawText(truncate(text, box.width), centre, {
       tone: isCommitted ? 'inverse' : tone,
       isBold: true,

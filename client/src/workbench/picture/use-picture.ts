@@ -20,7 +20,7 @@ import { pictureText } from './text.js';
 const minDisplayMs = 1_300;
 
 /** The log of a node that has not reported, which must not look empty. */
-const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted' }) };
+const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted', isUnknown: true }) };
 const emptyLog: LogSource = { length: 0, getCell: () => ({}) };
 
 /** The nodes to draw while a cluster's first run has not started yet. */
