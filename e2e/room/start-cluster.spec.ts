@@ -168,7 +168,11 @@ test('four friends change the protocol and admit a fifth without the founder, an
   const join = async (name: string) => (await openTab(context, `${link}&name=${name}`)).page;
   const expectVoters = (page: Page, names: string[]) =>
     expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names, patiently);
-  const [jun, kim, lea] = [await join('Jun'), await join('Kim'), await join('Lea')];
+  const sparesMenu = ada.getByText('Spare nodes', { exact: true });
+  await expect(sparesMenu).toBeVisible();
+  const jun = await join('Jun');
+  await expect(sparesMenu).toBeHidden(patiently);
+  const [kim, lea] = [await join('Kim'), await join('Lea')];
   await expectVoters(lea, ['Ada', 'Jun', 'Kim', 'Lea']);
   await ada.close();
   await commit(lea, 'pizza', 'Jun');
