@@ -29,17 +29,23 @@ export const membershipStatus: typeof membershipStatusText.value = {
 
 export const byzantineState: typeof byzantineStateText.value = {
   strategies: {
-    silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
+    silent: { name: '침묵', label: '침묵 중', text: '제안도 표도 응답도 보내지 않습니다.' },
     equivocating: {
       name: '모순된 메시지',
+      label: '모순 전송',
       text: '노드마다 서로 다른 내용을 보냅니다(equivocation).',
     },
-    'forge-votes': { name: '투표 위조', text: '다른 노드를 사칭해 같은 메시지를 보냅니다.' },
+    'forge-votes': {
+      name: '투표 위조',
+      label: '위조 중',
+      text: '다른 노드의 이름으로도 투표하지만, 서명은 위조하지 못합니다.',
+    },
     colluding: {
       name: '공모',
-      text: '공모(collusion)하는 노드가 f개를 넘고 그중에 프라이머리나 리더가 있으면 합의가 깨집니다.',
+      label: '공모 중',
+      text: '공모(collusion) 노드가 f개를 넘으면 시작합니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가 합의를 깹니다.',
     },
-    manual: { name: '직접 조종', text: '사람이 메시지를 하나씩 고릅니다.' },
+    manual: { name: '직접 조종', label: '비잔틴', text: '사람이 메시지를 하나씩 고릅니다.' },
   },
   byzantine: '비잔틴',
   was: (how) => `비잔틴이었음: ${how}`,

@@ -27,17 +27,23 @@ export const membershipStatusText = defineText('membershipStatus', {
 /** Labels for Byzantine nodes and their strategies. */
 export const byzantineStateText = defineText('byzantineState', {
   strategies: {
-    silent: { name: 'Stay silent', text: 'Sends no messages.' },
+    silent: { name: 'Stay silent', label: 'stays silent', text: 'Sends no proposals, votes or replies.' },
     equivocating: {
       name: 'Equivocate',
+      label: 'equivocates',
       text: 'Sends conflicting messages to different nodes.',
     },
-    'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
+    'forge-votes': {
+      name: 'Forge votes',
+      label: 'forges',
+      text: 'Also votes in the others’ names, without their signatures.',
+    },
     colluding: {
       name: 'Collude',
-      text: 'Breaks agreement if more than f nodes choose it, including the primary or leader.',
+      label: 'colludes',
+      text: 'Waits until more than f nodes collude. They withhold votes until one is primary, then break agreement.',
     },
-    manual: { name: 'Played by hand', text: 'A person chooses each message.' },
+    manual: { name: 'Played by hand', label: 'Byzantine', text: 'A person chooses each message.' },
   },
   byzantine: 'Byzantine',
   was: (how: string) => `was Byzantine: ${how}`,

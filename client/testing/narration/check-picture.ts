@@ -18,6 +18,12 @@ const roleNames: Record<string, string> = {
   preparing: 'phase 1: prepare',
   proposing: 'proposer',
 };
+const behaviourLabels: Record<string, string> = {
+  silent: 'stays silent',
+  equivocating: 'equivocates',
+  'forge-votes': 'forges',
+  colluding: 'colludes',
+};
 
 /** Returns the English labels, values and log cells of a picture that differ from the nodes' real state. */
 export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): readonly string[] {
@@ -25,10 +31,11 @@ export function findFalseLabels({ actors, rows }: Picture, real: RealCluster): r
     const [actor, row] = [actors[i], rows[i]];
     if (actor?.id !== node.id || row === undefined) return `${node.name} is not drawn`;
     const latest = node.log.findLast(
-      (entry) =>
+      (entry, at) =>
         entry &&
         (entry.isApplied || real.protocol !== 'paxos') &&
-        !['no-op', 'corrupt'].includes(entry.value) &&
+        (!['no-op', 'corrupt'].includes(entry.value) ||
+          (at + 1 === row.length && row.getCell(at + 1).isConflicting)) &&
         !isDuplicate(node, entry),
     );
     const status = actor.status?.text ?? '';
@@ -76,7 +83,7 @@ function formatRole(node: RealNode, real: RealCluster): string {
   const hasEpoch = epochName !== undefined && (node.epoch > 0 || ['raft', 'pbft'].includes(real.protocol));
   const parts =
     real.listStrategies(node.id).length > 0
-      ? ['Byzantine', role]
+      ? [...real.listStrategies(node.id).map((each) => behaviourLabels[each]), role]
       : [role, hasEpoch && `${epochName} ${node.epoch}`];
   return parts.filter(Boolean).join(', ');
 }
@@ -101,10 +108,12 @@ function nameRole(node: RealNode, real: RealCluster): string {
 function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean {
   const [, count, noun = '', needed = count] = /^(\d+) (\w+)(?:, needs (\d+))?$/.exec(label) ?? [];
   const what = count !== '1' || noun === 'accepted' ? noun : `${noun.replace(/y$/, 'ie')}s`;
+  // The PRE-PREPARE stands for the primary's vote.
+  const implied = Number(what === 'PREPAREs');
   if (count !== undefined)
     return (
-      Number(needed) === real.quorum &&
-      Number(count) === Math.min(real.quorum, countResponses(what, node, real))
+      Number(needed) + implied === real.quorum &&
+      Number(count) + implied === Math.min(real.quorum, countResponses(what.toLowerCase(), node, real))
     );
   const suspects = real.nodes.filter(({ id }) => String(node.detail['suspects']).split(' ').includes(id));
   const names = suspects.map(({ name }) => name).sort();

@@ -238,12 +238,15 @@ function hasSent({ real, a, sentence }: Parts): boolean {
     ({
       to,
       info: {
-        summary: { value, entry, digest },
+        summary: { value, entry, digest, isNull },
       },
     }) => {
       if (digest === undefined) return { to, content: omitPath(String(value ?? entry)) };
       const proposal = proposals.find((each) => each.digest === digest);
-      return { to, content: proposal ? omitPath(proposal.entries[0]?.[1] ?? 'null') : 'fake' };
+      return {
+        to,
+        content: proposal ? omitPath(proposal.entries[0]?.[1] ?? 'null') : isNull ? 'null' : 'fake',
+      };
     },
   );
   return sentence

@@ -1,4 +1,4 @@
-import type { Epoch, Index } from './ids.js';
+import type { Epoch, Index, NodeId } from './ids.js';
 
 /**
  * One disk operation that a process requests in a `persist` effect. It sets a named value, or appends to,
@@ -16,6 +16,8 @@ export type WrittenEntry = {
   readonly epoch: Epoch;
   /** The encoded command or, if the entry has none, its kind. */
   readonly command: Uint8Array | 'no-op' | 'configuration';
+  /** For a configuration entry: its voters, and the nodes that are about to be voters or learners. */
+  readonly members?: readonly [current: readonly NodeId[], next: readonly NodeId[]];
 };
 
 /**

@@ -183,6 +183,13 @@ export type TraceEventBody =
       readonly type: 'entryText';
       readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
       readonly internal?: readonly (readonly [Index, Epoch, InternalLogEntryKind])[];
+      /** The `WrittenEntry.members` of the configuration entries. */
+      readonly members?: readonly (readonly [
+        Index,
+        Epoch,
+        current: readonly NodeId[],
+        next: readonly NodeId[],
+      ])[];
     }
   /**
    * The readable text of the commands that the leader proposed to this node for one sequence number. Emitted

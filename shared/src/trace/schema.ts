@@ -224,6 +224,9 @@ const schemas = {
         v.maxLength(maxLogEntriesPerEvent),
       ),
     ),
+    members: v.exactOptional(
+      v.pipe(v.array(v.tuple([CounterSchema, epoch, names, names])), v.maxLength(maxLogEntriesPerEvent)),
+    ),
   }),
   proposed: event('proposed', {
     sequence: CounterSchema,

@@ -69,7 +69,7 @@ test.each([
   ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
   [
     'pbft',
-    ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '2 prepares, needs 4', 'COMMIT 1, tea', '1 commit, needs 4'],
+    ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '1 PREPARE, needs 3', 'COMMIT 1, tea', '1 COMMIT, needs 4'],
   ],
   ['paxos', ['Prepare 1', 'Promise 1', '1 promise, needs 3', 'Accept 1, tea', 'Accepted 1, tea']],
   ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],

@@ -21,9 +21,9 @@ type Column = { readonly index: number; readonly label: string; readonly width: 
 
 const bandGap = 12;
 const nameWidth = 68;
-const widths = { text: 72, shortText: 34, colour: 14, configuration: 52 };
-/** Number of entries at the end of a log among which configuration entries share columns. */
-const maxFolded = 64;
+const widths = { text: 72, shortText: 34, colour: 14, longText: 112 };
+/** Number of entries at the end of a log that are searched for configuration entries and conflicts. */
+const maxSearched = 64;
 /** Rows beyond this number get no space of their own where space is short. */
 const maxReservedRows = 5;
 /** Maximum number of columns in which only one other node has entries. */
@@ -72,11 +72,11 @@ export function clusterLogs({ rows: given, heading, columns }: ClusterLogs): Pan
  */
 export function foldConfigurations(given: ClusterLogs['rows']) {
   const length = findLastColumn(given);
-  const before = Math.max(0, length - maxFolded);
+  const before = Math.max(0, length - maxSearched);
   const isConfiguration = (index: number): boolean => {
     const cells = given.map((row) => row.getCell(index));
     return (
-      cells.some((cell) => cell.isConfiguration) &&
+      cells.some((cell) => cell.memberChanges) &&
       cells.every(({ value, overwritten }) => value === undefined && overwritten === undefined)
     );
   };
@@ -102,9 +102,11 @@ export function foldConfigurations(given: ClusterLogs['rows']) {
       getCell(column: number): LogCell {
         const indexes = listIndexes(column);
         const cell = row.getCell(indexes.findLast((index) => index <= row.length) ?? indexes[0] ?? column);
-        return cell.isConfiguration
-          ? { ...cell, text: figureText.value.internalEntries.configuration }
-          : cell;
+        if (cell.memberChanges === undefined) return cell;
+        const changes = [...new Set(indexes.flatMap((index) => row.getCell(index).memberChanges ?? []))];
+        // A newcomer usually replaces a spare, whose name matters less.
+        const added = changes.filter((change) => change.startsWith('+'));
+        return { ...cell, text: (added.length > 0 ? added : changes).join(' ') || cell.kind };
       },
     })),
     getLabel(column: number, width: number): string {
@@ -116,16 +118,50 @@ export function foldConfigurations(given: ClusterLogs['rows']) {
   };
 }
 
+/** Returns the last `count` indexes up to `length`. */
+function listLastIndexes(length: number, count = maxSearched): readonly number[] {
+  return Array.from({ length: Math.min(length, count) }, (_, back) => length - back).reverse();
+}
+
+/** Sets `isConflicting` on each committed entry in whose place another node has committed something else. */
+export function markConflicts<Row extends LogSource>(rows: readonly Row[]): readonly Row[] {
+  const getContent = ({ isCommitted, value, kind }: LogCell) => (isCommitted ? (value ?? kind) : undefined);
+  const contents = new Map<string | number, Set<string>>();
+  for (const { length, getCell } of rows)
+    for (const index of listLastIndexes(length)) {
+      const cell = getCell(index);
+      const [key, content] = [cell.id ?? index, getContent(cell)];
+      if (content !== undefined) contents.set(key, (contents.get(key) ?? new Set<string>()).add(content));
+    }
+  return rows.map((row) => ({
+    ...row,
+    getCell(index: number): LogCell {
+      const cell = row.getCell(index);
+      const value = getContent(cell);
+      const isConflicting = value !== undefined && (contents.get(cell.id ?? index)?.size ?? 0) > 1;
+      return isConflicting ? { ...cell, value, isConflicting } : cell;
+    },
+  }));
+}
+
 /** Divides the columns into at most `maxBands` bands. Only the first may have narrow ones. */
 function chooseBands(rows: ClusterLogs['rows'], available: number, maxBands: number): readonly Column[][] {
-  const [length, capacity] = [findLastColumn(rows), Math.max(1, Math.round(available / widths.text))];
+  const length = findLastColumn(rows);
+  const usual = Math.round(available / widths.text);
+  const shown = listLastIndexes(length, usual * maxBands).map(
+    (index) => describeColumn(rows, index, length, true).width,
+  );
+  // A band must have space for the text of the widest columns.
+  const widest = shown.toSorted((a, b) => b - a).slice(0, usual);
+  const fitting = widest.findIndex((_, i) => sum(widest.slice(0, i + 1)) > available);
+  const capacity = Math.max(1, fitting < 0 ? usual : fitting);
   const needed = Math.ceil(length / capacity);
   const later = Math.min(maxBands, needed) - 1;
   if (later < 1) return [chooseColumns(rows, available, length, true)];
   const end = (needed - later) * capacity;
   const createBand = (before: number): Column[] => {
-    const band = Array.from({ length: capacity }, (_, i) => describeColumn(rows, before + i + 1, length));
-    const scale = available / band.reduce((sum, { width }) => sum + width, 0);
+    const band = describeColumns(rows, listLastIndexes(before + capacity, capacity), length, available);
+    const scale = available / sum(band.map(({ width }) => width));
     return band.map(({ index, width }) => ({ index, label: `${index}`, width: width * scale }));
   };
   return [
@@ -137,6 +173,7 @@ function chooseBands(rows: ClusterLogs['rows'], available: number, maxBands: num
 /**
  * Returns consecutive columns that end with the entry at `length`, and that start at index 1 for as long as possible.
  * As many as fit are wide enough for text: the newest, then those in which the logs differ, then those with a value.
+ * The first conflict precedes them all, and stays in view when its neighbours no longer fit.
  */
 function chooseColumns(
   rows: ClusterLogs['rows'],
@@ -150,13 +187,19 @@ function chooseColumns(
     length,
     minWide + Math.max(0, Math.floor((available - minWide * widths.text) / widths.colour)),
   );
-  const columns = Array.from({ length: count }, (_, i) =>
-    describeColumn(rows, length - count + 1 + i, length, length > capacity),
+  const conflict = listLastIndexes(length).find((index) =>
+    rows.some((row) => row.getCell(index).isConflicting),
+  );
+  const indexes = listLastIndexes(length, count).map((index, i) =>
+    i === 0 ? Math.min(index, conflict ?? index) : index,
+  );
+  const columns = describeColumns(rows, indexes, length, available).map((column) =>
+    column.index === conflict ? { ...column, priority: Number.POSITIVE_INFINITY } : column,
   );
   const wide = new Set<number>();
   let free = available - count * widths.colour;
   for (const { index, width } of columns.toSorted((a, b) => b.priority - a.priority || b.index - a.index)) {
-    if (wide.size > 0 && width - widths.colour > free) break;
+    if (wide.size > 0 && width - widths.colour > free) continue;
     wide.add(index);
     free -= width - widths.colour;
   }
@@ -178,18 +221,36 @@ function findLastColumn(rows: ClusterLogs['rows']): number {
   return Math.max(1, Math.min(longest, second + maxLead), rows.find(({ isSelf }) => isSelf)?.length ?? 0);
 }
 
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, each) => total + each, 0);
+}
+
+/** Gives the columns their usual widths if they fit, and otherwise those of their texts. */
+function describeColumns(
+  rows: ClusterLogs['rows'],
+  indexes: readonly number[],
+  length: number,
+  available: number,
+) {
+  const usual = indexes.map((index) => describeColumn(rows, index, length));
+  return sum(usual.map(({ width }) => width)) <= available
+    ? usual
+    : indexes.map((index) => describeColumn(rows, index, length, true));
+}
+
 function describeColumn(rows: ClusterLogs['rows'], index: number, length: number, isTight = false) {
   const cells = rows.map((row) => row.getCell(index));
   const isOverwritten = cells.some(({ overwritten }) => overwritten !== undefined);
   const differs = isOverwritten || new Set(cells.flatMap(({ tone }) => tone ?? [])).size > 1;
   const hasValue = cells.some(({ tone }) => typeof tone === 'number');
   const textWidth = Math.max(0, ...cells.map(({ text = '' }) => estimateWidth(text))) + 9;
-  const isConfiguration = !hasValue && cells.some((cell) => cell.isConfiguration);
-  const usualWidth = isTight ? clamp(textWidth, widths.shortText, widths.text) : widths.text;
+  const isConflicting = cells.some((cell) => cell.isConflicting);
+  const minWidth = isTight && !isConflicting ? widths.shortText : widths.text;
+  const maxWidth = isConflicting || !hasValue ? widths.longText : widths.text;
   return {
     index,
-    width: (isConfiguration ? widths.configuration : usualWidth) + (isOverwritten ? overwrittenWidth : 0),
-    priority: [hasValue, differs, index === length].lastIndexOf(true),
+    width: clamp(textWidth, minWidth, maxWidth) + (isOverwritten ? overwrittenWidth : 0),
+    priority: [hasValue, differs, isConflicting, index === length].lastIndexOf(true),
   };
 }
 
@@ -203,8 +264,7 @@ function fitRows(rows: readonly LogRow[], capacity: number): readonly LogRow[] {
   const all = [...groups.values()];
   if (rows.length > capacity)
     all.sort((a, b) => Number(b.row.isSelf ?? 0) - Number(a.row.isSelf ?? 0) || b.size - a.size);
-  const omitted =
-    all.length > capacity ? all.splice(capacity - 1).reduce((sum, { size }) => sum + size, 0) : 0;
+  const omitted = all.length > capacity ? sum(all.splice(capacity - 1).map(({ size }) => size)) : 0;
   const named = all.map(({ row, size }) => {
     const suffix = size > 1 ? ` +${size - 1}` : '';
     const others = rows.flatMap((other) => (other === row ? [] : other.name));

@@ -4,7 +4,13 @@ import type { Panel } from '../figure.js';
 import { getCentre, measureDistance } from '../shapes.js';
 import { nodeRadius } from './actor.js';
 import { type ClusterActor, cluster } from './cluster.js';
-import { clusterLogs, foldConfigurations, measureClusterLogs } from './cluster-logs.js';
+import {
+  clusterLogs,
+  foldConfigurations,
+  type LogSource,
+  markConflicts,
+  measureClusterLogs,
+} from './cluster-logs.js';
 import { voteCount } from './details.js';
 
 const phone = { x: 0, y: 0, width: 366, height: 320 };
@@ -131,7 +137,7 @@ test('still shows the other logs if one node reports a huge log', () => {
 test('gives consecutive configuration entries one column, which shows the last that each node has', () => {
   const log = [
     { value: 'pizza' },
-    ...[true, true, false].map((isCommitted) => ({ isConfiguration: true, isCommitted })),
+    ...[true, true, false].map((isCommitted) => ({ memberChanges: [], isCommitted })),
   ];
   const createRow = (length: number) => ({
     name: '',
@@ -145,4 +151,46 @@ test('gives consecutive configuration entries one column, which shows the last t
     [1, undefined],
   ]);
   expect([1, 2, 3].map((column) => getLabel(column, 72))).toEqual(['1', '2–4', '5']);
+});
+
+test('keeps the text of three entries on a projector, although two have been overwritten', () => {
+  const getCell = (index: number) =>
+    index > 3 ? {} : { text: `soup${index}`, overwritten: index > 1 ? 'tea' : undefined };
+  const panel = clusterLogs({ heading: '', rows: [{ name: 'Ada', length: 3, getCell }] });
+  expect(listTexts(panel, { ...phone, width: 290 })).toEqual(
+    expect.arrayContaining(['soup1', 'soup2', 'soup3']),
+  );
+});
+
+test.each([3, 6, 40])(
+  'keeps a conflict legible among %i entries, and draws nothing else in red',
+  (length) => {
+    const rows = ['bulgogi', 'kimbap'].map((own) => ({
+      name: '',
+      length,
+      getCell(index: number) {
+        const value = index === 3 ? own : 'tea';
+        return { text: value, value, isCommitted: true, overwritten: index < 3 ? 'soup' : undefined };
+      },
+    }));
+    const panel = clusterLogs({ heading: '', rows: markConflicts(rows) });
+    const box = { ...phone, height: measureClusterLogs(2) };
+    expect(listTexts(panel, box)).toEqual(expect.arrayContaining(['bulgogi', 'kimbap']));
+    expect(panel.draw(box).filter((shape) => 'tone' in shape && shape.tone === 'fault')).toMatchObject([
+      { paint: 'thick' },
+      { text: '3' },
+    ]);
+  },
+);
+
+test('does not mark broadcasts that are only delivered in different orders', () => {
+  const rows = ['ab', 'ba'].map((order) => ({
+    length: 2,
+    getCell: (index: number) => ({
+      id: order.charAt(index - 1),
+      value: order.charAt(index - 1),
+      isCommitted: true,
+    }),
+  }));
+  expect(markConflicts<LogSource>(rows).some((row) => row.getCell(1).isConflicting)).toBe(false);
 });

@@ -26,8 +26,14 @@ export type LogCell = {
   readonly isUnknown?: boolean;
   /** Whether the state machine has skipped the entry as a duplicate. */
   readonly isSkipped?: boolean;
-  /** Whether the entry changes the cluster's members. Consecutive ones can share a narrow column. */
-  readonly isConfiguration?: boolean;
+  /** The name of an entry that the protocol has added itself, such as "no-op". */
+  readonly kind?: string | undefined;
+  /** Present for a configuration entry, as in "+ Lea". Consecutive ones can share a column. */
+  readonly memberChanges?: readonly string[] | undefined;
+  /** Identifies the entry across nodes if its position does not, as under a broadcast without total order. */
+  readonly id?: string;
+  /** Whether another node has committed something else in this entry's place. Its column gets a red frame. */
+  readonly isConflicting?: boolean;
   /** Draws a frame around the position that the step is about. */
   readonly isMarked?: boolean;
   /** The entry that was here before, shown struck out. */
@@ -112,10 +118,25 @@ export function logs(spec: Logs): Panel {
       ];
     };
     const y = box.y + lineHeight / 2 - 1.5;
+    const drawHeading = (text: string, i: number): readonly Shape[] => {
+      const centre = { x: (getX(i) + getX(i + 1)) / 2, y };
+      if (!rows.some(({ cells }) => cells[i]?.isConflicting))
+        return [drawText(text, centre, { tone: 'muted' })];
+      const frame = {
+        x: getX(i),
+        y: box.y,
+        width: getX(i + 1) - getX(i),
+        height: lineHeight + (rows.length - 1) * rowHeight + height + 3,
+      };
+      return [
+        drawBox(frame, 'thick', 'fault', 5),
+        drawText(text, { ...centre, y: y + 2 }, { tone: 'fault', isBold: true }),
+      ];
+    };
     const committed = rows.flatMap(({ cells }) => cells).find(({ isCommitted }) => isCommitted);
     return [
       drawText(heading, { x: box.x, y }, { align: 'start', tone: 'muted' }),
-      ...headings.map((text, i) => drawText(text, { x: (getX(i) + getX(i + 1)) / 2, y }, { tone: 'muted' })),
+      ...headings.flatMap(drawHeading),
       ...rows.flatMap(drawRow),
       ...(legend !== null && committed !== undefined ? drawLegend(legend, box) : []),
     ];
@@ -154,19 +175,22 @@ function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {
 }
 
 function drawCell(
-  { text, tone = 1, isCommitted, isUnknown, isSkipped = false, overwritten }: LogCell,
+  { text, tone = 1, isCommitted, isUnknown, isSkipped = false, overwritten, kind, isConflicting }: LogCell,
   box: Box,
-  { hasHistory }: Logs,
+  { hasHistory, widths }: Logs,
 ): readonly Shape[] {
   const centre = getCentre(box);
   const struck = (at: number) =>
     drawText(
       truncate(overwritten ?? '', box.width),
       { x: centre.x, y: at },
-      { tone: 'fault', isStruck: true },
+      // In a cluster's logs, red is reserved for a violation.
+      { tone: widths === undefined ? 'fault' : 'muted', isStruck: true },
     );
   if (text === undefined)
     return [drawBox(box, 'guide'), ...(overwritten === undefined ? [] : [struck(centre.y)])];
+  if (kind !== undefined && isCommitted && !isConflicting)
+    return [drawBox(box, 'line', tone), drawText(truncate(text, box.width), centre, { tone, isBold: true })];
   const shapes = [
     drawBox(box, isCommitted ? 'solid' : isUnknown ? 'guide' : 'dashed', isSkipped ? 'muted' : tone),
     drawText(truncate(text, box.width), centre, {

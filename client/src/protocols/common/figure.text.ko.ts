@@ -20,8 +20,8 @@ export const figureLabels: typeof labelsText.value = {
     promises: (count) => `약속 ${count}`,
     accepts: (count) => `수락 ${count}`,
     acks: (count) => `ACK ${count}`,
-    prepares: (count) => `prepare ${count}`,
-    commits: (count) => `commit ${count}`,
+    prepares: (count) => `PREPARE ${count}`,
+    commits: (count) => `COMMIT ${count}`,
   },
   needs: (tally, quorum) => `${tally}, 필요 ${quorum}`,
   headings: {

@@ -23,8 +23,8 @@ export const labelsText = defineText('figureLabels', {
     promises: (count: number) => `${count} ${pluralize(count, 'promise', 'promises')}`,
     accepts: (count: number) => `${count} ${pluralize(count, 'accept', 'accepts')}`,
     acks: (count: number) => `${count} ${pluralize(count, 'ACK', 'ACKs')}`,
-    prepares: (count: number) => `${count} ${pluralize(count, 'prepare', 'prepares')}`,
-    commits: (count: number) => `${count} ${pluralize(count, 'commit', 'commits')}`,
+    prepares: (count: number) => `${count} ${pluralize(count, 'PREPARE', 'PREPAREs')}`,
+    commits: (count: number) => `${count} ${pluralize(count, 'COMMIT', 'COMMITs')}`,
   },
   needs: (tally: string, quorum: number) => `${tally}, needs ${quorum}`,
   headings: {

@@ -19,7 +19,9 @@ import { findBlockingSequenceNumber } from './blocking-sequence.js';
 export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {
     const latest = findLatestValue(pbftFigure.getLog(node, run));
-    return { ...describeRole(node, run), ...latest, status: describeProgress(node, run), timer: 'view' };
+    // The primary runs this timer too, but it never starts a view change on its own.
+    const timer = node.observation.role === 'primary' ? undefined : 'view';
+    return { ...describeRole(node, run), ...latest, status: describeProgress(node, run), timer };
   },
   describeMessage(message, run) {
     const { kind, epoch } = message.info;
@@ -82,15 +84,11 @@ function getCell(node: ReportedNode, run: DrawnRun, sequence: number): LogCell {
   const replaced = [...run.state.narration.proposals.values()].findLast(
     (each) => each.sequence === sequence && each.digest !== digest && each.acceptedBy.has(node.id),
   );
-  const overwritten = digest === undefined ? undefined : replaced?.commands[0]?.text;
+  const noOp = figureText.value.internalEntries['no-op'];
+  const overwritten = digest === undefined ? undefined : replaced && (replaced.commands[0]?.text ?? noOp);
   if (value) return { ...createValueCell(value, isCommitted), overwritten };
-  const isNull = value === '' || slot?.isNull === true;
-  return {
-    text: isNull ? figureText.value.internalEntries['no-op'] : unknownValue,
-    tone: 'muted',
-    isCommitted,
-    overwritten,
-  };
+  const kind = value === '' || slot?.isNull === true ? noOp : undefined;
+  return { text: kind ?? unknownValue, kind, tone: 'muted', isCommitted, overwritten };
 }
 
 /** Returns the count that a replica is waiting for: of a view change, or of its first unexecuted number. */
@@ -99,7 +97,9 @@ function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Deta
   if (votes !== undefined) return countTowardsQuorum('votes', votes, quorum.needed);
   const { executed = 0, shown = [] } = node.observation.slots ?? {};
   const next = shown.find(({ sequence }) => sequence === executed + 1);
-  if (next?.phase === 'pre-prepared') return countTowardsQuorum('prepares', next.prepares, quorum.needed);
+  // The reported count includes the PRE-PREPARE, besides which the paper requires 2f PREPAREs (section 4.2).
+  if (next?.phase === 'pre-prepared')
+    return countTowardsQuorum('prepares', Math.max(0, next.prepares - 1), quorum.needed - 1);
   if (next?.phase === 'prepared' || next?.phase === 'tentative')
     return countTowardsQuorum('commits', next.commits, quorum.needed);
   const missing = findBlockingSequenceNumber(state, quorum.voters, node.id);

@@ -97,7 +97,7 @@ export const pbft: typeof pbftText.value = {
   },
   invariants: {
     'one-prepared': {
-      name: '순번당 요청 하나',
+      name: '순번마다 prepared 요청은 최대 하나',
       description: '한 뷰의 한 순번에서 prepared 상태가 되는 배치는 최대 하나입니다.',
     },
     'executed-in-order': {

@@ -105,7 +105,7 @@ export const pbftText = defineText('pbft', {
     },
   },
   invariants: createInvariantTexts({
-    'one-prepared': 'One request per sequence number',
+    'one-prepared': 'At most one request is prepared per number',
     'executed-in-order': 'Executed in order',
     'one-primary-per-view': 'One primary per view',
     'view-monotonic': 'Views never decrease',

@@ -1,7 +1,7 @@
 import { type ByzantineStrategy, getSupportedStrategies } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useState } from 'preact/hooks';
-import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
+import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { Menu, Submenu } from '../../ui/Menu.js';
 import { ActionButton } from '../actions/action.js';
@@ -56,17 +56,17 @@ function Behaviours({
   const { cluster } = useStores();
   const text = byzantineText.value;
   const strategies = getSupportedStrategies(findManifest(cluster.status.value.protocol ?? '')?.mutator);
-  const isBackup = toleratesByzantine(cluster) && member.look !== 'leader';
-  const log = isBackup ? text.backups : undefined;
-  const descriptions = { log, custom: undefined, broadcast: text.broadcasts, decision: text.decisions }[
-    getProtocolKind(cluster)
-  ];
+  const role = getRole(cluster, member);
+  const descriptions: typeof text.broadcasts = {
+    ...(role === 'broadcast' && text.broadcasts),
+    equivocating: text.equivocation[role],
+  };
   const renderStrategy = (strategy: ByzantineStrategy) => {
     const general = byzantineStateText.value.strategies[strategy];
     return (
       <ActionButton key={strategy} action={adoptStrategy(member.id, strategy, isSecret, isAdded)}>
         <span class="strategy">
-          <strong>{general.name}</strong> <small>{descriptions?.[strategy] ?? general.text}</small>
+          <strong>{general.name}</strong> <small>{descriptions[strategy] ?? general.text}</small>
         </span>
       </ActionButton>
     );
@@ -77,13 +77,21 @@ function Behaviours({
       <ActionButton action={revealNode(member.id)} />
       <hr />
       {strategies.map(renderStrategy)}
-      {isBackup && <PrimaryHint />}
+      {(role === 'backup' || role === 'follower') && strategies.includes('equivocating') && <LeaderHint />}
     </>
   );
 }
 
-/** Explains that a backup cannot propose, and offers the way to another primary. */
-function PrimaryHint() {
+/** Returns what determines the effect of a behaviour: the node's role or, without a leader, the kind of protocol. */
+function getRole(cluster: Cluster, { look }: Member): keyof typeof byzantineText.value.equivocation {
+  const kind = getProtocolKind(cluster);
+  if (kind === 'broadcast' || kind === 'decision') return kind;
+  if (toleratesByzantine(cluster)) return look === 'leader' ? 'primary' : 'backup';
+  return look === 'leader' ? 'leader' : 'follower';
+}
+
+/** Explains that only the leader or primary proposes, and offers the way to another one. */
+function LeaderHint() {
   const stores = useStores();
   const text = byzantineText.value;
   const primary = useClusterMembers().find(({ look }) => look === 'leader');
@@ -93,7 +101,11 @@ function PrimaryHint() {
   return (
     <>
       <hr />
-      <p class="hint">{text.onlyPrimary(primary.name, next)}</p>
+      <p class="hint">
+        {toleratesByzantine(stores.cluster)
+          ? text.onlyPrimary(primary.name, next)
+          : text.onlyLeader(primary.name)}
+      </p>
       <ActionButton action={crashOrRestart(primary)}>{actionText.value.crash(primary.name)}</ActionButton>
     </>
   );

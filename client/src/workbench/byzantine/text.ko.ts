@@ -33,13 +33,19 @@ export const byzantine: typeof byzantineText.value = {
   keepSecret: '비밀로 하기',
   onlyPrimary: (primary, next) =>
     `제안은 프라이머리만 합니다. ${appendKoreanParticle(primary, '이/가')} 다운되고 명령이 타임아웃되면 ${appendKoreanParticle(next, '이/가')} 이어받습니다.`,
-  backups: { equivocating: '노드 절반에게 다른 명령에 대한 표를 보냅니다.' },
-  broadcasts: {
-    equivocating: '노드 절반에게 같은 브로드캐스트를 다른 내용으로 보냅니다.',
-    'forge-votes': '다른 노드를 사칭해 같은 메시지를 브로드캐스트합니다.',
+  onlyLeader: (leader) =>
+    `엔트리는 리더만 보냅니다. ${appendKoreanParticle(leader, '이/가')} 다운되면 새 리더를 뽑습니다.`,
+  equivocation: {
+    primary: '일부 백업에는 명령을, 나머지에는 no-op을 제안합니다.',
+    backup: '일부 노드에는 명령에 대한 표를, 나머지에는 no-op에 대한 표를 보냅니다.',
+    leader: '일부 팔로워에는 명령을, 나머지에는 다른 엔트리를 보냅니다.',
+    follower: '리더가 되어야 효과가 있습니다. 그때부터 서로 다른 엔트리를 보냅니다.',
+    decision: '일부 노드에 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
+    broadcast: '일부 노드에 내용을 바꿔 보냅니다. 이 노드에서 메시지를 보내 보세요.',
   },
-  decisions: {
-    equivocating: '노드 절반에게 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
+  broadcasts: {
+    silent: '아무것도 보내거나 중계하지 않습니다.',
+    'forge-votes': '자기 메시지를 다른 노드의 이름으로도 브로드캐스트합니다.',
   },
   stop: '정상으로 되돌리기',
   reveal: '공개',

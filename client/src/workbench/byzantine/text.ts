@@ -39,24 +39,21 @@ export const byzantineText = defineText('byzantine', {
   keepSecret: 'Keep it secret',
   onlyPrimary: (primary: string, next: string) =>
     `Only the primary proposes. If ${primary} crashes and a command times out, ${next} takes over.`,
-  /** Descriptions for a PBFT backup, which can only vote. */
-  backups: { equivocating: 'Sends half of the nodes a vote for a different command.' } as {
-    readonly [strategy: string]: string;
+  onlyLeader: (leader: string) =>
+    `Only the leader sends entries. If ${leader} crashes, the others elect a new one.`,
+  /** What equivocating does, by the node's role or the kind of protocol. */
+  equivocation: {
+    primary: 'Proposes the command to some backups, and a no-op to the rest.',
+    backup: 'Sends some nodes a vote for the command, and the rest a vote for a no-op.',
+    leader: 'Sends some followers the command, and the rest a different entry.',
+    follower: 'Has no effect until this node leads. Then it sends conflicting entries.',
+    decision: 'Proposes, or claims to accept, a different value for some nodes.',
+    broadcast: 'Alters the copies that it sends to some nodes. Send from this node to see it.',
   },
-  /**
-   * Descriptions of the Byzantine behaviours under broadcast protocols. They override the general
-   * descriptions in `strategies`.
-   */
+  /** The other descriptions under a broadcast protocol, which has no votes. */
   broadcasts: {
-    equivocating: 'Sends half of the nodes different content for the same broadcast.',
-    'forge-votes': 'Also broadcasts in every other node’s name.',
-  } as { readonly [strategy: string]: string },
-  /**
-   * Descriptions of the Byzantine behaviours when a single value is chosen. They override the general
-   * descriptions in `strategies`.
-   */
-  decisions: {
-    equivocating: 'Proposes, or claims to accept, a different value for half of the nodes.',
+    silent: 'Sends and relays nothing.',
+    'forge-votes': 'Also sends its own broadcasts in every other node’s name.',
   } as { readonly [strategy: string]: string },
   stop: 'Follow protocol',
   reveal: 'Reveal',

@@ -8,6 +8,7 @@ import type { SelectHandler } from '../../figure/ShapeView.js';
 import { fontSize } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { byzantineStateText } from '../text.js';
 import { Motion } from './Motion.js';
 import { pictureText } from './text.js';
 import { type Picture, usePicture } from './use-picture.js';
@@ -65,6 +66,7 @@ export function LogsPicture() {
 /** The nodes and their logs as a table for screen readers. Preact would rewrite an empty string in every render. */
 function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: Picture }) {
   const text = pictureText.value;
+  const { byzantine } = byzantineStateText.value;
   const logs = foldConfigurations(rows).rows;
   return (
     <div class="visually-hidden">
@@ -80,12 +82,19 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
           </tr>
         </thead>
         <tbody>
-          {actors.map(({ id, name, isSelf, role, status }, i) => (
+          {actors.map(({ id, name, isSelf, isByzantine, role, status }, i) => (
             <tr key={id} data-look={members[i]?.look}>
               <th scope="row">{name}</th>
               <td>
                 {redact(
-                  [role?.text, status?.text, isSelf && figureText.value.you].filter(Boolean).join(' · '),
+                  [
+                    isByzantine && !role?.text.includes(byzantine) && byzantine,
+                    role?.text,
+                    status?.text,
+                    isSelf && figureText.value.you,
+                  ]
+                    .filter(Boolean)
+                    .join(' · '),
                 ) || null}
               </td>
               <td>{(logs[i] && describeLog(logs[i])) || null}</td>
@@ -98,12 +107,17 @@ function ClusterTable({ picture: { actors, members, rows } }: { readonly picture
 }
 
 function describeLog({ length, getCell }: LogSource): string {
-  const { uncommitted, overwritten } = pictureText.value;
+  const { uncommitted, overwritten, conflicting } = pictureText.value;
   const count = Math.min(length, maxSpokenEntries);
   const cells = Array.from({ length: count }, (_, i) => getCell(length - count + 1 + i));
   const entries = cells.flatMap((cell) => [
     cell.overwritten && overwritten(redact(cell.overwritten)),
-    cell.text && (cell.isCommitted ? redact(cell.text) : uncommitted(redact(cell.text))),
+    cell.text &&
+      (cell.isConflicting
+        ? conflicting(redact(cell.text))
+        : cell.isCommitted
+          ? redact(cell.text)
+          : uncommitted(redact(cell.text))),
   ]);
   return entries.filter(Boolean).join('; ');
 }

@@ -13,7 +13,7 @@ import type {
   ProtocolFigure,
   ReportedNode,
 } from '../../protocols/protocol-figure.js';
-import { membershipStatusText, nodeStateText } from '../text.js';
+import { byzantineStateText, membershipStatusText, nodeStateText } from '../text.js';
 import { pictureText } from './text.js';
 
 /** Everything from which the picture of a run is built. */
@@ -95,9 +95,10 @@ function describeRole(
   { text, figure }: PictureSource,
 ): Detail {
   const role = look === 'stale-leader' && !figure.isLeaderless ? text.wording.staleLeader : own.role;
-  if (byzantineStrategies !== null)
-    return { text: pictureText.value.byzantine(role).replace(/, $/, ''), tone: 'fault' };
-  return { text: [role, own.epoch].filter(Boolean).join(', ') };
+  if (byzantineStrategies === null) return { text: [role, own.epoch].filter(Boolean).join(', ') };
+  const { strategies, byzantine } = byzantineStateText.value;
+  const behaviour = byzantineStrategies.map((each) => strategies[each].label).join(', ') || byzantine;
+  return { text: [behaviour, role].filter(Boolean).join(', '), tone: 'fault' };
 }
 
 /** Returns whether a node's store differs from that of at least half of the nodes that have applied as many entries. */

@@ -6,7 +6,7 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Panel, Places } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
-import { clusterLogs, type LogSource } from '../../figure/parts/cluster-logs.js';
+import { clusterLogs, type LogSource, markConflicts } from '../../figure/parts/cluster-logs.js';
 import { getClusterMembers } from '../members.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
@@ -37,8 +37,7 @@ export type Picture = ReturnType<typeof getPicture>;
 export function getPicture(stores: Stores, starting?: readonly Member[]) {
   const source = { ...getSource(stores), ...(starting && { members: starting, isStarting: true }) };
   const { members, figure, state } = source;
-  const actors = [...members.map((member) => toActor(member, source)), ...listOwnClient(stores, source)];
-  const rows = members.map((member) => {
+  const logs = members.map((member) => {
     const report = findReport(member);
     const log: LogSource = report
       ? figure.getLog(report, source)
@@ -47,6 +46,11 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
         : unknownLog;
     return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
   });
+  const rows = source.isAgreementViolated ? markConflicts(logs) : logs;
+  const actors = [
+    ...members.map((member, i) => showConflict(toActor(member, source), rows[i])),
+    ...listOwnClient(stores, source),
+  ];
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
   return {
     isStarting: source.isStarting,
@@ -80,6 +84,12 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
         figure.getFooter?.(source),
       ),
   };
+}
+
+/** Puts a node's last entry in its disc if that entry conflicts. A disc would otherwise skip a no-op. */
+function showConflict(actor: ClusterActor, { length, getCell }: LogSource = emptyLog): ClusterActor {
+  const { isConflicting, value, tone } = getCell(Math.max(1, length));
+  return isConflicting ? { ...actor, value, tone, isTentative: false } : actor;
 }
 
 function getSource(stores: Stores): PictureSource {

@@ -52,7 +52,10 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const entry = write.value as LogEntry;
-    return { index: write.index, epoch: entry.term, command: getContent(entry) };
+    const written = { index: write.index, epoch: entry.term, command: getContent(entry) };
+    if (entry.kind !== 'configuration') return written;
+    const { voters, incoming, learners } = entry.configuration;
+    return { ...written, members: [voters, incoming ?? [...voters, ...learners]] };
   },
   valueIn: (message) => {
     const last = message.type === 'appendEntries' ? message.entries.at(-1) : undefined;

@@ -55,7 +55,11 @@ export class CommandReporter {
       const kind = getInternalKind(entry.command);
       return kind === null ? [] : [[entry.index, entry.epoch, kind] as const];
     });
-    if (internal.length > 0) return { type: 'entryText', entries, internal };
+    const members = fresh.flatMap((entry) =>
+      entry.members ? [[entry.index, entry.epoch, ...entry.members] as const] : [],
+    );
+    if (internal.length > 0)
+      return { type: 'entryText', entries, internal, ...(members.length > 0 && { members }) };
     return entries.length === 0 ? null : { type: 'entryText', entries };
   }
 

@@ -40,12 +40,14 @@ export function trackOverwrites(
 /** Returns a node's entries after it has reported more of them. */
 export function trackEntries(
   node: NodeView,
-  { entries, internal = [] }: Extract<TraceEvent, { readonly type: 'entryText' }>,
+  { entries, internal = [], members = [] }: Extract<TraceEvent, { readonly type: 'entryText' }>,
 ): ReadonlyMap<string, EntryContent> {
   const next = new Map(node.entries);
   for (const [index, epoch, author, command, request] of entries)
     next.set(`${index}/${epoch}`, { text: summarizeCommand(command), request: `${author} ${request}` });
   for (const [index, epoch, kind] of internal) next.set(`${index}/${epoch}`, { kind });
+  for (const [index, epoch, current, target] of members)
+    next.set(`${index}/${epoch}`, { kind: 'configuration', members: { current, next: target } });
   evictOldest(next, maxEntries);
   return next;
 }

@@ -23,6 +23,8 @@ export type EntryContent = {
   /** Identifies the client and its request. */
   readonly request?: string;
   readonly kind?: InternalLogEntryKind | undefined;
+  /** See `WrittenEntry.members`. */
+  readonly members?: { readonly current: readonly NodeId[]; readonly next: readonly NodeId[] };
 };
 
 /** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */

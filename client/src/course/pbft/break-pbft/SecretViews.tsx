@@ -1,12 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RoundViewProps } from '../../../activities/lab/lab.js';
 import { Confirmation } from '../../../activities/lab/views/Confirmation.js';
-import { without } from '../../../activities/stage/nodes.js';
 import { useSustainedCondition } from '../../../ui/hooks/useSustained.js';
 import { SlotPicture } from '../../../workbench/byzantine/manual/SlotTables.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { decodeHistory, type SecretFacts } from './facts.js';
-import { listTurns } from './roles.js';
 import { taskText } from './task-text.js';
 import { text } from './text.js';
 import { listUnreported } from './verdict.js';
@@ -38,24 +36,20 @@ export function AwaitedTraces(props: Props) {
   );
 }
 
-/** Shows every message of the attack, the accusations, and who has not been Byzantine yet. */
-export function Reveal({ facts, answers, players, self, isSolo }: Props) {
+/** Shows every message of the attack, and whether the viewer's accusation was right. */
+export function Reveal({ facts, answers, self }: Props) {
   const { reveal } = taskText.value;
   const roster = useRoster();
   if (!Object.hasOwn(facts, 'byzantine')) return null;
   const nameOf = (node: NodeId) => roster.nameOf(node);
   const accused = facts.replicas.find((_, i) => answers[self ?? ''] === `r${i}`);
-  const next = without(players, ...listTurns(facts), ...facts.byzantine).filter(
-    (node) => !roster.tab(node)?.holder,
-  );
   return (
     <div class="secret-round revealed">
-      <p>
-        {accused !== undefined && (
-          <strong>{reveal[facts.byzantine.includes(accused) ? 'right' : 'wrong'](nameOf(accused))} </strong>
-        )}
-        {!isSolo && next.length > 0 && reveal.next(next.map(nameOf).join(', '))}
-      </p>
+      {accused !== undefined && (
+        <p>
+          <strong>{reveal[facts.byzantine.includes(accused) ? 'right' : 'wrong'](nameOf(accused))}</strong>
+        </p>
+      )}
       <SlotPicture history={decodeHistory(facts)} players={facts.byzantine} />
     </div>
   );

@@ -41,7 +41,7 @@ export function findPlayedRoles(facts: Facts, count: PlayerCount): Nodes<4> | un
   return typeof roles === 'object' && roles.length === 4 ? takeNodes(4, roles) : undefined;
 }
 
-export function listTurns(facts: Facts): readonly NodeId[] {
+function listTurns(facts: Facts): readonly NodeId[] {
   const turns = facts[roleFacts.turns];
   return typeof turns === 'object' ? turns : [];
 }

@@ -98,6 +98,5 @@ export const taskText = defineTaskText(prose, {
     giveUpWarning: [],
     right: ['name'],
     wrong: ['name'],
-    next: ['names'],
   },
 });

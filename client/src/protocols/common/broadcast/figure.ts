@@ -27,7 +27,7 @@ export const broadcastFigure: ProtocolFigure = {
       getCell(index) {
         if (index <= before) return { text: unknownValue, tone: 'muted', isCommitted: true };
         const delivery = shown[index - before - 1];
-        return delivery === undefined ? {} : createValueCell(delivery.preview, true);
+        return delivery === undefined ? {} : { ...createValueCell(delivery.preview, true), id: delivery.id };
       },
     };
   },

@@ -69,6 +69,28 @@ function isDuplicate({ entries, observation }: ReportedNode, { state }: DrawnRun
   return false;
 }
 
+/** Names the nodes that a configuration entry adds and removes, as in "+ Lea". Returns none if they are unknown. */
+function listMemberChanges(
+  { observation }: ReportedNode,
+  { state, nameOf }: DrawnRun,
+  index: Index,
+): readonly string[] {
+  const findMembers = (at: Index) =>
+    [...state.nodes.values()].flatMap(
+      ({ entries }) => entries?.get(`${at}/${findEntryEpoch(observation, at)}`)?.members ?? [],
+    );
+  const [own] = findMembers(index);
+  if (own === undefined) return [];
+  // The entry that completes a change no longer lists the old voters, but the configuration before it does.
+  const [{ current } = own] = Array.from({ length: maxLookBack }, (_, back) =>
+    findMembers(index - 1 - back),
+  ).flat();
+  return [
+    ...own.next.filter((node) => !current.includes(node)).map((node) => `+ ${nameOf(node)}`),
+    ...current.filter((node) => !own.next.includes(node)).map((node) => `− ${nameOf(node)}`),
+  ];
+}
+
 /** Returns a node's log. `formatId` returns what precedes an entry's command, such as its term. */
 export function getEntryLog(
   reported: ReportedNode,
@@ -90,7 +112,8 @@ export function getEntryLog(
           text: `${id} ${kind ? figureText.value.internalEntries[kind] : unknownValue}`.trim(),
           tone: 'muted',
           isCommitted,
-          isConfiguration: kind === 'configuration',
+          kind: kind && figureText.value.internalEntries[kind],
+          memberChanges: kind === 'configuration' ? listMemberChanges(reported, run, index) : undefined,
         };
     return {
       ...cell,
