@@ -39,13 +39,16 @@ const freeClusterOptions = new Map<string, Options>(
   Object.entries({
     raft: shortWaits satisfies OptionsOf<typeof raft>,
     // No election can start before the lease has expired, which lasts for the minimum election timeout.
-    'multi-paxos': { ...shortWaits, electionTimeoutMinMs: 110,
+    'multi-paxos': {
+      ...shortWaits,
+      electionTimeoutMinMs: 110,
       // A lease must outlast a heartbeat interval and a round trip.
-      clockDriftPercent: 5, heartbeatMs: 40 } satisfies OptionsOf<
-      typeof multiPaxos
-    >,
+      clockDriftPercent: 5,
+      heartbeatMs: 40,
+    } satisfies OptionsOf<typeof multiPaxos>,
     // A tick outlasts a round trip, so that discovery repeats no message.
     zab: { ...shortWaits, tickMs: 60, syncLimit: 4 } satisfies OptionsOf<typeof zab>,
+    pbft: { fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 } satisfies OptionsOf<typeof pbft>,
   }),
 );
 

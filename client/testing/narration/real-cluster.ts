@@ -276,7 +276,7 @@ function readBatches(
     const signed = isCurrent
       ? slot.accepted
       : (slot?.prepared?.prePrepare ?? (isActive ? null : slot?.accepted));
-    const proposal = slot?.learned?.proposal ?? signed?.body;
+    const proposal = slot?.executedProposal ?? slot?.learned?.proposal ?? signed?.body;
     if (proposal === undefined) return undefined;
     const batch = stored.find(({ digest }) => digest === proposal.digest)?.batch ?? [];
     const isWaiting = own.slots?.shown.some(

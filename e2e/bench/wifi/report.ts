@@ -40,7 +40,7 @@ const logRuns = [
   ['textbook-raft', 'raft', getTextbookOptions('raft')],
   ['multi-paxos', 'multi-paxos', {}],
   ['zab', 'zab', {}],
-  ['pbft', 'pbft', { retryMinMs: 200, viewTimeoutMs: 400 }],
+  ['pbft', 'pbft', { fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 }],
 ] as const;
 
 function parseProfile(text: string): WifiProfile {

@@ -37,9 +37,6 @@ const staggerMs = 120;
 /** With the defaults, a broadcast could take minutes at the default speed to bypass a cut link or to cross a healed one. */
 const quickRepair = { reliable: { syncEveryMs: 200 }, gossip: { repairMs: 100, ihaveTimeoutMs: 150 } };
 
-/** With PBFT's defaults, replacing a silent primary would take almost a minute at the default speed. */
-const pbftTimeouts = { retryMinMs: 200, viewTimeoutMs: 400 };
-
 /** Returns the options with which the lobby starts a protocol on this many nodes. */
 export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
   const isSmall = nodes <= maxSmallRoomNodes;
@@ -49,12 +46,7 @@ export function getChosenOptions(protocol: string, nodes = usualGroupSize): Opti
     return isSmall
       ? { staggerMs: staggerMs / 2, fanOutMax: nodes <= 3 ? 1 : 2, ...quickRepair.gossip }
       : { staggerMs };
-  return (
-    pickedOptions.value[protocol] ?? {
-      ...getFreeClusterOptions(protocol),
-      ...(protocol === 'pbft' && pbftTimeouts),
-    }
-  );
+  return pickedOptions.value[protocol] ?? getFreeClusterOptions(protocol);
 }
 
 /** Changes some of the options for a protocol's next run. */

@@ -10,7 +10,7 @@ import {
 } from '../../core/index.js';
 import type { ProposalBody } from './messages.js';
 import { getPrimaryForView } from './replica-group.js';
-import { getSlotPhase, getSortedSlots } from './slots.js';
+import { findBatchInSlot, getSlotPhase, getSortedSlots } from './slots.js';
 import type { LearnedBatch, PbftState, SequenceSlot } from './state.js';
 import { isPrimary } from './step.js';
 
@@ -124,7 +124,11 @@ function describeSlot(
 }
 
 /** Returns the slot's learned batch, unless this replica's own certificate led to its execution. */
-function getDisplayedLearnedBatch({ learned, executedProposal }: SequenceSlot): LearnedBatch | null {
+function getDisplayedLearnedBatch(slot: SequenceSlot): LearnedBatch | null {
+  const { learned, executedProposal, accepted } = slot;
+  // With more than f Byzantine replicas, a later view can propose another batch. The executed one stays on display.
+  if (executedProposal !== null && accepted !== null && executedProposal.digest !== accepted.body.digest)
+    return { proposal: executedProposal, batch: findBatchInSlot(slot, executedProposal.digest), write: null };
   return executedProposal === null || executedProposal === learned?.proposal ? learned : null;
 }
 

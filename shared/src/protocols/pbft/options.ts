@@ -27,6 +27,8 @@ export type PbftOptions = ClientOptions & {
   readonly viewTimeoutMs: number;
   /** Upper limit for the view timeout, which doubles after each failed view. */
   readonly viewTimeoutMaxMs: number;
+  /** Shortens the waits in slow motion, for a person who is watching. See "Slow motion" in the README. */
+  readonly fastViewChanges: boolean;
   /**
    * Interval at which a replica that is making no progress asks the others to retransmit the messages it
    * lacks.
@@ -50,6 +52,16 @@ export type PbftOptions = ClientOptions & {
   readonly traceRequests: boolean;
 };
 
+/** The timeouts of `fastViewChanges`. In slow motion, a message takes 25 ms. */
+export const slowMotionTimeoutsMs = {
+  /** A correct primary's PRE-PREPARE reaches the backups first, so they need not forward the request. */
+  multicast: 50,
+  /** A forwarded request is executed after four message delays. The rest is a margin for the real network. */
+  view: 160,
+  /** Longer than a phase, so that a replica that makes progress never asks for retransmissions. */
+  status: 40,
+} as const;
+
 export const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
   bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
@@ -59,6 +71,7 @@ export const optionSpecs = {
   window: { defaultValue: 64, min: 2, max: maxWatermarkWindow },
   viewTimeoutMs: { defaultValue: 1_000, min: 50, max: 60_000 },
   viewTimeoutMaxMs: { defaultValue: 16_000, min: 50, max: 600_000 },
+  fastViewChanges: false,
   statusMs: { defaultValue: 150, min: 20, max: 5_000 },
   fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
   // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.

@@ -32,7 +32,10 @@ export function onRequest(step: PbftStepContext, from: NodeId, request: Request)
   // A client only waits for its latest request, so this older one is a replay.
   if (body.number < newestOf(state, client)) return;
   const cached = state.replies[client];
-  if (cached?.number === body.number && !shouldOrderAgain(state, cached, isFromClient)) {
+  if (
+    cached?.number === body.number &&
+    (isInLog(state, request) || !shouldOrderAgain(state, cached, isFromClient))
+  ) {
     if (isFromClient) sendReply(step, client, cached.number, cached.results);
     return;
   }
@@ -46,13 +49,25 @@ export function onRequest(step: PbftStepContext, from: NodeId, request: Request)
 }
 
 /** Returns whether the current primary has assigned the request a sequence number that is not executed yet. */
-function isBeingOrdered(state: PbftState, { signer, body }: Request): boolean {
+function isBeingOrdered(state: PbftState, request: Request): boolean {
   return getSortedSlots(state).some(
     (slot) =>
-      slot.sequence > state.executed &&
-      hasAcceptedPrePrepare(state, slot) &&
-      slot.batch?.some((each) => each.signer === signer && each.body.number === body.number),
+      slot.sequence > state.executed && hasAcceptedPrePrepare(state, slot) && hasRequest(slot.batch, request),
   );
+}
+
+/**
+ * Returns whether a request must keep its one entry. No state transfer can have skipped a batch that is still in
+ * the log, so a backup that forwards its request is only late.
+ */
+function isInLog(state: PbftState, request: Request): boolean {
+  return (
+    state.options.oneEntryPerCommand && getSortedSlots(state).some(({ batch }) => hasRequest(batch, request))
+  );
+}
+
+function hasRequest(batch: Batch | null, { signer, body }: Request): boolean {
+  return batch?.some((each) => each.signer === signer && each.body.number === body.number) === true;
 }
 
 /** Returns the number of the client's latest executed request, or 0 if there is none. */

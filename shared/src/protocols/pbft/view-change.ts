@@ -6,6 +6,7 @@ import { getCommittedProposal } from './extensions/catch-up.js';
 import { idleFactor } from './extensions/status.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
 import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
+import { slowMotionTimeoutsMs } from './options.js';
 import { matchesRequest } from './requests.js';
 import { getSortedSlots, hasAcceptedPrePrepare } from './slots.js';
 import type { PbftState } from './state.js';
@@ -233,10 +234,18 @@ export function updateRequestTimer(step: PbftStepContext): void {
 /** Starts the view timer with exponential backoff, and returns the timeout in milliseconds. */
 function startTimer(step: PbftStepContext, timer: 'request' | 'new-view'): number {
   const { state } = step;
-  const { viewTimeoutMs, viewTimeoutMaxMs } = state.options;
+  const { viewTimeoutMs, viewTimeoutMaxMs, fastViewChanges } = state.options;
   state.timer = timer;
   const afterMs = Math.min(viewTimeoutMaxMs, viewTimeoutMs * 2 ** Math.min(state.failedViews, 32));
-  step.effects.push({ type: 'setTimer', timer: viewTimerName, afterMs });
+  // In slow motion, the timeout doubles only after every replica has failed as the primary.
+  const rotations = Math.floor(state.failedViews / state.group.replicas.length);
+  const slowMotionMs = Math.min(afterMs, slowMotionTimeoutsMs.view * 2 ** rotations);
+  step.effects.push({
+    type: 'setTimer',
+    timer: viewTimerName,
+    afterMs,
+    ...(fastViewChanges && { slowMotionMs }),
+  });
   return afterMs;
 }
 

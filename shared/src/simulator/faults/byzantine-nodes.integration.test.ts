@@ -7,6 +7,7 @@ import { isFull } from '../../../testing/suite.js';
 import { simulatorStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { protocols } from '../../registry.js';
+import { getFreeClusterOptions } from '../../textbook-options.js';
 import { standaloneDetector } from '../detector/standalone.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
@@ -31,10 +32,11 @@ function run(
   seed: number,
   byzantineNodes: ByzantineNodes,
   isFaultFree = true,
+  tested = protocol,
 ): SeedSimulationReport {
   const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'byzantine'].includes(kind));
   return runSeedSimulation({
-    protocol,
+    protocol: tested,
     nodes,
     seed,
     steps,
@@ -63,6 +65,15 @@ describe('PBFT with f Byzantine nodes', () => {
   test('tolerates two colluding nodes out of seven together with other faults', () => {
     for (const seed of listSeeds([1], 2)) {
       const { verdict, reason } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
+      expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
+    }
+  });
+
+  test('tolerates an equivocating primary and other faults with the options of a free cluster', () => {
+    const sampleOptions = () => found.parseOptions(getFreeClusterOptions('pbft'));
+    const free = { ...found, faultModel: { ...found.faultModel, sampleOptions } };
+    for (const seed of listSeeds([1, 2], 20)) {
+      const { verdict, reason } = run(4, seed, byzantineNodesWith('equivocating', 'node1'), false, free);
       expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
     }
   });

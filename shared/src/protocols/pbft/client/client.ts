@@ -19,8 +19,8 @@ import {
 } from './client-state.js';
 import { enqueue, pendingOperations, refuse, unassignedSequence } from './queue.js';
 import { onDeliver } from './replies.js';
-import { onPeerDown, onRetryTimeout } from './retries.js';
-import { sendQueuedOperations } from './sending.js';
+import { multicastNewRequests, onPeerDown, onRetryTimeout } from './retries.js';
+import { multicastTimer, sendQueuedOperations } from './sending.js';
 import { openSession, renewIfDue } from './session.js';
 import { findHighestConfirmedView } from './votes.js';
 
@@ -60,7 +60,8 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
       if (state.group.replicas.includes(event.from)) onDeliver(step, event.from, event.message);
       break;
     case 'timeout':
-      onRetryTimeout(step);
+      if (event.timer === multicastTimer) multicastNewRequests(step);
+      else onRetryTimeout(step);
       break;
     case 'timeoutsScaled':
       rescaleSessionRenewal(step, event.scale);

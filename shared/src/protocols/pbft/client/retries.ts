@@ -108,7 +108,13 @@ export function onPeerDown(step: PbftClientStepContext, peer: NodeId): void {
   const { state } = step;
   const at = state.connectedPeers.indexOf(peer);
   if (at >= 0) state.connectedPeers.splice(at, 1);
-  if (getPrimaryForView(state.group, findHighestConfirmedView(state.group, state.views)) !== peer) return;
+  if (getPrimaryForView(state.group, findHighestConfirmedView(state.group, state.views)) === peer)
+    multicastNewRequests(step);
+}
+
+/** Sends the requests that have not been retransmitted yet to all replicas. */
+export function multicastNewRequests(step: PbftClientStepContext): void {
+  const { state } = step;
   for (const sent of state.inFlight) {
     if (sent.request !== null && sent.attempts === 1) transmit(step, sent, state.group.replicas);
   }

@@ -7,6 +7,7 @@ import {
   type Request,
   targetRequestSizeBytes,
 } from '../messages.js';
+import { slowMotionTimeoutsMs } from '../options.js';
 import { getPrimaryForView } from '../replica-group.js';
 import {
   type ClientState,
@@ -23,6 +24,8 @@ import { findHighestConfirmedView } from './votes.js';
  * replicas twice, and they have had time to reply.
  */
 export const attemptsBeforeReissue = 3;
+/** Brings a request's first retransmission forward in slow motion, because that starts the backups' view timers. */
+export const multicastTimer = 'multicast';
 
 /** Sends queued operations, as far as the limits on requests in flight allow. */
 export function sendQueuedOperations(step: PbftClientStepContext): void {
@@ -70,6 +73,14 @@ function sendRequest(step: PbftClientStepContext, asked: readonly PendingOperati
   const primary = getPrimaryForView(state.group, findHighestConfirmedView(state.group, state.views));
   const isReachable = primary === state.self || state.connectedPeers.includes(primary);
   transmit(step, sent, isReachable ? [primary] : state.group.replicas);
+  const { fastViewChanges, retryMinMs } = state.options;
+  if (fastViewChanges && isReachable)
+    step.effects.push({
+      type: 'setTimer',
+      timer: multicastTimer,
+      afterMs: retryMinMs,
+      slowMotionMs: slowMotionTimeoutsMs.multicast,
+    });
 }
 
 /** Builds a request from these operations and records it as in flight. The caller transmits it. */

@@ -66,9 +66,18 @@ export function onCommitReport(
 function learn(state: PbftState, slot: SequenceSlot, proposal: ProposalBody): void {
   if (getCommittedProposal(state, slot) !== null) return;
   const { digest } = proposal;
-  const batch = slot.unaccepted?.digest === digest ? slot.unaccepted.batch : findBatchInSlot(slot, digest);
+  const batch =
+    slot.unaccepted?.digest === digest
+      ? slot.unaccepted.batch
+      : (findBatchInSlot(slot, digest) ?? findPendingBatch(state, digest));
   slot.learned = { proposal, batch, write: null };
   if (batch === null) state.lacksBatch = true;
+}
+
+/** Returns the oldest pending request as a batch, if that has this digest. It saves fetching the batch. */
+function findPendingBatch({ waiting: [oldest], options }: PbftState, digest: Digest): Batch | null {
+  if (!options.fastViewChanges || oldest === undefined) return null;
+  return computeBatchDigest([oldest.request]) === digest ? [oldest.request] : null;
 }
 
 /**

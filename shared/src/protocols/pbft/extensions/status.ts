@@ -2,6 +2,7 @@ import type { NodeId } from '../../../core/index.js';
 import { startStateTransferIfBehind } from '../checkpoints.js';
 import type { Batch, Digest, SequenceNumber, StatusMessage } from '../messages.js';
 import { getMissingBatchDigests } from '../new-view.js';
+import { slowMotionTimeoutsMs } from '../options.js';
 import { getPrimaryForView } from '../replica-group.js';
 import { matchesRequest } from '../requests.js';
 import {
@@ -73,7 +74,13 @@ function remindPrimary(step: PbftStepContext): void {
 }
 
 export function startStatusTimer(step: PbftStepContext): void {
-  step.effects.push({ type: 'setTimer', timer: statusTimerName, afterMs: step.state.options.statusMs });
+  const { statusMs, fastViewChanges } = step.state.options;
+  step.effects.push({
+    type: 'setTimer',
+    timer: statusTimerName,
+    afterMs: statusMs,
+    ...(fastViewChanges && { slowMotionMs: slowMotionTimeoutsMs.status }),
+  });
 }
 
 export function createStatusMessage(state: PbftState): StatusMessage {
@@ -176,8 +183,10 @@ export function onStatus(step: PbftStepContext, from: NodeId, status: StatusMess
     resendView(step, from, status);
   else if (status.view === state.view && state.isActive) resendSlots(step, from, status, isRepeated);
   // Within one view, retransmitted votes normally suffice. A repeated status shows that they did not.
+  // A short view timeout would expire before a misled backup could repeat its status.
   const isInSameView = status.view === state.view && status.isActive && state.isActive;
-  if (!isInSameView || isRepeated) sendCommitReport(step, from, status.executed);
+  if (!isInSameView || isRepeated || state.options.fastViewChanges)
+    sendCommitReport(step, from, status.executed);
 }
 
 function resendCheckpoint(step: PbftStepContext, from: NodeId, { stable }: StatusMessage): void {
