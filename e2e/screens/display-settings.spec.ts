@@ -72,19 +72,18 @@ test('high contrast shows a pressed button, and draws the picture in the systemâ
   page,
 }) => {
   await openFixture(page, 'leader-elected');
-  const menu = await chooseFromNodeMenu(page, 'Ada', 'Network');
-  const choices = menu.getByRole('group', { name: 'Partition together' }).getByRole('button');
-  await choices.first().click();
+  await chooseFromNodeMenu(page, 'Ada', 'Clock', 'Almost stopped');
+  const menu = await chooseFromNodeMenu(page, 'Ada', 'Clock');
+  const pressed = menu.locator('[aria-pressed=true]');
+  const other = menu.locator('[aria-pressed=false]').first();
+  await pressed.waitFor();
   for (const [colorScheme, canvas] of [
     ['dark', 'rgb(0, 0, 0)'],
     ['light', 'rgb(255, 255, 255)'],
   ] as const) {
     await page.emulateMedia({ forcedColors: 'active', colorScheme });
     await expect(page.locator('body')).toHaveCSS('background-color', canvas);
-    await expect(choices.first()).not.toHaveCSS(
-      'background-color',
-      await getStyle(choices.last(), 'background-color'),
-    );
+    await expect(pressed).not.toHaveCSS('color', await getStyle(other, 'color'));
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await expect(page.locator('.logs-picture .haloed').first()).toHaveCSS('stroke', canvas);
   }
