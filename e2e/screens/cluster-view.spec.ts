@@ -177,13 +177,20 @@ test('the projector shows the partition and the logs with a poll about them @ful
     });
 });
 
+/** Opens a Raft cluster, and waits for the end of its set-up, which runs at full speed. */
+async function openIdleCluster(page: Page, nodes: number): Promise<void> {
+  await open(page, `slow=40&commands=0&tabs=${nodes}`);
+  await page.waitForFunction(() => window.quorate.status().speed < 1);
+}
+
 test('a message’s menu pauses the run until it is dismissed, and offers to drop the message', async ({
   page,
 }) => {
-  await open(page, 'slow=40&commands=0');
+  // In a smaller cluster, a heartbeat's label selects its link.
+  await openIdleCluster(page, 6);
   const message = page
     .locator('.nodes-picture')
-    .getByRole('button', { name: /^heartbeat/ })
+    .getByRole('button', { name: 'heartbeat', exact: true })
     .first();
   await message.dispatchEvent('click');
   await expect(getResumeButton(page)).toBeVisible();
@@ -227,11 +234,9 @@ test('a tap near any link opens its menu, which shows its path and cuts it', asy
 });
 
 test('a tap on a heartbeat’s label selects a link', async ({ page }) => {
-  await open(page, 'slow=40&commands=0');
-  const label = page.getByRole('button', { name: /^heartbeat/ }).first();
-  const { x, y, width, height } = await label.evaluate((button) => button.getBoundingClientRect());
-  await page.mouse.click(x + width / 2, y + height / 2);
-  await expect(page.getByRole('dialog', { name: 'Link between' })).toBeVisible();
+  await openIdleCluster(page, 4);
+  await page.getByRole('button', { name: 'heartbeat', exact: true }).first().click();
+  await expect(page.getByRole('dialog', { name: 'Link between' })).toContainText('WebRTC');
 });
 
 test('a node’s menu works by keyboard, and returns the focus', async ({ page }) => {

@@ -91,7 +91,9 @@ function getKey(shape: Shape): string {
     case 'text':
       return `text ${shape.x} ${shape.y} ${shape.text}`;
     case 'target':
-      return shape.subject.link?.join() ?? `${shape.box.x} ${shape.box.y} ${shape.label}`;
+      return shape.isKeyboardOnly
+        ? `link ${shape.subject.link}`
+        : `${shape.box.x} ${shape.box.y} ${shape.label}`;
     case 'link-area':
       return shape.type;
     case 'marker':

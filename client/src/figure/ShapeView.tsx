@@ -71,7 +71,7 @@ function renderShape({ shape, onSelect }: Props) {
         <foreignObject
           {...shape.box}
           class="figure-target"
-          data-yields={shape.yieldsToLinks}
+          data-keyboard-only={shape.isKeyboardOnly}
           data-round={shape.box.width === shape.box.height}
         >
           <button

@@ -87,7 +87,7 @@ export type Shape =
       readonly label: string;
       readonly subject: Subject;
       /** Lets taps through to a `link-area`, so that the button serves only keyboards and screen readers. */
-      readonly yieldsToLinks?: boolean | undefined;
+      readonly isKeyboardOnly?: boolean;
     };
 
 export const fontSize = 13;

@@ -44,7 +44,7 @@ export function findCoveredShapes(panel: Panel, size: Size): readonly string[] {
     shape.type === 'text' ? { text: shape.text, box: measureText(shape) } : [],
   );
   const targets = shapes.flatMap((shape) =>
-    shape.type === 'target' && !shape.subject.link ? { text: shape.label, box: shape.box } : [],
+    shape.type === 'target' && !shape.isKeyboardOnly ? { text: shape.label, box: shape.box } : [],
   );
   // A node's value and a message's label are inside their buttons.
   const captions = texts.filter(({ box }) =>

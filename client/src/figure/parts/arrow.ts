@@ -26,8 +26,8 @@ export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked
   readonly tone?: Tone | undefined;
   /** Whether this is routine traffic, such as a heartbeat. Between nodes, it is only a small moving dot. */
   readonly isFaint?: boolean;
-  /** Whether a tap on the label selects the link below it. */
-  readonly yieldsToLinks?: boolean;
+  /** Whether the label selects the message's link instead of the message. */
+  readonly selectsLink?: boolean;
   /** When a message in flight leaves and arrives. By default, it takes one message delay from when it is drawn. */
   readonly during?: Interval | undefined;
 };
@@ -89,7 +89,8 @@ export function measureLabel(lines: readonly string[]): Size {
 
 /** Draws a message's label in a rounded box, which selects the message. */
 export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
-  const { tone = 'muted', tracked, yieldsToLinks } = arrow;
+  const { tone = 'muted', tracked, from, to } = arrow;
+  const subject = arrow.selectsLink ? { link: [from, to] as const } : tracked && { message: tracked };
   const lines = listLabelLines(arrow);
   const x = box.x + box.width / 2;
   return [
@@ -97,16 +98,8 @@ export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
     ...lines.map((line, i) =>
       drawText(line, { x, y: box.y + 2 + (i + 0.5) * lineHeight }, { tone, isBold: i === 0 }),
     ),
-    ...(tracked === undefined
+    ...(subject === undefined
       ? []
-      : [
-          {
-            type: 'target',
-            box,
-            label: redact(lines.join(' ')),
-            subject: { message: tracked },
-            yieldsToLinks,
-          } as const,
-        ]),
+      : [{ type: 'target', box, label: redact(lines.join(' ')), subject } as const]),
   ];
 }

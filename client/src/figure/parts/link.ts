@@ -42,7 +42,7 @@ export function drawLinkButton(link: PlacedLink): readonly Shape[] {
       box: centreBox(locateCross(link), buttonSize),
       label,
       subject: { link: ends },
-      yieldsToLinks: true,
+      isKeyboardOnly: true,
     },
   ];
 }

@@ -38,8 +38,12 @@ export function changeLink(ends: LinkEnds, change: 'cut' | 'delay' | 'restore'):
 export function partitionPair(ends: LinkEnds): Action {
   return {
     label: () => actionText.value.link.partition,
-    isAvailable: ({ cluster, roster }) =>
-      roster.nodes.value.length > 3 && cluster.faults.value.every(({ fault }) => fault.kind !== 'cut'),
+    isAvailable: ({ cluster, roster }) => {
+      const rest = roster.nodes.value.filter((id) => !ends.includes(id));
+      const isUncut = (link: LinkEnds): boolean =>
+        listLinkFaults(cluster.faults.value, link).every(({ fault }) => fault.kind !== 'cut');
+      return rest.length > 1 && isUncut(ends) && rest.some((id) => ends.some((end) => isUncut([end, id])));
+    },
     perform: partitionNodes(ends).perform,
   };
 }

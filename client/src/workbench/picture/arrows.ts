@@ -6,7 +6,7 @@ import { type Interval, truncate } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { describeBackground } from '../../protocols/common/figure.js';
 import { isResponding, type PictureSource } from './actors.js';
-import { isCut } from './links.js';
+import { areLinksSelectable, isCut } from './links.js';
 import { pictureText } from './text.js';
 
 type MessageArrow = Arrow & { readonly tracked: TrackedMessage; readonly isHeartbeat: boolean };
@@ -47,8 +47,6 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
     tone: warning ? 'fault' : value === undefined ? 'muted' : getValueTone(value),
     isFaint: routine !== undefined,
     isHeartbeat: routine === 'heartbeat',
-    // A heartbeat's label lies on its link all the time.
-    yieldsToLinks: routine === 'heartbeat' && !source.state.clock.paused,
   };
 }
 
@@ -133,10 +131,12 @@ function keepLatestWave(
 function listHeartbeats(arrows: readonly MessageArrow[], source: PictureSource): readonly Arrow[] {
   const isActive = (node: string): boolean =>
     source.members.some((each) => each.id === node && isResponding(each));
+  // A heartbeat's label covers its link all the time.
+  const selectsLink = areLinksSelectable(source) && !source.state.clock.paused;
   return arrows
     .filter(({ isHeartbeat, fate }) => isHeartbeat && fate !== 'lost')
     .filter(({ from, to }) => isActive(from) && isActive(to) && !isCut(source, from, to))
-    .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false }));
+    .map((arrow) => ({ ...arrow, fate: 'delivered', isFaint: false, selectsLink }));
 }
 
 /** A cross is enough for a lost message if another message from its sender has a label. A cut link already has its cross. */

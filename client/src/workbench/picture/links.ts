@@ -17,7 +17,11 @@ export function isCut({ faults }: PictureSource, from: string, to: string): bool
   return faults.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, from, to));
 }
 
-export function listPairs<Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] {
+export function areLinksSelectable({ members, hasLinkMenu }: PictureSource): boolean {
+  return hasLinkMenu && members.length <= maxMeshNodes;
+}
+
+function listPairs<Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] {
   return items.flatMap((a, i) => items.slice(i + 1).map((b) => [a, b] as const));
 }
 
@@ -48,7 +52,7 @@ export function listLinks(source: PictureSource, actors: readonly string[]) {
       // The crosses surround an isolated node.
       ...(countFaulty(a) < countFaulty(b) && { crossAt: 0.75 }),
       isSelected: ends.every((node) => selectedLink?.includes(node)),
-      label: isMesh && source.hasLinkMenu ? label : undefined,
+      label: areLinksSelectable(source) ? label : undefined,
     };
   });
   const oneWay = faulty
