@@ -239,13 +239,13 @@ test("a student can start and stop their own node's Byzantine behaviour in the U
   await chooseBehaviour(page, 'Stay silent');
   await expect(getByzantineNodes(host)).toHaveText([/^jun/]);
   await page.getByRole('button', { name: 'tea', exact: true }).click();
-  await expect(getHeadline(page)).toContainText('You sent nothing about “tea”');
-  await expect(getHeadline(host)).toContainText('jun sent nothing about “tea”');
+  await expect(getHeadline(page)).toContainText(/^You stay silent, but .+ “tea” is committed/);
+  await expect(getHeadline(host)).toContainText(/^jun stays silent, but .+ “tea” is committed/);
   await chooseBehaviour(page, 'Follow protocol');
   await expect(getByzantineNodes(host)).toHaveCount(0);
   // On a busy machine, a closing page may not get to send its goodbye.
   await page.goto('about:blank');
-  await expect(getHeadline(host)).toHaveText('jun has crashed.');
+  await expect(getHeadline(host)).toContainText('jun has crashed.');
 });
 
 test('a secretly Byzantine node stays Byzantine when the primary is isolated from the UI @full', async ({

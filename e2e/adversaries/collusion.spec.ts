@@ -50,15 +50,15 @@ test('the projector view shows an agreement violation when two students make the
   for (const page of [laptop, cho, projector]) await expect(getByzantineNodes(page)).toHaveCount(2);
 
   const expectViolation = async (page: Page): Promise<void> => {
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('Agreement violated.');
-    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+Byzantine: Ana and Ben/);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Agreement violated');
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza”.+Ana and Ben were Byzantine/);
     await expect(getByzantineNodes(page)).toHaveCount(2);
   };
   await cho.getByRole('button', { name: 'pizza', exact: true }).click();
   await expectViolation(projector);
   await expectViolation(laptop);
   for (const page of [ana, ben, cho])
-    await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeVisible();
   await ana.getByRole('button', { name: 'tea', exact: true }).click();
   await expect(ana.locator('.cluster-scene')).toContainText('tea');
   await projector.reload();

@@ -132,7 +132,7 @@ test('when two of four PBFT replicas collude, each correct tab shows the safety 
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
   await openPanel(page, 'Logs');
   // The violation is visible while another panel is selected.
-  await expect(page.getByRole('heading', { name: 'Agreement violated.' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('button', { name: 'Show who' }).click({ trial: true });
   const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show on/ });

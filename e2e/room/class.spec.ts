@@ -81,7 +81,9 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   const [byzantineNode, { epoch }] = [await student.id(), await primary.status()];
   await student.page.locator('summary', { hasText: 'Byzantine' }).click();
   await student.page.getByRole('button', { name: /^Equivocate/ }).click();
-  await expect(student.page.getByText('You are Byzantine')).toBeVisible();
+  await expect(
+    student.page.getByRole('heading', { name: /^You (stay silent|equivocate|forge)/ }),
+  ).toBeVisible();
   await primary.close();
 
   await put(room.host, 'bulgogi');

@@ -50,7 +50,9 @@ test('the last member of a group restarts a lab’s round with spare nodes @full
   const { players } = await group.untilGoal('elect');
   await group.close(...players.slice(1));
   const page = group.pageOf();
-  await expect(page.getByRole('heading', { name: /^No quorum/ })).toBeVisible(stepTimeout);
+  await expect(page.getByRole('heading', { name: /Too many faults|reach a quorum/ })).toBeVisible(
+    stepTimeout,
+  );
   await group.chooseFromMenu('Restart round');
   await page.getByRole('button', { name: 'Start without waiting' }).click();
   await expect(page.getByRole('rowheader')).toContainText(['Iris', 'Kofi'], stepTimeout);

@@ -13,7 +13,7 @@ const phone = { width: 390, height: 664 };
  * a second election in slow motion.
  */
 const expectLeaderHeadline = async (page: Page): Promise<void> =>
-  expect(headingOf(page)).toHaveText(/ (is|are) the leader\.$/, { timeout: 60_000 });
+  expect(headingOf(page)).toHaveText(/ (is|are) the (new )?leader\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
 async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
@@ -21,7 +21,7 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 }
 
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
-const crashed = /^The leader, .+, has crashed\.$|^Split vote: | became (a candidate|candidates)\.$/;
+const crashed = /There is no leader\.$|Split vote: | became (a candidate|candidates)\.$/;
 
 test('students answer the teacher’s polls, and the projector follows a replay of the leader’s crash @full', async ({
   context,

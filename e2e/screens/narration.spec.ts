@@ -16,13 +16,13 @@ test('the status headline names the leader and the crashed nodes @full', async (
   const narration = page.getByRole('region', { name: 'Narration' });
   const headline = narration.getByRole('heading');
   await crashLeader(page);
-  await expect(headline).toHaveText('The leader, Ada, has crashed.');
-  await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
+  await expect(headline).toHaveText('Your node has crashed. There is no leader.');
+  await expect(headline).toHaveText(/ is the new leader\.$/);
   const leads = await headline.innerText();
   await page.keyboard.press('b');
   await expect(headline).toHaveText(leads);
   await page.keyboard.press('b');
-  await expect(headline).toHaveText('The leader, Ada, has crashed.');
+  await expect(headline).toHaveText('Your node has crashed. There is no leader.');
   // The past is shown without a leader and is read-only. The run is paused in the meantime.
   await expect(page.locator('tr[data-look=leader]')).toHaveCount(0);
   await expect((await chooseFromNodeMenu(page, 'Jun')).getByRole('button')).toHaveText(['Inspect']);
@@ -33,7 +33,7 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
   await page.getByRole('button', { name: 'Replay slowly' }).click();
-  await expect(headline).toHaveText('The leader, Ada, has crashed.');
+  await expect(headline).toHaveText('Your node has crashed. There is no leader.');
   await expect(headline).toHaveText(leads);
 });
 
@@ -53,7 +53,7 @@ test('during a partition, the headline says which side can commit @full', async 
   await submitValue(0, 'pizza');
   await resume.click();
   const headline = getHeadline(page);
-  await expect(headline).toHaveText(/submitted “pizza”\. .+ needs 1 more copy/);
+  await expect(headline).toHaveText(/submitted “pizza”/);
   await submitValue(4, 'bulgogi');
   await expect(headline).toHaveText(/“bulgogi” is committed/);
   await chooseFromTopBarMenu(page, 'Heal all');

@@ -34,13 +34,13 @@ test('a student makes their PBFT primary Byzantine without scrolling, and sees a
   await startPbft(page, 'primary');
   const headline = getHeadline(page);
   await chooseBehaviour(page, 'Collude');
-  await expect(headline).toContainText('needs 1 more node');
+  await expect(headline).toContainText('You collude');
   await page.evaluate(() => {
     const { id, quorate } = window.dev.sim.tab(1);
     return quorate.byzantine.add(id, 'colluding');
   });
   await getActionBar(page).getByRole('button', { name: 'pizza' }).click();
-  await expect(headline).toContainText('Agreement violated.');
+  await expect(headline).toContainText('Agreement violated');
   await expect(headline).toBeInViewport({ ratio: 1 });
   await chooseBehaviour(page, 'Stay silent');
   await expect.poll(() => listOwnStrategies(page)).toEqual(['silent']);
@@ -68,7 +68,7 @@ test('a phone shows the behaviour that the host has assigned only once it is rev
   await expect(getByzantineNodes(page)).toHaveCount(0);
 
   await page.evaluate(() => window.dev.sim.host.quorate.reveal(window.quorate.nodeId() ?? ''));
-  await expect(getHeadline(page)).toContainText('You are Byzantine (Stay silent)');
+  await expect(getHeadline(page)).toContainText('You stay silent');
   await expect(getByzantineNodes(page)).toHaveCount(1);
   await expect(marked.filter({ hasText: 'Follow protocol' })).toHaveCount(1);
 });
@@ -138,7 +138,7 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   const submit = (word: string) => page.evaluate((text) => window.quorate.broadcast(text), word.repeat(8));
   await submit('불고기 피자');
   await chooseBehaviour(page, 'Equivocate');
-  await expect(getHeadline(page)).toContainText('You are Byzantine');
+  await expect(getHeadline(page)).toContainText(/^You (stay silent|equivocate)/);
   await submit('김치 볶음밥');
   const box = page.locator('.headline-text');
   for (const words of ['You sent a vote for', '표를 보냈습니다']) {

@@ -1,6 +1,9 @@
 import type { NodeInfo } from './cluster.js';
 import type { NodeAvailability } from './groups.js';
 
+/** The reason with which a node stops when its user presses Leave. */
+export const leftRoomCrashReason = 'left the room';
+
 type Observed = Pick<NodeInfo, 'presence' | 'link' | 'nodeState'>;
 
 /**

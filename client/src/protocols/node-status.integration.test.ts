@@ -7,10 +7,7 @@ import { isFull } from '@quorate/shared/testing/suite';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/node-appearance.js';
-import {
-  findLatestLedEpoch,
-  findNodesStillAffectedByEvent,
-} from '../cluster/state/narration/current-state.js';
+import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../cluster/state/view-state/state.js';
 import { getProtocolView } from './registry.js';
@@ -38,10 +35,9 @@ test.each(
         if (!recent.some(({ nodes }) => isTrue(look, id, nodes.get(id) ?? null, ledEpoch)))
           expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly shown as ${look}.`);
       }
-      const fault = findNodesStillAffectedByEvent(view.narration, view.narration.events.at(-1));
-      for (const id of fault?.nodes ?? [])
-        if (!recent.some(({ nodes }) => (nodes.get(id) === null) === (fault?.kind === 'crashed')))
-          expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly reported as ${fault?.kind}.`);
+      for (const [id, { isUp }] of view.narration.members)
+        if (!isUp && !recent.some(({ nodes }) => nodes.get(id) === null))
+          expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly reported as crashed.`);
     });
   }
   if (isSweep || name !== 'raft') return;

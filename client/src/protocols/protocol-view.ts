@@ -16,8 +16,8 @@ export type ProtocolView = {
   readonly text: ReadonlySignal<ProtocolText>;
   readonly trace: TraceRules;
   readonly figure: ProtocolFigure;
-  /** Describes the protocol's latest progress, or returns null. The screen itself reports crashes and cuts. */
-  readonly describeRun: (run: NarratedRun) => Report | null;
+  /** Describes the protocol's response to an episode's cause, or its outcome. Returns null if that is unknown. */
+  readonly describeRun: (run: NarratedRun, episode: Episode) => Progress | null;
   /** Returns the tables of the Store panel. */
   readonly listStored: (run: NarratedRun) => readonly StoredTable[];
 
@@ -28,8 +28,6 @@ export type ProtocolView = {
   readonly headline?: HeadlineRules;
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
-  /** Describes the nodes that try and fail to replace a working leader. Returns null if there are none. */
-  readonly describeStalledNodes?: (run: NarratedRun) => ExplainedSentence | null;
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
   readonly isFieldHidden?: (name: string, isRunning: boolean) => boolean;
   /** True if the first node whose election timeout expires tries to become leader. */
@@ -43,16 +41,33 @@ export type ProtocolView = {
 /** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */
 export type ExplainedSentence = { readonly text: string; readonly why: string };
 
-/** A candidate for the headline. `chooseReport` selects one of them. */
-export type Report = ExplainedSentence & {
-  /** When it happened, on this tab's clock. For `describeRun`, the default is the protocol's latest timeline event. */
-  readonly seenMs?: number;
-  /** True if it describes something unfinished, to which the headline returns after newer events. */
-  readonly isOngoing?: boolean;
-  /** The node whose crash the sentence includes, so that the crash needs no report of its own. */
-  readonly crashedNode?: NodeId;
-  /** True if it describes altered messages. The headline about a violated invariant then includes it. */
-  readonly explainsViolation?: boolean;
+/** The period since the latest action on the cluster, such as a crash, a repair or a command. */
+export type Episode = {
+  /** When the latest fault or repair happened, on this tab's clock. Earlier events belong to other episodes. */
+  readonly sinceMs: number;
+  /** The nodes that the episode's repair has brought back. */
+  readonly returned: readonly NodeId[];
+  /** The running nodes that are publicly known to withhold their votes. */
+  readonly withholding: readonly NodeId[];
+  /** The user's own command, while it has no result. */
+  readonly ownCommand: string | null;
+};
+
+/** How far a protocol has come in an episode. */
+export type Progress = ExplainedSentence & {
+  /**
+   * - `idle`: the protocol has nothing to do.
+   * - `electing`: it lacks a leader with a quorum.
+   * - `working`: a command is under way.
+   * - `blocked`: a command cannot finish until a fault is repaired.
+   * - `changed`: it has a new leader, or has repaired a log.
+   * - `decided`: the latest command is committed, chosen or delivered.
+   */
+  readonly stage: 'idle' | 'electing' | 'working' | 'blocked' | 'changed' | 'decided';
+  /** The countdown to a timeout that may end the stage `blocked`. */
+  readonly countdown?: string;
+  /** The faults that the sentence itself names: the ids of failed nodes, or `network` for cut links. */
+  readonly mentions?: readonly string[];
 };
 
 /** The information about the displayed run from which a protocol builds its explanatory sentences. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Member } from '@quorate/shared/wire';
+import { leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
@@ -8,7 +9,6 @@ import type { Admission } from './admission/admission.js';
 import type { TicketHolders } from './admission/ticket-holders.js';
 import { WaitingList } from './admission/waiting-list.js';
 import type { NodeAction } from './control-plane/remote-command.js';
-import { leftRoomCrashReason } from './data-plane/data-plane.js';
 import { isControl } from './document/change-rules.js';
 import type { DocumentChange } from './document/changes.js';
 import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';

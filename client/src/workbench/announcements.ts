@@ -37,7 +37,11 @@ function recordChange(cluster: Cluster): readonly Change[] {
   if (before?.map(identify).join() === now.map(identify).join()) return history;
   const atMs = cluster.nowMs();
   const behaviours = now.map(
-    (each) => before?.find((old) => identify(old) === identify(each)) ?? { ...each, seenMs: atMs },
+    (each) =>
+      before?.find((old) => identify(old) === identify(each)) ?? {
+        ...each,
+        seenMs: before === undefined ? 0 : atMs,
+      },
   );
   const next = [...history, { atMs, behaviours }].slice(-maxChanges);
   histories.set(cluster, next);

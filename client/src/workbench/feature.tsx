@@ -2,10 +2,11 @@ import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import type { Member } from '../cluster/state/membership/member.js';
 import type { TrackedMessage } from '../cluster/state/view-state/state.js';
-import type { ExplainedSentence, NarratedRun, Report } from '../protocols/protocol-view.js';
+import type { ExplainedSentence, NarratedRun } from '../protocols/protocol-view.js';
 import { commonText } from '../ui/text/common.text.js';
 import type { Action } from './actions/action.js';
 import { viewsText } from './frame/text.js';
+import type { Cause } from './headline/causes.js';
 import type { Stores } from './stores/index.js';
 import { useStores } from './stores/index.js';
 
@@ -91,8 +92,8 @@ export type Feature = {
   readonly replacementActions?: (stores: Stores) => readonly Action[] | null;
   /** Returns an action that saves each piece of data that a teacher could lose by closing this page. */
   readonly unsavedData?: (stores: Stores) => readonly Action[];
-  /** Returns further candidates for the usual headline. */
-  readonly reports?: (stores: Stores, run: NarratedRun) => readonly Report[];
+  /** Returns the actions of this feature that the headline narrates. */
+  readonly causes?: (stores: Stores, run: NarratedRun) => readonly Cause[];
   /** Returns a headline that replaces the usual one, or null. */
   readonly headline?: (stores: Stores) => HeadlineText | null;
 };

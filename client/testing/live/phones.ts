@@ -23,17 +23,18 @@ export async function openPhones(protocol: string, speed = 1 / 20) {
     connection.attach(sim, tab);
     const stores = createTabStores(connection);
     const read = (): string => stripMarkup(chooseHeadline(stores)?.text ?? '');
-    /** Advances time until this screen's sentence matches, and returns it. */
+    const explain = (): string => `${read()} ${stripMarkup(chooseHeadline(stores)?.why ?? '')}`;
+    /** Advances time until this screen's sentence matches, alone or with its reason, and returns it. */
     const shows = async (pattern: RegExp, withinMs = 1_000): Promise<string> => {
       const seen = new Set<string>();
       for (let ms = 0; ms <= withinMs; ms += turnMs) {
-        if (pattern.test(read())) return read();
-        seen.add(read());
+        if (pattern.test(read()) || pattern.test(explain())) return read();
+        seen.add(explain());
         await pass(turnMs);
       }
       return expect.fail(`No sentence matched ${pattern}: ${[...seen].join(' | ')}`);
     };
-    return { id: tab.id, tab, stores, read, shows };
+    return { id: tab.id, tab, stores, read, explain, shows };
   });
   const pass = async (durationMs: number): Promise<void> => {
     for (let ms = 0; ms < durationMs; ms += turnMs) {

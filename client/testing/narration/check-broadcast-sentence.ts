@@ -6,6 +6,7 @@ type Parts = {
   readonly sentence: string;
   readonly nodes: readonly RealNode[];
   readonly values: readonly string[];
+  readonly value: string;
   readonly n: number;
 };
 type Claim = (parts: Parts) => boolean;
@@ -18,8 +19,8 @@ export const broadcastClaims: Record<string, Claim> = {
   'Links are cut, so V can’t reach @': about(
     ({ real, lists, sender, holders, waiting }) =>
       lists(waiting) &&
-      [waiting, real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)].some(
-        (side) => side.every(({ id }) => real.isIsolated(id)),
+      (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every((from) =>
+        waiting.every((to) => real.isCut(from.id, to.id)),
       ),
   ),
   '@ (crashed|left|stopped responding) before V reached @': about(
@@ -52,13 +53,17 @@ export const broadcastClaims: Record<string, Claim> = {
     ),
   ),
   'All delivered @ V': about(({ lists, sender, missing }) => lists([sender]) && missing.length === 0),
-  '@ returned, and V reached everyone': about(
-    ({ real, nodes, missing }) =>
-      missing.length === 0 && nodes.every(({ id }) => real.listEvents('started', id).length > 1),
+  '@ relayed it to @': about(({ real, lists, relays }) =>
+    lists(...[relays.values(), relays.keys()].map((ids) => [...new Set(ids)].map((id) => real.node(id)))),
   ),
-  'The network healed, and V reached everyone': about(
-    ({ real, missing }) =>
-      missing.length === 0 && real.listEvents('cuts').some(({ links }) => links.length === 0),
+  'Every node got its copy directly from @|@ had already sent a copy to every node': about(
+    ({ lists, sender, relays }) => lists([sender]) && relays.size === 0,
+  ),
+  '@ sends (a copy to each node in turn|it to a few neighbours, which relay it)': about(({ lists, sender }) =>
+    lists([sender]),
+  ),
+  'The direct link from @ is cut, so .*': about(({ real, sender, waiting }) =>
+    waiting.every(({ id }) => real.isCut(sender.id, id)),
   ),
   'At least # delivered @ V': about(
     ({ nodes, sender, holders, n }) => nodes[0] === sender && holders.length >= n,
@@ -78,17 +83,17 @@ export const broadcastClaims: Record<string, Claim> = {
     ),
 };
 
-/** Returns a claim that the sentence quotes the latest broadcast, and that `isTrue` holds for it. */
+/** Returns a claim that `isTrue` holds for the latest broadcast of the quoted value. */
 function about(isTrue: (facts: Facts) => boolean): Claim {
   return (parts) => {
     const facts = readFacts(parts);
-    return facts !== undefined && isShownAs(facts.value, parts.values[0] ?? '') && isTrue(facts);
+    return facts !== undefined && isTrue(facts);
   };
 }
 
 function readFacts(parts: Parts) {
   const { real } = parts;
-  const latest = real.findLatestBroadcast();
+  const latest = real.findLatestBroadcast((value) => isShownAs(value, parts.value));
   if (latest === undefined) return undefined;
   const sender = real.node(latest.author);
   const missing = real.nodes.filter((node) => node !== sender && !latest.holders.includes(node));

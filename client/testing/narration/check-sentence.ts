@@ -1,3 +1,4 @@
+import type { ExplainedSentence } from '../../src/protocols/protocol-view.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { broadcastClaims } from './check-broadcast-sentence.js';
 import { omitPath, type RealCluster, type RealEntry, type RealNode } from './real-cluster.js';
@@ -5,6 +6,7 @@ import { omitPath, type RealCluster, type RealEntry, type RealNode } from './rea
 /** The parts of a sentence that vary. `a` and `b` are the first two nodes, and `n` and `m` the first two numbers. */
 type Parts = {
   readonly real: RealCluster;
+  readonly self: string;
   readonly sentence: string;
   readonly nodes: readonly RealNode[];
   readonly a: RealNode;
@@ -18,33 +20,60 @@ type Parts = {
 /** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
 type Claims = Record<string, (parts: Parts) => boolean>;
 
-const faultClaims: Claims = {
-  '@ ha(s|ve) crashed': (parts) => areAll(parts, ({ isUp }) => !isUp),
-  'The (leader|primary), @, has crashed': ({ a }) => !a.isUp && a.leader === a.id,
-  '@ (has )?restarted': ({ real, a }) => a.isUp && real.listEvents('started', a.id).length > 1,
-  'Network partition: @ is isolated': ({ real, a }) => real.isIsolated(a.id),
-  'The network has healed': ({ real }) => !real.nodes.some(({ id }) => real.isIsolated(id)),
+const causeClaims: Claims = {
+  '@ ha(s|ve) crashed': (parts) => areAll(parts, ({ isUp, absence }) => !isUp && absence === undefined),
+  '@ (is|are) not responding': (parts) => areAll(parts, ({ isUp }) => !isUp),
+  '@ has restarted': ({ real, a }) =>
+    (a.isUp || a.absence === 'starting') && real.listEvents('started', a.id).length > 0,
+  '@ is back': ({ a }) => a.isUp || a.absence === 'starting',
+  '@ (is|are) isolated': ({ real, nodes }) =>
+    nodes.every(({ id }) => real.nodes.every((other) => nodes.includes(other) || real.isCut(id, other.id))),
+  'The network has # partitions': ({ real, n }) =>
+    n === new Set(real.voters.map((id) => real.voters.filter((to) => !real.isCut(id, to)).join())).size,
+  'The link @–@ is cut': ({ real, a, b }) => real.isCut(a.id, b.id),
+  'Some links are cut': (parts) => hasFault(parts, 'cut'),
+  'The network has healed': (parts) => !hasFault(parts, 'cut'),
+  '(The link @–@ is|@ links are) slow': (parts) => hasFault(parts, 'delay'),
+  '@ links are lossy': (parts) => hasFault(parts, 'drop'),
+  '@ clock is skewed': (parts) => hasFault(parts, 'clock'),
+  'The fault is cleared': ({ real }) => real.faults.every(({ kind }) => kind === 'cut'),
+};
+
+const quorumClaims: Claims = {
   'All nodes are down': ({ real }) => real.running.length === 0,
-  'No quorum: # of # nodes (is|are) up, and # are needed': ({ real, sentence, n, m }) =>
-    n === real.running.length &&
-    n < real.quorum &&
-    m === real.voters.length &&
-    sentence.includes(`${real.quorum} are`),
-  'No quorum: no side of the partition has # running nodes': ({ real, n }) =>
-    n === real.quorum && real.running.every(({ id }) => real.countReachable(id) < n),
-  'No quorum: nothing can be chosen|@ V is waiting, because too few nodes are up for a quorum': ({ real }) =>
-    real.running.length < real.quorum,
   '# of # nodes are running': ({ real, n, m }) => n === real.running.length && m === real.nodes.length,
+  'Too many faults: (there is no quorum|V must wait)': ({ real }) =>
+    listVoting(real).length + real.nodes.filter(({ absence }) => absence === 'starting').length < real.quorum,
+  'Without @, # remains?': (parts) => areAll(parts, (node) => !listVoting(parts.real).includes(node)),
+  'No side has a quorum|No quorum: V must wait': ({ real }) =>
+    listVoting(real).every((node) => countSupporters(real, node) < real.quorum),
+  'The largest side has #': ({ real, n }) =>
+    n === Math.max(...real.running.map((node) => countSupporters(real, node))),
+  '@ can’t reach a quorum': ({ real, a }) => real.countReachable(a.id) < real.quorum,
+  'Every decision needs a quorum: # of # nodes|# of # matching votes are enough': ({ real, n, m }) =>
+    n === real.quorum && m === real.voters.length,
+  'A quorum is # of # nodes, and # take part': ({ real, n, sentence }) =>
+    n === real.quorum &&
+    real.running.some((node) => node.isLeader && sentence.includes(`${countSupporters(real, node)} take`)),
+  'The (leader|primary) has no quorum': ({ real }) =>
+    real.running.some((node) => node.isLeader && countSupporters(real, node) < real.quorum),
 };
 
 const leaderClaims: Claims = {
-  '@ (is|are) the (leader|primary)': ({ real, a }) => a.isLeader && !real.isStale(a),
-  '@ is the (leader|primary). @ is a stale (leader|primary)': ({ real, a, b }) =>
-    a.isLeader && !real.isStale(a) && real.isStale(b),
+  '@ (is|are) (still )?the (new )?(leader|primary)': ({ real, a }) => a.isLeader && !real.isStale(a),
+  '@ is a stale (leader|primary): it is still in \\w+ #, and has not learned of \\w+ #': ({ real, a, n }) =>
+    real.isStale(a) && a.epoch === n,
   'There is no (leader|primary)': ({ real }) =>
     real.nodes.every((node) => !node.isLeader || real.isStale(node)),
-  'The (leader|primary), @, can’t reach any (other node|backup)': ({ real, a }) =>
-    a.isLeader && real.countReachable(a.id) === 1,
+  '@ won term #.*|A view change made @ the primary of view #': ({ a, n }) => a.isLeader && a.epoch === n,
+  '@ saw a higher term in a message from @ and stepped down, .*': ({ real, a, b }) =>
+    real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),
+  '@ led \\w+ #, but saw the higher \\w+ #, gave way and caught up': ({ real, a, n }) =>
+    hasCaughtUp(real, a) &&
+    real.listEvents('role', a.id).some(({ leader, epoch }) => leader === a.id && epoch === n),
+  '@ ha(s|ve) yet to catch up with the others': (parts) =>
+    areAll(parts, (node) => !hasCaughtUp(parts.real, node)),
+  '@ follows? @ and ha(s|ve) caught up': (parts) => areAll(parts, (node) => hasCaughtUp(parts.real, node)),
   '@ timed out and became (a candidate|candidates)': (parts) => haveRole(parts, 'candidate'),
   'Split vote: @ divided the votes': (parts) =>
     haveRole(parts, 'candidate') &&
@@ -54,8 +83,8 @@ const leaderClaims: Claims = {
         parts.real.nodes.filter((each) => each.epoch === epoch && each.detail['votedFor'] === id).length <
         parts.real.quorum,
     ),
-  'Behind the partition, @ keeps timing out and is now in term #': ({ real, a, n }) =>
-    real.isIsolated(a.id) && a.role === 'candidate' && a.epoch === n,
+  'Without one, @ keeps? timing out and (is|are) now in term #': ({ real, a, n }) =>
+    real.countReachable(a.id) < real.quorum && a.role === 'candidate' && a.epoch === n,
   'Discovery: @ is the prospective leader': (parts) =>
     haveRole(parts, 'prospective-leader') && parts.a.detail['phase'] === 'discovery',
   'Synchronization: @ sends its history': (parts) =>
@@ -70,28 +99,26 @@ const leaderClaims: Claims = {
 };
 
 const commandClaims: Claims = {
-  '@ submitted V': wasSubmitted,
-  '@ V got no result. .*': wasSubmitted,
-  '@ V is waiting, because the cluster is paused': (parts) =>
-    wasSubmitted(parts) && parts.real.cluster.readStatus().paused,
-  '@ V is waiting, because @ can’t reach a quorum': ({ real, a }) => real.countReachable(a.id) < real.quorum,
-  '@ V is waiting for a new (leader|primary)': ({ real, a }) =>
-    !real.running.some(({ id, isLeader }) => isLeader && a.leader === id),
-  '@ submitted V. @ needs # more (cop(y|ies) to commit|acceptors? to accept) it': (parts) =>
-    countCopies(parts).includes(parts.real.quorum - parts.n),
-  '@ submitted V. A quorum has it, and @ awaits the replies': (parts) =>
-    countCopies(parts).some((count) => count >= parts.real.quorum),
-  '@ submitted V. It is stuck at @, a stale leader': (parts) =>
-    parts.real.isStale(parts.b) && countCopies(parts).length > 0,
-  '@ submitted V. It needs # more PREPAREs?': (parts) =>
+  '@ submitted V|@ V got no result|@ V must wait': wasSubmitted,
+  '@ V waits for a new (leader|primary)': (parts) =>
+    wasSubmitted(parts) &&
+    !parts.real.running.some(
+      ({ id }) =>
+        parts.real.running.every(({ leader }) => leader === id) &&
+        countSupporters(parts.real, parts.real.node(id)) >= parts.real.quorum,
+    ),
+  'It is in # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count === parts.n),
+  'V is stuck at a stale leader': ({ real, value }) =>
+    real.nodes.some(
+      (node) => real.isStale(node) && node.log.some((entry) => entry?.value === value && !entry.isCommitted),
+    ),
+  '@ can’t get a quorum for it, because .*': ({ real, a }) => real.isStale(a),
+  'It needs # more matching PREPAREs? from the backups': (parts) =>
     countPrepares(parts).includes(parts.real.quorum - parts.n),
-  '@ submitted V. It is prepared, and replicas exchange COMMITs': (parts) =>
+  'It is prepared, and the replicas exchange COMMITs': (parts) =>
     countPrepares(parts).some((count) => count >= parts.real.quorum),
-  '@ V is not known to be committed|Phase #: @ V is proposed': (parts) =>
-    listEntries(parts).some(({ isCommitted }) => !isCommitted),
-  '@ V is (committed|chosen)(, not @ V)?': (parts) =>
+  '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
     listEntries(parts).some(({ isCommitted }) => isCommitted),
-  '@ client retried V': wasSubmitted,
   '@ retry of V is deduplicated': (parts) =>
     parts.real.nodes.some(({ log }) => log.filter((entry) => isNamed(parts, entry)).length > 1),
   'V is (overwritten in @ log|truncated from @ history)': ({ real, a, value }) =>
@@ -111,63 +138,64 @@ const commandClaims: Claims = {
 };
 
 const byzantineClaims: Claims = {
-  '@ (is|are) Byzantine .Equivocate.. Submit .*|@ is sending conflicting proposals as number #': (parts) =>
-    uses(parts, 'equivocating'),
-  '@ (is|are) Byzantine .Stay silent.. Submit .*|@ sent nothing about (V|a null request)': (parts) =>
-    uses(parts, 'silent'),
-  '@ sent nothing about V, but the others committed it': (parts) =>
-    uses(parts, 'silent') &&
-    parts.real.nodes.some(
-      ({ id, log }) =>
-        id !== parts.a.id && log.some((entry) => entry?.value === parts.value && entry.isCommitted),
-    ),
-  '@ can send conflicting entries only as the leader. Crash @ to start an election': (parts) =>
-    uses(parts, 'equivocating') && !parts.a.isLeader && parts.b.isLeader,
-  '@ sent nothing about (V|a null request). The backups will time out and change the view': (parts) =>
-    uses(parts, 'silent') &&
-    parts.real.running.filter(({ leader }) => leader === parts.a.id).length >= parts.real.quorum,
-  '@ equivocated, but only V got # matching votes and is committed': (parts) =>
-    uses(parts, 'equivocating') &&
-    !hasDiverged(parts) &&
-    parts.real.nodes.some(({ log }) =>
-      log.some((entry) => entry?.value === parts.value && entry.isCommitted),
-    ),
-  '@ follows the protocol again': ({ real, a }) => real.listStrategies(a.id).length === 0,
-  '@ sent ((a vote |, and )?(for )?(V|a \\S+ (entry|request)) to @)+(, (both )?as number #)?': hasSent,
-  'Safety violated. @ sent .*': (parts) => hasDiverged(parts) && hasSent(parts),
-  '@ sent @ V first, but @ V first': ({ real, nodes, values }) =>
-    values.every((value, i) =>
-      real
-        .listEvents('proposed', nodes[i + 1]?.id)
-        .some(({ entries }) => omitPath(entries[0]?.[1] ?? '') === value),
-    ),
-  'Signatures prove that @ (is|are) Byzantine|@ reportedly sent conflicting messages': (parts) =>
-    areAll(parts, ({ id }) => parts.real.cluster.byzantineNodes.value.some(({ node }) => node === id)),
-  'Agreement violated. .*|Two logs match in .*|A forged or altered message was delivered|One ballot has two values':
-    hasDiverged,
+  '@ equivocates?': (parts) => areAll(parts, ({ strategies }) => strategies.includes('equivocating')),
+  '@ stays? silent': (parts) => areAll(parts, ({ strategies }) => strategies.includes('silent')),
+  '@ forges? votes': (parts) => areAll(parts, ({ strategies }) => strategies.includes('forge-votes')),
+  '@ colludes?': (parts) => areAll(parts, ({ strategies }) => strategies.join().includes('collud')),
+  '@ (is|are) Byzantine': (parts) => areAll(parts, ({ strategies }) => strategies.length > 0),
+  '@ follows? the protocol again': ({ a }) => a.wasByzantine && a.strategies.length === 0,
+  '@ sends? no votes': (parts) => areAll(parts, (node) => !listVoting(parts.real).includes(node)),
+  '@ sent ((a vote |, and )?(for )?(V|a no-op) to @)+': hasSent,
+  'Too many faults: nothing is guaranteed|# replicas tolerate # faulty nodes?, not #': ({ real }) =>
+    real.running.filter(({ strategies }) => strategies.length === 0).length < real.quorum,
+  'Signatures prove that .* Byzantine|.* reportedly sent conflicting messages': ({ real }) =>
+    real.nodes.some(({ wasByzantine }) => wasByzantine),
+  'Agreement violated.*|Two logs match in .*|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
+    ({ real }) => real.hasDiverged,
+  '@ has (V|a no-op)': ({ a, values: [value = 'no-op'] }) =>
+    a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),
+  '@ (was|were) Byzantine, and .*': (parts) => areAll(parts, ({ wasByzantine }) => wasByzantine),
 };
 
 const claims = Object.entries({
-  ...faultClaims,
+  ...causeClaims,
+  ...quorumClaims,
   ...leaderClaims,
   ...commandClaims,
-  ...broadcastClaims,
   ...byzantineClaims,
-});
+  ...broadcastClaims,
+}).map(([pattern, isTrue]) => ({ pattern: new RegExp(`^(${pattern})\\.?$`, 'i'), isTrue }));
 
-/** Returns why an English headline is false, or nothing if it is true. A sentence that matches no pattern fails. */
-export function findFalseSentence(markedUp: string, real: RealCluster): readonly string[] {
-  const { shape, parts } = parse(stripMarkup(markedUp), real);
-  const [, isTrue] = claims.find(([pattern]) => new RegExp(`^(${pattern})\\.$`).test(shape)) ?? [];
-  if (isTrue === undefined) return [`unknown sentence: ${shape}`];
-  return isTrue(parts) ? [] : [`false sentence: ${parts.sentence}`];
+/**
+ * Returns the false clauses of an English headline and its reason, as shown to the node `self`. A clause that matches no
+ * pattern counts as false, unless it is a reason that names no node.
+ */
+export function findFalseClauses(
+  { text, why }: ExplainedSentence,
+  real: RealCluster,
+  self: string,
+): readonly string[] {
+  const { value } = parse(stripMarkup(text), real, self).parts;
+  const check = (clause: string, isReason: boolean): readonly string[] => {
+    const { shape, parts } = parse(clause, real, self);
+    const claim = claims.find(({ pattern }) => pattern.test(shape));
+    if (claim !== undefined) return claim.isTrue({ ...parts, value: parts.value || value }) ? [] : [clause];
+    const [, cause, outcome = ''] = /^(.*?), but (.*)$/s.exec(clause) ?? [];
+    if (cause !== undefined) return [cause, outcome].flatMap((each) => check(each, isReason));
+    return isReason && !shape.includes('@') ? [] : [`unknown: ${shape}`];
+  };
+  const split = (sentences: string) => stripMarkup(sentences).split(/(?<=(?<!\b[A-Z])\.) /);
+  return [
+    ...split(text).flatMap((each) => check(each, false)),
+    ...split(why).flatMap((each) => check(each, true)),
+  ];
 }
 
-function parse(sentence: string, real: RealCluster): { shape: string; parts: Parts } {
-  const self = real.node(real.cluster.ownNode);
+function parse(sentence: string, real: RealCluster, selfId: string): { shape: string; parts: Parts } {
+  const self = real.node(selfId);
   const [quote, number] = [/“(.*?)”/gs, /\d+/g];
   const name = new RegExp(
-    `(${real.nodes.map((node) => node.name).join('|')}|\\b[Yy]ou(?:r node|r)?\\b)(?:’s)?`,
+    `(${real.nodes.map((node) => node.name).join('|')}|\\b[Yy]ou(?:r node|r)?\\b)(?![a-z])(?:’s)?`,
     'g',
   );
   const values = [...sentence.matchAll(quote)].map(([, value = '']) => value);
@@ -179,7 +207,10 @@ function parse(sentence: string, real: RealCluster): { shape: string; parts: Par
   const [n = 0, m = 0] = (unnamed.match(number) ?? []).map(Number);
   const [a = self, b = self] = nodes;
   const shape = unnamed.replace(number, '#').replace(/@((, | and )@)+|(?<!of )# nodes/g, '@');
-  return { shape, parts: { real, sentence, nodes, a, b, values, value: values[0] ?? '', n, m } };
+  return {
+    shape,
+    parts: { real, self: selfId, sentence, nodes, a, b, values, value: values[0] ?? '', n, m },
+  };
 }
 
 /** A sentence about many nodes gives only their number. */
@@ -191,8 +222,34 @@ function haveRole(parts: Parts, role: string): boolean {
   return areAll(parts, (node) => node.isUp && node.role === role);
 }
 
-function uses({ real, a }: Parts, strategy: string): boolean {
-  return real.listStrategies(a.id).includes(strategy);
+function hasFault({ real, nodes }: Parts, kind: string): boolean {
+  return real.faults.some(
+    (fault) => fault.kind === kind && nodes.every(({ id }) => Object.values(fault).includes(id)),
+  );
+}
+
+/** Returns the running nodes that send their votes. Colluders vote only if one of them is the primary. */
+function listVoting(real: RealCluster): readonly RealNode[] {
+  const isLedByColluder = real.running.some(
+    (node) => node.isLeader && !real.isStale(node) && node.strategies.includes('colluding'),
+  );
+  return real.running.filter(
+    ({ strategies }) =>
+      !strategies.includes('silent') && (isLedByColluder || !strategies.includes('colluding')),
+  );
+}
+
+function countSupporters(real: RealCluster, node: RealNode): number {
+  return listVoting(real).includes(node) ? real.countReachable(node.id, listVoting(real)) : 0;
+}
+
+function hasCaughtUp(real: RealCluster, { isUp, leader, commitIndex }: RealNode): boolean {
+  return (
+    isUp &&
+    real.running.some(
+      (node) => node.id === leader && node.isLeader && !real.isStale(node) && commitIndex >= node.commitIndex,
+    )
+  );
 }
 
 function wasSubmitted(parts: Parts): boolean {
@@ -213,54 +270,39 @@ function listEntries(parts: Parts): readonly RealEntry[] {
   );
 }
 
-/** Counts the copies of each of the leader's uncommitted entries with the named command. */
-function countCopies(parts: Parts): readonly number[] {
-  const { real, b: leader } = parts;
-  return leader.log.flatMap((entry, i) =>
-    leader.isLeader && isNamed(parts, entry) && !entry?.isCommitted
-      ? real.nodes.filter(({ log }) => log[i]?.prefix === entry?.prefix).length
-      : [],
+/** Counts the copies of each entry with the quoted value. */
+function countCopies({ real, value }: Parts): readonly number[] {
+  return real.nodes.flatMap((node) =>
+    node.log.flatMap((entry, i) =>
+      entry?.value === value ? real.nodes.filter(({ log }) => log[i]?.prefix === entry.prefix).length : [],
+    ),
   );
 }
 
 function countPrepares(parts: Parts): readonly number[] {
   return parts.real.running.flatMap(({ slots, log }) =>
     (slots?.shown ?? []).flatMap(({ sequence, phase, prepares }) =>
-      phase !== 'executed' && isNamed(parts, log[sequence - 1]) ? prepares : [],
+      phase !== 'executed' && log[sequence - 1]?.value === parts.value ? prepares : [],
     ),
   );
 }
 
 /** Checks each "value to recipients" of a sentence against the messages that have left its first node. */
-function hasSent({ real, a, sentence }: Parts): boolean {
+function hasSent({ real, self, a, sentence }: Parts): boolean {
   const proposals = real.listEvents('proposed');
-  const sent = real.listEvents('sent', a.id).map(
-    ({
-      to,
-      info: {
-        summary: { value, entry, digest, isNull },
-      },
-    }) => {
-      if (digest === undefined) return { to, content: omitPath(String(value ?? entry)) };
-      const proposal = proposals.find((each) => each.digest === digest);
-      return {
-        to,
-        content: proposal ? omitPath(proposal.entries[0]?.[1] ?? 'null') : isNull ? 'null' : 'fake',
-      };
-    },
-  );
+  const sent = real.listEvents('sent', a.id).map(({ to, info: { summary } }) => {
+    const { value, entry, digest } = summary;
+    const batch = proposals.find((each) => each.digest === digest)?.entries[0]?.[1] ?? 'no-op';
+    return { to, content: omitPath(digest === undefined ? String(value ?? entry) : batch) };
+  });
   return sentence
     .replace(/^.*? sent /, '')
     .split(', and ')
     .every((clause) => {
-      const { parts } = parse(clause, real);
-      const content = parts.values[0] ?? /a (\S+) (entry|request)/.exec(clause)?.[1];
+      const { parts } = parse(clause, real, self);
+      const content = parts.values[0] ?? 'no-op';
       return areAll(parts, ({ id }) => sent.some((each) => each.to === id && each.content === content));
     });
-}
-
-function hasDiverged({ real }: Parts): boolean {
-  return real.hasDiverged;
 }
 
 function abbreviates(short: string, long: string): boolean {

@@ -1,5 +1,13 @@
-import { formatBroadcastId, type Observation, serverInstanceName, truncateText } from '@quorate/shared/core';
-import type { ClusterHistory } from '@quorate/shared/simulator';
+import {
+  emptyLogObservation,
+  formatBroadcastId,
+  type Observation,
+  serverInstanceName,
+  truncateText,
+} from '@quorate/shared/core';
+import { affectsLink, type Fault } from '@quorate/shared/faults';
+import { findManifest } from '@quorate/shared/manifest';
+import type { Runtime } from '@quorate/shared/runtime';
 import { describeEntry } from '@quorate/shared/store';
 import { maxCommandTextLength, type TraceEvent } from '@quorate/shared/trace';
 import { formatPayloadPreview } from '@quorate/shared/wire';
@@ -9,7 +17,6 @@ import type { PaxosState } from '../../../shared/src/protocols/paxos/state.js';
 import type { PbftState } from '../../../shared/src/protocols/pbft/state.js';
 import type { RaftState } from '../../../shared/src/protocols/raft/state.js';
 import type { ZabState } from '../../../shared/src/protocols/zab/state.js';
-import type { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import type { RandomRun } from '../dev/random-run.js';
 
 /** A log entry, a PBFT batch, a delivery or an output. `author` is absent if it holds no command. */
@@ -29,6 +36,10 @@ export type RealNode = Observation & {
   readonly name: string;
   readonly isUp: boolean;
   readonly isLeader: boolean;
+  /** Why the node is not up, if it has not crashed. */
+  readonly absence: 'asleep' | 'starting' | undefined;
+  readonly strategies: readonly string[];
+  readonly wasByzantine: boolean;
   readonly state: unknown;
   /** The entries from index 1, with undefined for a gap. */
   readonly log: readonly (RealEntry | undefined)[];
@@ -36,54 +47,104 @@ export type RealNode = Observation & {
 
 const leaderRoles = ['leader', 'leading', 'primary'];
 
+/** Access to the processes of one run, in the playground or in a simulated room. */
+export type ClusterSource = {
+  readonly protocol: string;
+  readonly voters: readonly string[];
+  readonly nodes: readonly string[];
+  readonly submitted: readonly { readonly author: string; readonly value: string }[];
+  readonly nameOf: (node: string) => string;
+  /** Returns undefined if the node has crashed. */
+  readonly getRun: (node: string) => ReturnType<Runtime['run']>;
+  readonly getAbsence: (node: string) => RealNode['absence'];
+  readonly listStrategies: (node: string) => readonly string[];
+  readonly listFaults: () => readonly Fault[];
+  readonly listEvents: () => readonly TraceEvent[];
+};
+
+export function getPlaygroundSource(
+  { cluster, submitted }: RandomRun,
+  nameOf: ClusterSource['nameOf'],
+): ClusterSource {
+  const { history, setup } = cluster.run ?? expect.fail('no run');
+  return {
+    ...setup,
+    nodes: cluster.nodes.value.map(({ id }) => id),
+    submitted,
+    nameOf,
+    getRun: (node) => history.cluster.node(node).runtime?.run(history.cluster.options.run),
+    getAbsence: () => undefined,
+    listStrategies: (node) => history.cluster.byzantineNodes.get(node)?.strategies ?? [],
+    listFaults: () => history.cluster.faults.map(({ fault }) => fault),
+    listEvents: () => history.trace.all,
+  };
+}
+
+/** What `RealCluster.read` has found. A crashed node has the state in which it was last read. */
+export type Snapshot = {
+  readonly nodes: readonly RealNode[];
+  readonly faults: readonly Fault[];
+  readonly eventCount: number;
+};
+
+const unstarted = { ...emptyLogObservation, role: '', epoch: 0, detail: {}, state: { slots: {} }, log: [] };
+
 /** Reads a simulated cluster's state from its processes, without any of the code that the screen uses. */
 export class RealCluster {
-  /** A crashed node has the state in which it was last read. */
-  nodes: readonly RealNode[] = [];
+  /** Assign an earlier snapshot to ask about the past. */
+  snapshot: Snapshot = { nodes: [], faults: [], eventCount: 0 };
   /** Every entry that was read as committed. A node forgets its commit index when it restarts. */
   readonly committed: RealEntry[] = [];
   /** True once two nodes have had different contents for the same entry, ballot or broadcast. */
   hasDiverged = false;
-  readonly submitted: RandomRun['submitted'];
-  readonly cluster: SimulatedCluster;
+  readonly submitted: ClusterSource['submitted'];
   readonly #contents = new Map<string, string>();
   readonly protocol: string;
   readonly voters: readonly string[];
   readonly quorum: number;
-  readonly #history: ClusterHistory;
+  readonly #source: ClusterSource;
 
-  constructor(
-    { cluster, submitted }: RandomRun,
-    readonly nameOf: (node: string) => string,
-  ) {
-    const { history, setup } = cluster.run ?? expect.fail('no run');
-    this.cluster = cluster;
-    this.submitted = submitted;
-    this.#history = history;
-    this.protocol = setup.protocol;
-    this.voters = setup.voters;
+  constructor(source: ClusterSource) {
+    this.#source = source;
+    this.submitted = source.submitted;
+    this.protocol = source.protocol;
+    this.voters = source.voters;
     const faulty = this.protocol === 'pbft' ? Math.floor((this.voters.length - 1) / 3) : 0;
     this.quorum = Math.floor((this.voters.length + faulty) / 2) + 1;
     this.read();
   }
 
+  nameOf(id: string): string {
+    return this.#source.nameOf(id);
+  }
+
+  get nodes(): readonly RealNode[] {
+    return this.snapshot.nodes;
+  }
+
   read(): void {
-    const { cluster } = this.#history;
-    this.nodes = this.cluster.nodes.value.map(({ id }) => {
-      const name = this.nameOf(id);
-      const server = cluster.node(id).runtime?.run(cluster.options.run)?.instance(serverInstanceName);
-      if (server === undefined) return { ...this.node(id), isUp: false, isLeader: false };
+    const source = this.#source;
+    this.snapshot = {
+      nodes: this.nodes,
+      faults: source.listFaults(),
+      eventCount: source.listEvents().length,
+    };
+    const nodes = source.nodes.map((id): RealNode => {
+      const before = this.nodes.find((each) => each.id === id);
+      const [name, absence, strategies] = [
+        source.nameOf(id),
+        source.getAbsence(id),
+        source.listStrategies(id),
+      ];
+      const wasByzantine = before?.wasByzantine === true || strategies.length > 0;
+      const known = { id, name, absence, strategies, wasByzantine };
+      const server = absence === undefined ? source.getRun(id)?.instance(serverInstanceName) : undefined;
+      if (server?.state == null) return { ...(before ?? unstarted), ...known, isUp: false, isLeader: false };
       const [own, { state }] = [server.observe(), server];
-      return {
-        ...own,
-        id,
-        name,
-        state,
-        isUp: true,
-        isLeader: leaderRoles.includes(own.role),
-        log: this.#readLog(id, state, own),
-      };
+      const log = this.#readLog(id, state, own);
+      return { ...own, ...known, state, isUp: true, isLeader: leaderRoles.includes(own.role), log };
     });
+    this.snapshot = { ...this.snapshot, nodes };
     for (const { log, slots } of this.nodes) {
       for (const [i, entry] of log.entries()) if (entry !== undefined) this.#remember(i, entry);
       for (const { sequence, epoch, digest, prepares } of slots?.shown ?? [])
@@ -93,8 +154,9 @@ export class RealCluster {
 
   #remember(i: number, entry: RealEntry): void {
     const { isCommitted, prefix, author, request, value, bytes = value } = entry;
-    if (isCommitted) this.committed.push(entry);
-    const isBroadcast = this.#history.cluster.options.protocol.kind === 'broadcast';
+    if (isCommitted && !this.committed.some((each) => each.author === author && each.value === value))
+      this.committed.push(entry);
+    const isBroadcast = findManifest(this.protocol)?.kind === 'broadcast';
     const places = isBroadcast
       ? [`${author} ${request}`]
       : [prefix ? `${i} ${prefix}` : [], isCommitted ? `${i}` : []].flat();
@@ -115,38 +177,44 @@ export class RealCluster {
   }
 
   get faults() {
-    return this.#history.cluster.faults.map(({ fault }) => fault);
+    return this.snapshot.faults;
   }
 
   /** Returns the cluster time at which a node has paused. */
   getTimeMs(id: string): number {
-    return this.#history.trace.all.findLast(({ node }) => node === id)?.atMs ?? 0;
+    return this.#source.listEvents().findLast(({ node }) => node === id)?.atMs ?? 0;
   }
 
   listStrategies(id: string): readonly string[] {
-    return this.#history.cluster.byzantineNodes.get(id)?.strategies ?? [];
+    return this.node(id).strategies;
   }
 
   /** Returns what the nodes have done, which their current state does not show. */
   listEvents<Type extends TraceEvent['type']>(type: Type, node?: string) {
-    return this.#history.trace.all.filter(
-      (event): event is Extract<TraceEvent, { type: Type }> =>
-        event.type === type && event.node === (node ?? event.node) && event.instance === serverInstanceName,
-    );
+    return this.#source
+      .listEvents()
+      .slice(0, this.snapshot.eventCount)
+      .filter(
+        (event): event is Extract<TraceEvent, { type: Type }> =>
+          event.type === type && event.node === (node ?? event.node) && event.instance === serverInstanceName,
+      );
   }
 
-  /** A random run cuts only all links of a node. */
+  isCut(from: string, to: string): boolean {
+    return from !== to && this.faults.some((fault) => fault.kind === 'cut' && affectsLink(fault, from, to));
+  }
+
   isIsolated(id: string): boolean {
-    return this.faults.some((fault) => fault.kind === 'cut' && fault.from === id);
+    return this.nodes.every((other) => other.id === id || this.isCut(id, other.id));
   }
 
   /** Counts the running nodes that a node can reach, including itself. */
-  countReachable(id: string): number {
-    return this.isIsolated(id) ? 1 : this.running.filter((each) => !this.isIsolated(each.id)).length;
+  countReachable(id: string, among = this.running): number {
+    return among.filter((each) => !this.isCut(id, each.id)).length;
   }
 
   /** Returns the broadcast that was last to be delivered anywhere, the nodes that have delivered it unaltered, and who relayed it to each. */
-  findLatestBroadcast() {
+  findLatestBroadcast(matches = (_value: string) => true) {
     const firsts = new Map<string, { author: string; request: string; value: string }>();
     for (const { origin: author, originIncarnation, sequence, preview: value } of this.listEvents(
       'delivery',
@@ -154,7 +222,7 @@ export class RealCluster {
       const request = `${originIncarnation}/${sequence}`;
       if (!firsts.has(author + request)) firsts.set(author + request, { author, request, value });
     }
-    const latest = [...firsts.values()].at(-1);
+    const latest = [...firsts.values()].findLast(({ value }) => matches(value));
     if (latest === undefined) return undefined;
     const { author, request, value } = latest;
     const holders = this.nodes.filter(({ log }) =>

@@ -65,7 +65,7 @@ test.each(protocols)('%s: names a receiver that is down, until it has caught up'
   host.stores.commands.sendMessage('pizza');
   await host.shows(/^[^,]+ crashed, and missed Ada’s “pizza”/, 10_000);
   student.tab.open();
-  await host.shows(/^[^,]+ returned, and “pizza” reached everyone/, 10_000);
+  await host.shows(/^[^,]+ has restarted\. All delivered Ada’s “pizza”/, 10_000);
 });
 
 test.each(protocols)('%s: a broadcast crosses a 2–2 partition soon after it heals', async (protocol) => {
@@ -75,7 +75,7 @@ test.each(protocols)('%s: a broadcast crosses a 2–2 partition soon after it he
   host.stores.commands.sendMessage('pizza');
   await host.shows(/^Links are cut, so “pizza” can’t reach [^,]+ and [^,]+\.$/, 10_000);
   await sim.waitFor(quorate.faults.clear());
-  await host.shows(/^The network healed, and “pizza” reached everyone/, 12_000);
+  await host.shows(/^The network has healed. All delivered .+ “pizza”/, 12_000);
 });
 
 test('a page that lacks traces does not say that nothing has been broadcast', async () => {
@@ -83,11 +83,14 @@ test('a page that lacks traces does not say that nothing has been broadcast', as
   await student.shows(/^Nothing has been broadcast yet/);
   host.stores.commands.sendMessage('pizza');
   await student.shows(/^All delivered/, 15_000);
+  const episode = { sinceMs: 0, returned: [], withholding: [], ownCommand: null };
   const { describeRun } = getRunProtocol(student.stores.cluster);
-  expect(describeRun(getNarratedRun(createStores(student.stores)))).toBeNull();
+  expect(describeRun(getNarratedRun(createStores(student.stores)), episode)).toBeNull();
   const run = getNarratedRun(student.stores);
   const narration = { ...run.state.narration, broadcasts: new Map() };
-  expect(describeRun({ ...run, state: { ...run.state, narration, deliveries: new Map() } })).toBeNull();
+  expect(
+    describeRun({ ...run, state: { ...run.state, narration, deliveries: new Map() } }, episode),
+  ).toBeNull();
 });
 
 test('says who suspects whom after one node has crashed and another is isolated', async () => {
@@ -96,7 +99,7 @@ test('says who suspects whom after one node has crashed and another is isolated'
   await sim.waitFor(quorate.faults.set(createPartitionFaults([other.id], rest, [])));
   student.tab.close();
   const suspects = [student, other].map(({ id }) => host.stores.roster.nameOf(id)).sort();
-  await host.shows(new RegExp(`^Ada and [^,]+ suspect ${suspects.join(' and ')}\\.$`), 20_000);
+  await host.shows(new RegExp(` Ada and [^,]+ suspect ${suspects.join(' and ')}\\.$`), 20_000);
 });
 
 test.each([

@@ -10,33 +10,44 @@ import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 beforeEach(() => stubBrowser());
 
 test.each([
-  ['leader', 'equivocating', /sent (?=.*a null request to).*“tea” to .*, both as number 2/],
-  ['student', 'equivocating', /sent a vote (?=.*for a null request to).*for “tea” to /],
-  ['student', 'forge-votes', /sent “tea” in other nodes’ names/],
-  ['student', 'silent', /sent nothing about “tea”, but the others committed it/],
-  ['leader', 'silent', /sent nothing about “tea”\./],
+  ['leader', 'equivocating', /sent (?=.*a no-op to).*“tea” to /],
+  ['student', 'equivocating', /sent a vote (?=.*for a no-op to).*for “tea” to /],
+  ['student', 'forge-votes', /fail the signature check/],
+  ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
+  ['leader', 'silent', /no votes\. A new primary took over/],
+  ['student', 'colluding', /waits for 1 more colluder/],
 ] as const)(
-  'if the %s chooses %s, every screen shows it at the next command',
-  async (role, strategy, effect) => {
-    const room = await openPhones('pbft', 1 / 4);
-    const { phones, other, [role]: own } = room;
-    other.stores.commands.sendMessage('pizza');
-    await other.shows(/is committed/, 10_000);
+  'if the %s chooses %s, every screen gives the outcome of the next command and its reason within 15 s',
+  async (role, strategy, reason) => {
+    const { phones, other, pass, [role]: own } = await openPhones('pbft', 1 / 40);
     performAction(adoptStrategy(own.id, strategy), own.stores);
-    await own.shows(/^You are Byzantine/);
-    await other.shows(/ is Byzantine/);
+    await pass(1_000);
     expect(getClusterMembers(other.stores).flatMap((each) => each.byzantineStrategies ?? [])).toEqual([
       strategy,
     ]);
     other.stores.commands.sendMessage('tea');
-    for (const phone of phones) await phone.shows(effect, 3_000);
+    await pass(15_000);
+    for (const { read, explain } of phones) {
+      expect(read()).toMatch(/, but .+ “tea” is committed\.$/);
+      expect(explain()).toMatch(reason);
+    }
     expect(own.read()).toMatch(/^You/);
-    await room.pass(1_500);
-    expect(other.read()).toMatch(effect);
     performAction(followProtocol(own.id), own.stores);
     await other.shows(/follows the protocol again/);
   },
 );
+
+test.each([
+  ['silent', /Too many faults: “tea” must wait.* tolerate 1 faulty node, not 2/],
+  ['colluding', /Too many faults: “tea” must wait.* not 2\. In \d+\ss, a backup asks/],
+  ['equivocating', /Too many faults: nothing is guaranteed/],
+] as const)('two backups that choose %s are called too many', async (strategy, sentence) => {
+  const { leader, student, other, pass } = await openPhones('pbft', 1 / 40);
+  for (const { id, stores } of [student, other]) performAction(adoptStrategy(id, strategy), stores);
+  await pass(1_000);
+  other.stores.commands.sendMessage('tea');
+  await leader.shows(sentence, 5_000);
+});
 
 test.each(['equivocating', 'silent'] as const)(
   'no screen names a node that the host has secretly made %s',
@@ -58,11 +69,11 @@ test.each(['equivocating', 'silent'] as const)(
 test('says what collusion still needs, and keeps the violation on each screen until it is dismissed there', async () => {
   const { leader, student, other, pass } = await openPhones('pbft', 1);
   performAction(adoptStrategy(student.id, 'colluding'), student.stores);
-  await student.shows(/works only if the primary, .+, does too/);
+  await student.shows(/waits for 1 more colluder/);
   performAction(adoptStrategy(leader.id, 'colluding'), leader.stores);
   await student.shows(/Submit a command/);
   other.stores.commands.sendMessage('tea');
-  await other.shows(/^Agreement violated\. 2 nodes are Byzantine/, 5_000);
+  await other.shows(/^Agreement violated at entry 1\. .* were Byzantine/, 5_000);
   await pass(6_000);
   dismissViolation(other.stores);
   expect(other.read()).not.toContain('violated');
@@ -70,22 +81,21 @@ test('says what collusion still needs, and keeps the violation on each screen un
 });
 
 test.each([
-  ['raft', 'leader', 'equivocating', /sent (?=.*“tea” to).*a no-op entry to /],
-  ['raft', 'student', 'silent', /sent nothing about “tea”, but the others committed it/],
-  ['paxos', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
-  ['reliable', 'leader', 'equivocating', /sent (?=.*“tea” to).*“te`” to /],
+  ['raft', 'leader', 'equivocating', /(?=.*has “tea”).*has a no-op/],
+  ['raft', 'student', 'silent', /silent, but .+ “tea” is committed/],
+  ['paxos', 'leader', 'equivocating', /(?=.*has “tea”).*has “te`”/],
+  ['reliable', 'leader', 'equivocating', /(?=.*has “tea”).*has “te`”/],
 ] as const)(
-  '%s: if the %s chooses %s, every screen says what it sent',
+  '%s: if the %s chooses %s, every screen gives the outcome',
   async (protocol, role, strategy, effect) => {
     const { phones, leader, pass, [role]: own } = await openPhones(protocol);
     performAction(adoptStrategy(own.id, strategy), own.stores);
-    await own.shows(/^You are Byzantine/);
+    await own.shows(/^You (equivocate|stay silent)/);
     await pass(500);
     leader.stores.commands.sendMessage('tea');
     for (const phone of phones) await phone.shows(effect, 8_000);
     await pass(2_000);
-    expect(own.read()).toMatch(effect);
-    expect(own.read()).toMatch(/^(Safety violated. )?You/);
+    expect(own.explain()).toMatch(effect);
   },
 );
 
@@ -113,21 +123,11 @@ test('a replay draws a node as Byzantine only for the time that it was', async (
   }
 });
 
-test('says how an equivocation has ended', async () => {
-  const { leader, other } = await openPhones('pbft', 1 / 4);
-  other.stores.commands.sendMessage('pizza');
-  await other.shows(/is committed/, 10_000);
-  performAction(adoptStrategy(leader.id, 'equivocating'), leader.stores);
-  await other.shows(/ is Byzantine/);
-  other.stores.commands.sendMessage('tea');
-  await other.shows(/equivocated, but only “tea” got 3 matching votes/, 10_000);
-});
-
-test('announces the replacement of a silent primary, which starts within half a minute at the default speed', async () => {
+test('counts down to the replacement of a silent primary', async () => {
   const { leader, other } = await openPhones('pbft', 1 / 40);
   performAction(adoptStrategy(leader.id, 'silent'), leader.stores);
-  await other.shows(/ is Byzantine/);
+  await other.shows(/ stays silent/);
   other.stores.commands.sendMessage('tea');
-  await other.shows(/The backups will time out/, 3_000);
-  await other.shows(/^View change/, 27_000);
+  await other.shows(/In \d+\ss, a backup asks/, 3_000);
+  await other.shows(/View change/, 12_000);
 });

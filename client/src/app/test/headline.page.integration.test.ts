@@ -32,7 +32,7 @@ test.each(isFull ? protocols : ['pbft', 'gossip'])(
     await student.shows(/^Your node has restarted/);
     await other.shows(/ restarted/);
     await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
-    await student.shows(/your node is isolated/);
+    await student.shows(/^Your node is isolated/);
     await sim.waitFor(quorate.faults.clear());
     await other.shows(/has healed/);
     other.stores.commands.sendMessage('tea');
@@ -44,7 +44,7 @@ test.each(isFull ? protocols : ['pbft', 'gossip'])(
 test('follows a command from its first copy to its commit, and reports the result of a read', async () => {
   const { leader, student } = await openPhones('raft');
   student.stores.commands.submit({ op: 'put', path: '/lunch', value: 'tea' });
-  await leader.shows(/^\S+ submitted “tea”\. Your node needs 2 more copies to commit it/, 20_000);
+  await leader.shows(/^\S+ submitted “tea”\. It is in 1 of 4 logs/, 20_000);
   await student.shows(/^Your “tea” is committed/, 5_000);
   student.stores.commands.submit({ op: 'get', path: '/lunch' });
   await student.shows(/^Your “get .lunch” returned “tea”/, 10_000);
@@ -55,7 +55,7 @@ test('says when a slow network delays a command', async () => {
   sim.network.latencyMs = () => 150;
   await pass(10_000);
   student.stores.commands.sendMessage('tea');
-  await student.shows(/“tea” is waiting for a slow network. Timeouts are now 6× as long/);
+  await student.shows(/“tea”\. The network is slow, so timeouts are now 6× as long/);
   await student.shows(/“tea” is committed/, 3_000);
 });
 
@@ -64,7 +64,7 @@ test('says why the command of an isolated follower waits, and does not call the 
   await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
   student.stores.commands.sendMessage('tea');
   await leader.shows(/keeps timing out/, 20_000);
-  await student.shows(/“tea” is waiting, because your node can’t reach a quorum/);
+  await student.shows(/“tea” must wait. .* This side has 1/);
   expect(getClusterMembers(leader.stores).find(({ isSelf }) => isSelf)?.look).toBe('leader');
 });
 
@@ -78,7 +78,7 @@ test('does not suggest that a stale leader can still commit', async () => {
   const { sim, quorate, phones, leader, student } = await openPhones('raft', 1 / 4);
   await sim.waitFor(quorate.faults.set(isolate(leader.id, phones)));
   leader.stores.commands.sendMessage('tea');
-  await student.shows(/“tea”. It is stuck at .+, a stale leader/, 20_000);
+  await student.shows(/“tea” is stuck at a stale leader/, 20_000);
 });
 
 test('says when nodes have delivered two broadcasts in different orders', async () => {

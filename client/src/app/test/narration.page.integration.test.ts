@@ -5,11 +5,11 @@ import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtua
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
-import { describeEquivocation } from '../../protocols/common/describe-event.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
+import { byzantine } from '../../workbench/byzantine/feature.js';
+import { features } from '../../workbench/feature.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getClusterMembers } from '../../workbench/members.js';
-import { getNarratedRun } from '../../workbench/run-protocol.js';
 import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
 import type { Stores } from '../../workbench/stores/index.js';
 
@@ -26,6 +26,7 @@ function headline(stores: Stores): string {
 }
 
 async function start(protocol: string, tabs: number) {
+  features.value = [byzantine];
   const app = new SimulatedConnection(tabs);
   await app.host('Ada');
   const stores = createTabStores(app);
@@ -56,11 +57,11 @@ test('the on-screen headline keeps reporting an agreement violation after later 
   expect(marked()).toEqual([]);
   stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound('both requests commit, and both nodes are proven Byzantine', () =>
-    /At number .* but .*\(2 of 4\)/.test(headline(stores)),
+    /at entry .* were Byzantine/.test(headline(stores)),
   );
   const shown = headline(stores);
   expect(shown).toMatch(
-    /^Agreement violated\. 2 nodes are Byzantine, but this cluster tolerates f\s=\s1\. At number \d+, \S.* has “pizza” but .+ has a null request/,
+    /^Agreement violated at entry 1\. (?=.* has “pizza”).* has a no-op.* were Byzantine, and 4 replicas tolerate only 1 fault/,
   );
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');
@@ -74,12 +75,10 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   await app.sim.waitFor(app.quorate.broadcast('pizza'));
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'equivocating'));
   stores.commands.sendMessage('tea');
-  const event = await advanceTimeUntilFound('the equivocation is seen', () =>
-    narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
+  await advanceTimeUntilFound('the equivocation is reported', () =>
+    headline(stores).startsWith('Signatures prove that a node'),
   );
-  const { text, why } = describeEquivocation(getNarratedRun(stores), event);
-  expect(text).toMatch(/^A node sent/);
-  expect(why).not.toMatch(/leader|primary/);
+  expect(headline(stores)).not.toMatch(/leader|primary/);
   await advanceTimeUntilFound('it is proven', () => stores.viewStore.safety.value?.excluded.includes(leader));
   expect(getClusterMembers(stores).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
     [],

@@ -44,12 +44,12 @@ test('the headline reports that the network has healed, and does not fall back t
   // Cut one link only, which causes no election.
   await act(quorate.faults.add({ kind: 'cut', from: idOf('Jun'), to: idOf('Kim') }));
   await act(quorate.clearFaults());
-  expect(readHeadline(stores)).toBe('The network has healed.');
+  expect(readHeadline(stores)).toBe('The network has healed. Ada is the leader.');
   await pass(6_000);
-  expect(readHeadline(stores)).toBe('The network has healed.');
+  expect(readHeadline(stores)).toBe('The network has healed. Ada is the leader.');
   await partition();
   showEvent(stores, 4);
-  expect(readHeadline(stores)).toBe('The network has healed.');
+  expect(readHeadline(stores)).toBe('The network has healed. Ada is the leader.');
 });
 
 test('a stopped branch keeps its history, also after switching branches and after a reload', async () => {
@@ -107,10 +107,10 @@ test('the headline reports each tap while the simulation is paused', async () =>
   const { quorate, stores } = now();
   await act(quorate.pause());
   await act(quorate.crash(idOf('Jun')));
-  expect(readHeadline(stores)).toBe('Jun has crashed.');
+  expect(readHeadline(stores)).toBe('Jun has crashed. Ada is still the leader.');
   stores.commands.sendMessage('tea');
   await pass(500);
   expect(readHeadline(stores)).toContain('“tea”');
   await act(quorate.restart(idOf('Jun')));
-  expect(readHeadline(stores)).toBe('Jun restarted.');
+  expect(readHeadline(stores)).toMatch(/^Jun has restarted/);
 });

@@ -130,11 +130,11 @@ test('the on-screen headline reports that the leader is not responding when its 
   phone.freeze();
   await advanceTimeUntilFound('another node is elected', () => findLeaders(narrationOf(stores)).length === 2);
   await advanceTimeUntilFound('the headline reports the silence', () =>
-    chooseHeadline(stores)?.why.endsWith(' is not responding.'),
+    chooseHeadline(stores)?.text.includes(' is not responding.'),
   );
   phone.kill();
   await advanceTimeUntilFound('the phone is reported as down', () =>
-    chooseHeadline(stores)?.text.match(/ (has crashed|is not responding)\.$/),
+    chooseHeadline(stores)?.text.match(/ (has crashed|is not responding)\./),
   );
   phone.open();
   await advanceTimeUntilFound(

@@ -92,7 +92,7 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
   const { app, stores, others, waitForHeadline } = await start('best-effort', 4);
   const [from = '', , ...unreached] = others;
   await app.sim.waitFor(app.quorate.faults.set(unreached.map((to) => ({ kind: 'cut', from, to }))));
-  await waitForHeadline(/^Ada reaches only 1 of 3 other nodes\./);
+  await waitForHeadline(/^Some links are cut\./);
   stores.commands.sendMessage('pizza');
   await waitForHeadline(/^Links are cut, so “pizza” can’t reach [^,]+ and [^,]+\./);
   const labels = getPicture(stores).actors.map(({ role }) => role?.text);

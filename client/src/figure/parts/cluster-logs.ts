@@ -119,7 +119,7 @@ export function foldConfigurations(given: ClusterLogs['rows']) {
 }
 
 /** Returns the last `count` indexes up to `length`. */
-function listLastIndexes(length: number, count = maxSearched): readonly number[] {
+export function listLastIndexes(length: number, count = maxSearched): readonly number[] {
   return Array.from({ length: Math.min(length, count) }, (_, back) => length - back).reverse();
 }
 

@@ -1,7 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { eventText, invariantsText, wordingText } from './text.js';
+import type { eventText, invariantsText, quorumText, wordingText } from './text.js';
 
 function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
@@ -13,42 +13,26 @@ export const wording: typeof wordingText.value = {
   epoch: '에포크',
   epochLabel: (epoch) => `에포크 ${epoch}`,
   electedLabel: (node) => `${node} 리더`,
-  elected: (node) => `${appendKoreanParticle(node, '이/가')} 리더입니다.`,
-  twoLeaders: (node, stale) => `새 리더는 ${node}인데, ${stale}도 아직 리더로 동작합니다.`,
-  previousLeaderSilent: (stale) => `이전 리더 ${appendKoreanParticle(stale, '은/는')} 응답이 없습니다.`,
-  leaderInMinority: (leader, up, of) =>
-    up === 1
-      ? `리더 ${appendKoreanParticle(leader, '은/는')} 어느 노드와도 통신하지 못합니다.`
-      : `리더 ${appendKoreanParticle(leader, '은/는')} 다른 노드 ${of - 1}개 중 ${up - 1}개에만 연결됩니다.`,
   noLeader: '리더가 없습니다.',
-  leaderCrashed: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
-  leaderSilent: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
   groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
   groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
 
   committedSoFar: '지금까지 커밋된 명령',
   allDownWhy: (words) =>
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
-  notCommitted: (author, word) =>
-    `${author}의 ${appendKoreanParticle(`“${word}”`, '은/는')} 아직 커밋이 확인되지 않았습니다.`,
   notCommittedWhy: (holders, of, needed) =>
     holders < needed
       ? `로그 ${of}개 중 ${holders}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
       : `로그 ${of}개 중 ${holders}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
-  committedWhy: (holders, of, _needed) =>
-    `로그 ${of}개 중 ${holders}개에 있습니다. 정족수만큼 복제되어 노드가 다운되어도 남습니다.`,
+  committedWhy: (holders, of, needed) =>
+    `로그 ${of}개 중 ${holders}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
   committedOnRetry: '처음 엔트리는 커밋되지 못했지만, 클라이언트가 재시도한 새 엔트리가 커밋되었습니다.',
-  committedInARow: (count) => `${formatNumber(count)}건 연속 커밋되었습니다.`,
   overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
   overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
   ownCommitted: (word) => `내 명령 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
-  appended: (leader, missing) =>
-    `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 커밋하려면 복제본이 ${missing}개 더 필요합니다.`,
-  replicated: (leader) =>
-    `정족수만큼 복제되어 ${appendKoreanParticle(leader ?? '내 노드', '이/가')} 응답을 기다립니다.`,
 
   pauseAtCandidacy: '선거가 시작될 때',
   pauseAtLead: '리더가 선출될 때',
@@ -73,39 +57,34 @@ export const timelineEvents: typeof eventText.value = {
     chosen: (value) => `${value} 선택됨`,
     deliveredByAll: (text) => `${text} 전달 완료`,
   },
-  crashed: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 다운되었습니다.`,
-  restarted: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 재시작했습니다.`,
-  upWhy: (up, of, needed) => `노드 ${of}개 중 ${up}개가 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
-  noQuorum: (up, of, needed) => `정족수 미달: ${needed}개가 필요한데 노드 ${of}개 중 ${up}개만 동작합니다.`,
-  silent: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 응답하지 않습니다.`,
-  reconnected: (node) => `${appendKoreanParticle(node, '이/가')} 다시 응답합니다.`,
-  own: {
-    elected: (role) => `내 노드가 ${role}입니다.`,
-    crashed: '내 노드가 다운되었습니다.',
-    restarted: '내 노드가 재시작했습니다.',
-  },
   submitted: (author, word) =>
     `${author === null ? '내가' : appendKoreanParticle(author, '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 보냈습니다.`,
-  retried: (author, word) =>
-    `${author}의 클라이언트가 ${appendKoreanParticle(`“${word}”`, '을/를')} 재시도했습니다.`,
   deduplicated: (author, word) => `${author}의 “${word}” 재시도는 중복 제거되었습니다.`,
-  equivocation: (who, to, word, other, otherWord) => {
-    const sender = appendKoreanParticle(who ?? '한 노드', '이/가');
-    return otherWord === null
-      ? `${sender} ${appendKoreanParticle(`“${word}”`, '을/를')} ${to}에게는 보내고 ${other}에게는 보내지 않았습니다.`
-      : `${sender} ${to}에게는 “${word}”, ${other}에게는 “${otherWord}”부터 보냈습니다.`;
-  },
-  equivocationWhy:
-    '프라이머리는 모두에게 같은 순서를 보내야 합니다. 모순된 메시지(equivocation)는 비잔틴 장애입니다.',
-  equivocationUnnamedWhy: '비잔틴 장애: 두 레플리카가 같은 순번에 서로 다른 요청을 수락했습니다.',
   prepares: (node) => `1단계: ${appendKoreanParticle(node, '이/가')} Prepare를 보냅니다.`,
   proposes: (node, value) =>
     `2단계: ${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안합니다.`,
   bound: (node, value) =>
     `2단계: ${appendKoreanParticle(node, '은/는')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안해야 합니다.`,
   chosen: (by, value) => `${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
-  broadcast: (by, text) =>
-    `${appendKoreanParticle(by, '이/가')} ${appendKoreanParticle(`“${text}”`, '을/를')} 브로드캐스트했습니다.`,
+};
+
+const waits = (command: string): string => `${appendKoreanParticle(`“${command}”`, '이/가')} 대기합니다.`;
+const rule = (needed: number, of: number): string =>
+  `결정하려면 정족수(quorum)인 ${of}개 중 ${needed}개가 필요합니다.`;
+
+export const quorum: typeof quorumText.value = {
+  enough: (count, of, needed) =>
+    `정족수(quorum)는 ${of}개 중 ${needed}개이고, ${count}개가 참여합니다.${count === needed ? ' 여유가 없습니다.' : ''}`,
+  tooMany: (command) => `장애가 너무 많아 ${command === null ? '정족수 미달입니다.' : waits(command)}`,
+  tooManyWhy: (needed, of, names) =>
+    `${rule(needed, of)} ${summarizeNames(names)} 없이는 ${of - names.length}개만 남습니다.`,
+  noSide: (command) =>
+    command === null ? '어느 쪽도 정족수가 안 됩니다.' : `정족수 미달로 ${waits(command)}`,
+  noSideWhy: (needed, of, most) => `${rule(needed, of)} 가장 큰 쪽도 ${most}개뿐입니다.`,
+  unreachable: (node) =>
+    `${node === null ? '' : `${appendKoreanParticle(node, '은/는')} `}정족수에 닿지 못합니다.`,
+  unreachableWhy: (needed, of, reached) => `${rule(needed, of)} 이쪽은 ${reached}개뿐입니다.`,
+  aloneWhy: '다른 기기가 잠겼거나 이 기기가 오프라인입니다. 응답이 없는 것만으로는 알 수 없습니다.',
 };
 
 export const invariants: typeof invariantsText.value = {

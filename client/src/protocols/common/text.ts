@@ -15,16 +15,7 @@ export const wordingText = defineText('wording', {
   epoch: 'epoch',
   epochLabel: (epoch: number) => `epoch ${epoch}`,
   electedLabel: (node: string) => `${node} leads`,
-  elected: (node: string) => `${node} is the leader.`,
-  twoLeaders: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
-  previousLeaderSilent: (stale: string) => `The previous leader, ${stale}, is not responding.`,
-  leaderInMinority: (leader: string, up: number, of: number) =>
-    up === 1
-      ? `The leader, ${leader}, can’t reach any other node.`
-      : `The leader, ${leader}, reaches only ${up - 1} of ${of - 1} other nodes.`,
   noLeader: 'There is no leader.',
-  leaderCrashed: (node: string) => `The leader, ${node}, has crashed.`,
-  leaderSilent: (node: string) => `The leader, ${node}, is not responding.`,
   groupLeader: (name: string, epoch: string) => `Leader ${name}, ${epoch}`,
   groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
 
@@ -33,24 +24,18 @@ export const wordingText = defineText('wording', {
     words === 0
       ? ''
       : `${formatCount(words, 'committed command is', 'committed commands are')} safe on disk.`,
-  notCommitted: (author: string, word: string) => `${author}’s “${word}” is not known to be committed.`,
   notCommittedWhy: (holders: number, of: number, needed: number) =>
     holders < needed
       ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.`
       : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
   committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
-  committedWhy: (holders: number, of: number, _needed: number) =>
-    `It is in ${holders} of ${of} logs. A quorum has stored it, so it survives crashes.`,
+  committedWhy: (holders: number, of: number, needed: number) =>
+    `It is in ${holders} of ${of} logs. A quorum of ${needed} is enough, so it survives crashes.`,
   committedOnRetry: 'Its first entry was not committed. The client retried, and this is the new entry.',
-  committedInARow: (count: number) => `${formatCount(count, 'command')} committed in a row.`,
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   ownCommitted: (word: string) => `Your “${word}” is committed.`,
-  /** The progress of a new entry, after `eventText.submitted`. `leader` is null if it is the user's own node. */
-  appended: (leader: string | null, missing: number) =>
-    `${leader ?? 'Your node'} needs ${formatCount(missing, 'more copy', 'more copies')} to commit it.`,
-  replicated: (leader: string | null) => `A quorum has it, and ${leader ?? 'your node'} awaits the replies.`,
 
   pauseAtCandidacy: 'an election starts',
   pauseAtLead: 'a leader is elected',
@@ -77,42 +62,33 @@ export const eventText = defineText('timelineEvents', {
     /** Short label for the timeline. */
     deliveredByAll: (text: string) => `${text} delivered`,
   },
-  crashed: (names: readonly string[]) =>
-    `${summarizeNames(names)} ${pluralize(names.length, 'has', 'have')} crashed.`,
-  restarted: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
-  upWhy: (up: number, of: number, needed: number) =>
-    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
-  noQuorum: (up: number, of: number, needed: number) =>
-    `No quorum: ${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up, and ${needed} are needed.`,
-  silent: (names: readonly string[]) =>
-    `${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} not responding.`,
-  reconnected: (node: string) => `${node} is responding again.`,
-  own: {
-    elected: (role: string) => `You are the ${role}.`,
-    crashed: 'Your node has crashed.',
-    restarted: 'Your node has restarted.',
-  },
   /** `author` is null for the user. */
   submitted: (author: string | null, word: string) => `${author ?? 'You'} submitted “${word}”.`,
-  retried: (author: string, word: string) => `${author}’s client retried “${word}”.`,
   deduplicated: (author: string, word: string) => `${author}’s retry of “${word}” is deduplicated.`,
-  /**
-   * Headline for a node that sent conflicting commands to two nodes. The sender, `who`, is null while its
-   * identity is secret. `otherWord` is null if the second node received nothing.
-   */
-  equivocation: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
-    otherWord === null
-      ? `${who ?? 'A node'} sent “${word}” to ${to}, but not to ${other}.`
-      : `${who ?? 'A node'} sent ${to} “${word}” first, but ${other} “${otherWord}” first.`,
-  equivocationWhy:
-    'The primary must send every replica the same order. This Byzantine fault is equivocation.',
-  equivocationUnnamedWhy:
-    'A Byzantine fault: two replicas accepted different requests for one sequence number.',
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,
   proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
   bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
   chosen: (by: string, value: string) => `${by}’s “${value}” is chosen.`,
-  broadcast: (by: string, text: string) => `${by} broadcast “${text}”.`,
+});
+
+const outcome = (command: string | null): string =>
+  command === null ? 'there is no quorum' : `“${command}” must wait`;
+
+/** Sentences about whether a quorum of `needed` among `of` voters exists. */
+export const quorumText = defineText('quorum', {
+  enough: (count: number, of: number, needed: number) =>
+    `A quorum is ${needed} of ${of} nodes, and ${count} take part.${count === needed ? ' There is no node to spare.' : ''}`,
+  tooMany: (command: string | null) => `Too many faults: ${outcome(command)}.`,
+  tooManyWhy: (needed: number, of: number, names: readonly string[]) =>
+    `Every decision needs a quorum: ${needed} of ${of} nodes. Without ${summarizeNames(names)}, ${of - names.length} ${pluralize(of - names.length, 'remains', 'remain')}.`,
+  noSide: (command: string | null) =>
+    command === null ? 'No side has a quorum.' : `No quorum: ${outcome(command)}.`,
+  noSideWhy: (needed: number, of: number, most: number) =>
+    `Every decision needs a quorum: ${needed} of ${of} nodes. The largest side has ${most}.`,
+  unreachable: (node: string | null) => `${node ?? 'You'} can’t reach a quorum.`,
+  unreachableWhy: (needed: number, of: number, reached: number) =>
+    `Every decision needs a quorum: ${needed} of ${of} nodes. This side has ${reached}.`,
+  aloneWhy: 'Either the other devices are asleep, or this one is offline. Silence does not show which.',
 });
 
 /** The invariants that several families of protocols have. */

@@ -1,12 +1,20 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
-import { findLeaders, headlineDisplayDurationMs } from '../../cluster/state/narration/current-state.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import { describeSubmission } from '../common/describe-event.js';
+import { logText } from '../common/log/text.js';
 import { combineText } from '../protocol-text.js';
-import type { ExplainedSentence, NarratedRun, ProtocolView, Report, StoredTable } from '../protocol-view.js';
+import type {
+  Episode,
+  ExplainedSentence,
+  NarratedRun,
+  Progress,
+  ProtocolView,
+  StoredTable,
+} from '../protocol-view.js';
 import { customFigure, findLastString } from './figure.js';
 import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
@@ -52,27 +60,25 @@ export const customView: ProtocolView = {
   listStored,
 };
 
-function describeRun(run: NarratedRun): Report {
+function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
   const text = customText.value;
   const { narration } = run.state;
   const note = narration.notes.findLast(({ code }) => code === 'program-failed');
   const progress = narration.events.findLast(({ kind }) => kind === 'elected' || kind === 'restarted');
   const isLatest = note !== undefined && (progress === undefined || note.seenMs >= progress.seenMs);
   const failure = isLatest ? describeFailure(run, note.node) : null;
-  if (failure !== null) return { ...failure, seenMs: run.nowMs, isOngoing: true };
+  if (failure !== null) return { ...failure, stage: 'blocked', mentions: run.quorum.voters };
   const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
   const running = text.running(up, run.quorum.voters.length);
   const request = narration.notes.findLast(({ code }) => code === 'request');
-  if (request !== undefined && run.nowMs - request.seenMs < headlineDisplayDurationMs) {
-    const { node: author, data, seenMs } = request;
-    return { text: describeSubmission(run, { author, text: String(data['value']) }), why: running, seenMs };
+  if (request !== undefined && request.seenMs >= Math.max(sinceMs, progress?.seenMs ?? 0)) {
+    const submission = { author: request.node, text: String(request.data['value']) };
+    return { stage: 'working', text: describeSubmission(run, submission), why: running };
   }
   const [leader] = findLeaders(narration);
-  if (leader === undefined) return { text: running, why: '' };
-  return {
-    text: run.text.wording.elected(markUpNodeName(run.nameOf(leader))),
-    why: running,
-  };
+  if (leader === undefined) return { stage: 'changed', text: running, why: '' };
+  const elected = logText.value.leader.is(markUpNodeName(run.nameOf(leader)), run.text.wording.leader);
+  return { stage: 'changed', text: elected, why: running };
 }
 
 /**

@@ -20,8 +20,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committedSoFar: '지금까지 선택된 명령',
     allDownWhy: (count) =>
       count === 0 ? '' : `선택된 명령 ${formatNumber(count)}개는 디스크에 남아 있습니다.`,
-    notCommitted: (author, command) =>
-      `2단계: ${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 제안되었습니다.`,
     notCommittedWhy: (holders, of, needed) =>
       holders < needed
         ? `수락자 ${of}개 중 ${holders}개가 수락했습니다. 정족수(quorum)는 ${needed}개입니다.`
@@ -30,16 +28,14 @@ export const multiPaxos: typeof multiPaxosText.value = {
       `${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     committedWhy: () => '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',
     committedOnRetry: '처음 슬롯은 다른 값이 차지했지만, 클라이언트가 재시도해 뒤 슬롯에서 선택되었습니다.',
-    committedInARow: (count) => `${formatNumber(count)}건 연속 선택되었습니다.`,
     overwrittenWhy: '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
-    appended: (leader, missing) =>
-      `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 수락을 ${missing}개 더 받아야 합니다.`,
     pauseAtCommit: '명령이 선택될 때',
   },
   electedWhy: (_, epoch) =>
     `1단계 완료: 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
   noLeaderWhy: '먼저 타임아웃된 노드가 더 큰 제안 번호로 1단계(준비)를 시작합니다.',
+  countdown: (seconds) => `${seconds}초 뒤 먼저 타임아웃되는 노드가 더 큰 제안 번호로 1단계를 시작합니다.`,
   leaderChanges: {
     'phase-1': {
       text: (names) => `1단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} Prepare를 보냅니다.`,

@@ -24,7 +24,6 @@ export const multiPaxosText = defineText('multiPaxos', {
     committedSoFar: 'Chosen so far',
     allDownWhy: (count) =>
       count === 0 ? '' : `${formatCount(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
-    notCommitted: (author, command) => `Phase 2: ${author}’s “${command}” is proposed.`,
     notCommittedWhy: (holders, of, needed) =>
       holders < needed
         ? `${holders} of ${of} acceptors ${pluralize(holders, 'has', 'have')} accepted it. The quorum is ${needed}.`
@@ -33,16 +32,15 @@ export const multiPaxosText = defineText('multiPaxos', {
     committedWhy: () => 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',
     committedOnRetry:
       'Another value took its first slot. The client retried, and it was chosen for a later one.',
-    committedInARow: (count) => `${formatCount(count, 'command')} chosen in a row.`,
     overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
     ownCommitted: (command) => `Your “${command}” is chosen.`,
-    appended: (leader, missing) =>
-      `${leader ?? 'Your node'} needs ${formatCount(missing, 'more acceptor')} to accept it.`,
     pauseAtCommit: 'a command is chosen',
   },
   electedWhy: (_: string, epoch: number) =>
     `Phase 1 is complete: a quorum promised to reject ballots below ${formatNumber(epoch)}.`,
   noLeaderWhy: 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
+  countdown: (seconds: number) =>
+    `The first node times out in ${seconds}\u00a0s, and starts phase 1 with a higher ballot.`,
   leaderChanges: {
     'phase-1': {
       text: (names: readonly string[]) => `Phase 1: ${summarizeNames(names)} sends Prepare.`,

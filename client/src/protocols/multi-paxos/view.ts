@@ -26,5 +26,5 @@ export const multiPaxosView: ProtocolView = createLogView({
   },
   figure: multiPaxosFigure,
   hasElectionTimeout: true,
-  headline: { findLeaderChange },
+  headline: { findLeaderChange, timer: 'election' },
 });

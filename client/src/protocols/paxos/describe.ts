@@ -1,17 +1,24 @@
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { describeMinority, describeMissingQuorum, isAwaitingReports } from '../common/quorum.js';
 import { eventText } from '../common/text.js';
-import type { ExplainedSentence, NarratedRun, Report } from '../protocol-view.js';
-import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
+import type { Episode, ExplainedSentence, NarratedRun, Progress } from '../protocol-view.js';
+import { acceptorsOf, computePaxosHeadline, type PaxosHeadline } from './headline.js';
 import { ballotsText } from './text.js';
 
-/** Returns the current headline and its explanation. */
-export function describePaxos(run: NarratedRun): Report {
+/** Describes the chosen value, or the progress towards one. Returns null if that depends on a missing report. */
+export function describePaxos(run: NarratedRun, episode: Episode): Progress | null {
   const headline = computePaxosHeadline(run.state.narration, run.quorum);
-  return {
-    ...describeHeadline(run, headline),
-    isOngoing: headline.kind !== 'idle' && headline.kind !== 'chosen',
-  };
+  const sentence = describeHeadline(run, headline);
+  if (headline.kind === 'chosen') return { ...sentence, stage: 'decided' };
+  if (isAwaitingReports(run)) return null;
+  const voters = acceptorsOf(run.state.narration, run.quorum).map(({ node }) => node);
+  const acceptors = { ...run, quorum: { voters, needed: headline.needed } };
+  const blocked = describeMissingQuorum(acceptors, episode, episode.ownCommand);
+  if (blocked !== null) return blocked;
+  return 'node' in headline
+    ? (describeMinority(acceptors, headline.node) ?? { ...sentence, stage: 'working' })
+    : { ...sentence, stage: 'idle' };
 }
 
 function describeHeadline(run: NarratedRun, headline: PaxosHeadline): ExplainedSentence {
@@ -21,8 +28,6 @@ function describeHeadline(run: NarratedRun, headline: PaxosHeadline): ExplainedS
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
-    case 'no-quorum':
-      return { text: text.noQuorum, why: events.upWhy(headline.up, of, needed) };
     case 'prepare': {
       const { node, ballot, promises, preempted } = headline;
       return {

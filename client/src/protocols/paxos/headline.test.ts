@@ -4,7 +4,6 @@ import { majority, type NodeId } from '@quorate/shared/core';
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import { expect, test } from 'vitest';
 import { type ActualNodeStates, checkNarrationInSimulations } from '../../../testing/narration/simulated.js';
-import { emptyNarration } from '../../cluster/state/narration/narration-state.js';
 import { getPaxosNodeState, type PaxosNodeState } from './ballots.js';
 import { computePaxosHeadline, type PaxosHeadline } from './headline.js';
 
@@ -24,10 +23,6 @@ test('every Paxos headline matches the actual state of the simulated nodes', () 
   for (const kind of ['prepare', 'proposes', 'chosen']) expect(headlineKinds).toContain(kind);
 });
 
-test('does not report a lost quorum before the first trace event', () => {
-  expect(computePaxosHeadline(emptyNarration, { voters: ['a', 'b', 'c'], needed: 2 }).kind).toBe('idle');
-});
-
 function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
   const running = [...nodes.values()].flatMap((state) => (state === null ? [] : [getPaxosNodeState(state)]));
   const acceptors = running.filter(({ isAcceptor }) => isAcceptor);
@@ -42,8 +37,6 @@ function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
   switch (headline.kind) {
     case 'idle':
       return running.every(({ accepted, chosen }) => accepted === null && chosen === null);
-    case 'no-quorum':
-      return acceptors.length === headline.up && headline.up < headline.needed;
     case 'prepare': {
       const { node, ballot, promises } = headline;
       const promised = acceptors.filter((acceptor) => acceptor.promised === ballot).length;

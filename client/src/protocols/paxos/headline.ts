@@ -42,33 +42,28 @@ type BallotProgress =
  */
 export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
   | BallotProgress
-  | { readonly kind: 'no-quorum'; readonly up: number }
   | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
 );
 
 type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: PaxosNodeState | null };
 
 /**
- * Returns the headline for single-decree Paxos. In order of priority, it reports the chosen value,
- * the lack of a quorum, or the progress of the highest ballot.
+ * Returns the headline for single-decree Paxos. It reports the chosen value or, before there is one,
+ * the progress of the highest ballot.
  */
 export function computePaxosHeadline(narration: Narration, quorum: QuorumConfig): PaxosHeadline {
   const acceptors = acceptorsOf(narration, quorum);
-  const up = acceptors.filter(({ isUp }) => isUp).length;
   const needed = acceptors.find(({ ballots }) => ballots !== null)?.ballots?.quorum ?? quorum.needed;
   const counts = { of: acceptors.length, needed };
-  // Before the first trace event, no node is known to be up or down.
-  if (narration.members.size === 0) return { ...counts, kind: 'idle' };
   const accepted = findRunningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
   const chosen = findChosenValue(narration);
-  const state = chosen === null ? ballotProgressOf(narration, quorum) : null;
   if (chosen !== null) {
     const { text: value, by } = chosen;
     // A majority accepted the value, even if some of those acceptors are down now.
     const votes = Math.max(needed, accepted.filter((each) => isSamePaxosValue(each.value, chosen)).length);
     return { ...counts, kind: 'chosen', value, by, votes };
   }
-  return up < needed || state === null ? { ...counts, kind: 'no-quorum', up } : { ...counts, ...state };
+  return { ...counts, ...ballotProgressOf(narration, quorum) };
 }
 
 function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotProgress {
@@ -103,7 +98,7 @@ function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedPaxos
 }
 
 /** Returns the voters that act as acceptors, which excludes proposer-only nodes. */
-function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly Acceptor[] {
+export function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly Acceptor[] {
   return voters.flatMap((node) => {
     const member = members.get(node);
     const ballots = member?.observation == null ? null : getPaxosNodeState(member.observation);

@@ -64,7 +64,6 @@ export const paxosBallots: typeof ballotsText.value = {
   headline: {
     nothing: '아직 선택된 값이 없습니다.',
     nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
-    noQuorum: '정족수 미달로 값을 선택할 수 없습니다.',
     preparesHigher: (node, older) =>
       `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
     preparesWhy: (promises, of, ballot) =>

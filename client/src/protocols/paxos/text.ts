@@ -69,7 +69,6 @@ export const ballotsText = defineText('paxosBallots', {
   headline: {
     nothing: 'No value is chosen yet.',
     nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',
-    noQuorum: 'No quorum: nothing can be chosen.',
     preparesHigher: (node: string, older: string) =>
       `Phase 1: ${node} prepares a higher ballot than ${older}.`,
     preparesWhy: (promises: number, of: number, ballot: number) =>

@@ -1,6 +1,6 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
+import type { NarratedRun } from '../protocol-view.js';
 import { sequencesText } from './text.js';
 
 /** Names the replicas that have started a view change without the others. Returns null if there are none. */
@@ -9,13 +9,13 @@ export function describeLoneViewChange({
   quorum: { voters },
   self,
   nameOf,
-}: NarratedRun): ExplainedSentence | null {
+}: NarratedRun): string | null {
   const running = Object.fromEntries([...state.narration.members].filter(([, { isUp }]) => isUp));
   const alone = voters.filter((id) => findPrimaryDuringLoneViewChange(voters, running, id) !== null);
   if (alone.length === 0) return null;
   const text = sequencesText.value;
   const names = alone.some((id) => id === self) ? null : alone.map((id) => markUpNodeName(nameOf(id)));
-  return { text: text.loneViewChange(names), why: text.loneViewChangeWhy };
+  return text.loneViewChange(names);
 }
 
 /**

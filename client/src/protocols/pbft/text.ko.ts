@@ -66,17 +66,7 @@ export const pbft: typeof pbftText.value = {
     pauseAtVote: 'VIEW-CHANGE가 집계될 때',
     epochLabel: (epoch) => `뷰 ${epoch}`,
     electedLabel: (node) => `${node} 프라이머리`,
-    elected: (node) => `${appendKoreanParticle(node, '이/가')} 프라이머리입니다.`,
-    twoLeaders: (node, stale) => `새 프라이머리는 ${node}, 이전 프라이머리는 ${stale}입니다.`,
-    previousLeaderSilent: (stale) =>
-      `이전 프라이머리 ${appendKoreanParticle(stale, '은/는')} 응답이 없습니다.`,
-    leaderInMinority: (primary, up, of) =>
-      up === 1
-        ? `프라이머리 ${appendKoreanParticle(primary, '은/는')} 어느 백업과도 통신하지 못합니다.`
-        : `프라이머리 ${appendKoreanParticle(primary, '은/는')} 백업 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
     noLeader: '프라이머리가 없습니다.',
-    leaderCrashed: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
-    leaderSilent: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 응답하지 않습니다.`,
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     pauseAtLead: '새 뷰가 시작될 때',
@@ -87,7 +77,8 @@ export const pbft: typeof pbftText.value = {
     epoch === 0
       ? `뷰 0의 프라이머리입니다. 레플리카 3f + 1개는 비잔틴 노드 f개를 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`
       : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
-  noLeaderWhy: '대기 중인 요청이 타임아웃되면 뷰 변경(view change)으로 프라이머리를 바꿉니다.',
+  noLeaderWhy: '요청이 타임아웃되어야 뷰 변경(view change)으로 프라이머리를 바꿉니다. 명령을 보내 보세요.',
+  countdown: (seconds) => `${seconds}초 뒤 백업이 뷰 변경을 요청합니다.`,
   leaderChanges: {
     'view-change': {
       text: (names) => `뷰 변경: 레플리카 ${names.length}개가 프라이머리를 바꾸려 합니다.`,
@@ -159,11 +150,6 @@ export const pbft: typeof pbftText.value = {
 };
 
 export const pbftSequences: typeof sequencesText.value = {
-  agreeWhy: (agree, needed) =>
-    agree < needed
-      ? `prepare 단계: ${agree}개가 일치합니다. 비잔틴 노드가 있을 수 있어 정족수는 ${needed}개입니다.`
-      : `commit 단계: 정족수인 ${needed}개가 prepare를 마쳐 COMMIT을 주고받습니다.`,
   loneViewChange: (who) =>
     `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 홀로 뷰 변경을 시작해, 프라이머리가 바뀔 때까지 투표하지 못합니다.`,
-  loneViewChangeWhy: '한번 떠난 뷰로는 돌아갈 수 없지만, 다른 노드가 커밋한 요청은 계속 실행합니다.',
 };

@@ -75,16 +75,7 @@ export const pbftText = defineText('pbft', {
     pauseAtVote: 'a VIEW-CHANGE is counted',
     epochLabel: (epoch) => `view ${epoch}`,
     electedLabel: (node) => `primary ${node}`,
-    elected: (node) => `${node} is the primary.`,
-    twoLeaders: (node, stale) => `${node} is the primary. ${stale} is a stale primary.`,
-    previousLeaderSilent: (stale) => `The previous primary, ${stale}, is not responding.`,
-    leaderInMinority: (primary, up, of) =>
-      up === 1
-        ? `The primary, ${primary}, can’t reach any backup.`
-        : `The primary, ${primary}, reaches only ${up - 1} of ${of - 1} backups.`,
     noLeader: 'There is no primary.',
-    leaderCrashed: (node) => `The primary, ${node}, has crashed.`,
-    leaderSilent: (node) => `The primary, ${node}, is not responding.`,
     groupLeader: (name, view) => `Primary ${name}, ${view}`,
     groupNoLeader: (view) => `No primary, ${view}`,
     pauseAtLead: 'a new view starts',
@@ -95,7 +86,8 @@ export const pbftText = defineText('pbft', {
     epoch === 0
       ? `This is view 0. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`
       : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
-  noLeaderWhy: 'A view change replaces the primary when a pending request times out.',
+  noLeaderWhy: 'The backups replace a primary only when a request times out. Submit a command.',
+  countdown: (seconds: number) => `In ${seconds}\u00a0s, a backup asks for a new primary.`,
   leaderChanges: {
     'view-change': {
       text: (names: readonly string[]) =>
@@ -160,12 +152,6 @@ export const pbftText = defineText('pbft', {
 
 /** Text about the progress of sequence numbers, and about replicas that wait to rejoin the others. */
 export const sequencesText = defineText('pbftSequences', {
-  agreeWhy: (agree: number, needed: number) =>
-    agree < needed
-      ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.`
-      : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
   loneViewChange: (who: readonly string[] | null) =>
     `${who === null ? 'You' : summarizeNames(who)} started a view change alone, and can’t vote until the primary changes.`,
-  loneViewChangeWhy:
-    'A replica never returns to a view that it has left, but it still executes what the others commit.',
 });

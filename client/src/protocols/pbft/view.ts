@@ -6,7 +6,7 @@ import { pbftFigure } from './figure.js';
 import { describeLoneViewChange } from './lone-view-change.js';
 import { logPhaseChange } from './phase-changes.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
-import { pbftText, sequencesText } from './text.js';
+import { pbftText } from './text.js';
 import { isViewChanging } from './view-change.js';
 
 function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
@@ -20,30 +20,24 @@ function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | n
   );
 }
 
-export const pbftView: ProtocolView = {
-  ...createLogView({
-    text: pbftText,
-    trace: {
-      leaderRole: 'primary',
-      loggedRoles: ['primary', 'backup'],
-      mergeRules: {
-        'role:backup': { kind: 'followers', keys: ['leader'] },
-        'note:view-change': { kind: 'reports', keys: ['view', 'reason'] },
-        'note:view-entered': { kind: 'reports', keys: ['view'] },
-        'note:checkpoint-stable': { kind: 'reports', keys: ['sequence'] },
-        'slot:pre-prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
-        'slot:prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
-        'slot:learned': { kind: 'reports', keys: ['sequence', 'digest'] },
-        'slot:executed': { kind: 'reports', keys: ['sequence', 'digest'] },
-      },
-      logStateChange: logPhaseChange,
+export const pbftView: ProtocolView = createLogView({
+  text: pbftText,
+  trace: {
+    leaderRole: 'primary',
+    loggedRoles: ['primary', 'backup'],
+    mergeRules: {
+      'role:backup': { kind: 'followers', keys: ['leader'] },
+      'note:view-change': { kind: 'reports', keys: ['view', 'reason'] },
+      'note:view-entered': { kind: 'reports', keys: ['view'] },
+      'note:checkpoint-stable': { kind: 'reports', keys: ['sequence'] },
+      'slot:pre-prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
+      'slot:prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
+      'slot:learned': { kind: 'reports', keys: ['sequence', 'digest'] },
+      'slot:executed': { kind: 'reports', keys: ['sequence', 'digest'] },
     },
-    figure: pbftFigure,
-    headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress },
-    explainHeadline: ({ quorum: { needed } }, headline) =>
-      headline.kind === 'voting'
-        ? sequencesText.value.agreeWhy(Math.min(headline.votes, needed), needed)
-        : null,
-  }),
-  describeStalledNodes: describeLoneViewChange,
-};
+    logStateChange: logPhaseChange,
+  },
+  figure: pbftFigure,
+  headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress, timer: 'view' },
+  explainHeadline: (run, { kind }) => (kind === 'elected' ? describeLoneViewChange(run) : null),
+});

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
-import { findLeaders, headlineDisplayDurationMs } from '../../cluster/state/narration/current-state.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
-import type { Narration, StoredTraceNote } from '../../cluster/state/narration/narration-state.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import {
@@ -12,7 +12,7 @@ import {
   type HeadlineRules,
   type LeaderChange,
 } from '../common/log/headline.js';
-import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
+import type { Episode, NarratedRun } from '../protocol-view.js';
 import { type RaftElectionStep, raftText } from './text.js';
 
 /** The codes of the `note` trace events that are kept so that the headline can explain an election. */
@@ -25,6 +25,7 @@ export function keepElectionNotes(narration: Narration, event: TraceEvent, when:
 }
 
 export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
+  timer: 'election',
   findLeaderChange: (narration, quorum) => {
     const election = findNodesInRole(narration, 'candidate');
     if (election === null) {
@@ -76,23 +77,12 @@ function isSplitVote(
   return candidates.length > 1 && candidates.every((node) => countVotes(node) + undecided.length < needed);
 }
 
-/**
- * Returns the `stepped-down` trace note if a leader has just stepped down. Returns null if none has, or if a
- * leader has been elected since.
- */
-export function findRecentStepDown({ notes, events }: Narration, nowMs: number): StoredTraceNote | null {
-  const stepDown = notes.findLast(({ code, data }) => code === 'stepped-down' && data['was'] === 'leader');
-  if (stepDown === undefined || nowMs - stepDown.seenMs >= headlineDisplayDurationMs) return null;
-  const elected = events.findLast(({ kind }) => kind === 'elected');
-  return elected !== undefined && elected.seenMs > stepDown.seenMs ? null : stepDown;
-}
-
 /** Explains a change of leader or term that no crash accounts for. Returns null if there is none. */
-export function explainHeadline(run: NarratedRun, headline: Headline): string | null {
-  const isElection = headline.kind === 'leader-change';
-  if (!isElection && headline.kind !== 'elected' && headline.kind !== 'leaderless') return null;
-  const isContested = isElection && (headline.step === 'election' || headline.step === 'split-vote');
-  return explainRemovedCandidate(run) ?? (isContested ? null : explainStepDown(run));
+export function explainHeadline(run: NarratedRun, headline: Headline, { sinceMs }: Episode): string | null {
+  if (headline.kind === 'leader-change' && headline.step !== 'pre-vote') return explainRemovedCandidate(run);
+  if (headline.kind !== 'leader-change' && headline.kind !== 'elected' && headline.kind !== 'leaderless')
+    return null;
+  return explainRemovedCandidate(run) ?? explainStepDown(run, sinceMs) ?? explainPartitionedCandidates(run);
 }
 
 /** Explains the disruption by a server that has not learned of its removal (dissertation 4.2.3). */
@@ -108,19 +98,23 @@ function explainRemovedCandidate({ state: { narration }, status, nameOf }: Narra
   return removed === undefined ? null : raftText.value.removedCandidate(markUpNodeName(nameOf(removed)));
 }
 
-function explainStepDown({ state, nowMs, nameOf }: NarratedRun): string | null {
-  const stepDown = findRecentStepDown(state.narration, nowMs);
-  const reason = stepDown?.data['reason'];
-  return stepDown !== null && (reason === 'no-quorum' || reason === 'higher-term')
-    ? raftText.value.steppedDown[reason](markUpNodeName(nameOf(stepDown.node)))
+function explainStepDown({ state, nameOf }: NarratedRun, sinceMs: number): string | null {
+  const stepDown = state.narration.notes.findLast(
+    ({ code, data, seenMs }) => code === 'stepped-down' && data['was'] === 'leader' && seenMs >= sinceMs,
+  );
+  if (stepDown === undefined) return null;
+  const { reason, from } = stepDown.data;
+  const name = (node: unknown): string => markUpNodeName(nameOf(String(node)));
+  return reason === 'no-quorum' || reason === 'higher-term'
+    ? raftText.value.steppedDown[reason](name(stepDown.node), name(from))
     : null;
 }
 
 /** Describes the candidates that a partition separates from the leader and its majority. */
-export function describePartitionedCandidates({ state, nameOf }: NarratedRun): ExplainedSentence | null {
+function explainPartitionedCandidates({ state, nameOf }: NarratedRun): string | null {
   const { nodes = [], epoch = 0 } = findNodesInRole(state.narration, 'candidate') ?? {};
   const names = nodes.flatMap((node) =>
     isCutOffFromLeader(state.narration, node) ? markUpNodeName(nameOf(node)) : [],
   );
-  return names.length > 0 ? { text: raftText.value.partitionedCandidates(names, epoch), why: '' } : null;
+  return names.length > 0 ? raftText.value.partitionedCandidates(names, epoch) : null;
 }

@@ -60,6 +60,7 @@ export const raft: typeof raftText.value = {
   noOpWhy: (node, epoch) =>
     `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 앞선 엔트리를 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
   noLeaderWhy: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
+  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 첫 선거 타임아웃(바깥 링)이 끝납니다.`,
   leaderChanges: {
     'pre-vote': {
       text: (names) =>
@@ -86,11 +87,11 @@ export const raft: typeof raftText.value = {
   steppedDown: {
     'no-quorum': (node) =>
       `${appendKoreanParticle(node, '은/는')} 정족수와 통신하지 못해 리더에서 물러났습니다(CheckQuorum).`,
-    'higher-term': (node) =>
-      `${appendKoreanParticle(node, '은/는')} 더 높은 임기를 확인하고 리더에서 물러났습니다.`,
+    'higher-term': (node, from) =>
+      `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
   partitionedCandidates: (names, term) =>
-    `파티션에 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
+    `다수 쪽은 정족수를 유지합니다. 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>
     `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
   invariants: {

@@ -67,6 +67,8 @@ export const raftText = defineText('raft', {
   noOpWhy: (node: string, epoch: number) =>
     `${node} won term ${formatNumber(epoch)}, and appended a no-op: an empty entry that commits the earlier ones.`,
   noLeaderWhy: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',
+  countdown: (seconds: number) =>
+    `Without heartbeats, the first election timeout (the ring) expires in ${seconds}\u00a0s.`,
   leaderChanges: {
     'pre-vote': {
       text: (names: readonly string[]) => `${summarizeNames(names)} timed out and started PreVote.`,
@@ -92,10 +94,11 @@ export const raftText = defineText('raft', {
   },
   steppedDown: {
     'no-quorum': (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
-    'higher-term': (node: string) => `${node} saw a higher term and stepped down.`,
+    'higher-term': (node: string, from: string) =>
+      `${node} saw a higher term in a message from ${from} and stepped down, as every leader must.`,
   },
   partitionedCandidates: (names: readonly string[], term: number) =>
-    `Behind the partition, ${summarizeNames(names)} ${pluralize(names.length, 'keeps', 'keep')} timing out and ${pluralize(names.length, 'is', 'are')} now in term ${formatNumber(term)}.`,
+    `The majority still has a quorum. Without one, ${summarizeNames(names)} ${pluralize(names.length, 'keeps', 'keep')} timing out and ${pluralize(names.length, 'is', 'are')} now in term ${formatNumber(term)}.`,
   removedCandidate: (node: string) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
   // The count comes first, because a narrow label drops its end.

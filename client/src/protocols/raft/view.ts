@@ -1,12 +1,7 @@
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { raftFigure } from './figure.js';
-import {
-  describePartitionedCandidates,
-  explainHeadline,
-  keepElectionNotes,
-  raftHeadlineRules,
-} from './narration.js';
+import { explainHeadline, keepElectionNotes, raftHeadlineRules } from './narration.js';
 import { raftText } from './text.js';
 
 export const raftView: ProtocolView = {
@@ -32,7 +27,6 @@ export const raftView: ProtocolView = {
     headline: raftHeadlineRules,
     explainHeadline,
   }),
-  describeStalledNodes: describePartitionedCandidates,
   paperInvariants: {
     figure: 3,
     names: [

@@ -11,7 +11,12 @@ it('names only suspects that are nodes of the run, because a report can be forge
     ['jun', newNodeView('jun', 0)],
   ]);
   const run = { state: { ...emptyViewState('run'), nodes }, nameOf: (node: string) => node };
-  const headline = reliableView.describeRun(run as unknown as NarratedRun)?.text;
+  const headline = reliableView.describeRun(run as unknown as NarratedRun, {
+    sinceMs: 0,
+    returned: [],
+    withholding: [],
+    ownCommand: null,
+  })?.text;
   expect(headline).toContain('jun');
   expect(headline).not.toContain('forged');
 });

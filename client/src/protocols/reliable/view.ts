@@ -1,16 +1,12 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
-import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { createBroadcastView, trackDeliveries } from '../common/broadcast/view.js';
-import type { NarratedRun, ProtocolView, Report } from '../protocol-view.js';
+import { createBroadcastView } from '../common/broadcast/view.js';
+import type { NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
   text: reliableText,
   trace: {
-    narrate: (narration, event, when) => noteSuspicions(trackDeliveries(narration, event, when), event, when),
     mergeRules: {
       'note:node-suspected': { kind: 'reports', keys: ['node', 'isReported'] },
       'note:node-trusted': { kind: 'reports', keys: ['node'] },
@@ -22,7 +18,7 @@ const broadcastView = createBroadcastView({
 
 export const reliableView: ProtocolView = {
   ...broadcastView,
-  describeRun: (run) => describeSuspicions(run) ?? broadcastView.describeRun(run),
+  describeRun: (run, episode) => describeSuspicions(run) ?? broadcastView.describeRun(run, episode),
 };
 
 /** Returns the nodes that a node's failure detector suspects. */
@@ -31,18 +27,8 @@ export function getSuspects(observation: Observation | null | undefined): readon
   return typeof suspects === 'string' ? suspects.split(' ') : [];
 }
 
-/** Keeps one note per node, which records when its suspects last changed. */
-function noteSuspicions(narration: Narration, event: TraceEvent, { seenMs }: EventTime): Narration {
-  if (event.type !== 'state') return narration;
-  const suspects = getSuspects(event.observation).join();
-  const previous = narration.notes.find(({ node }) => node === event.node);
-  if (suspects === (previous?.data['suspects'] ?? '')) return narration;
-  const note = { node: event.node, code: 'suspects', data: { suspects }, seenMs };
-  return { ...narration, notes: [...narration.notes.filter((each) => each !== previous), note] };
-}
-
 /** Says who suspects whom. Returns null if no node is suspected, or if there is a broadcast to describe instead. */
-function describeSuspicions({ state, nameOf }: NarratedRun): Report | null {
+function describeSuspicions({ state, nameOf }: NarratedRun): Progress | null {
   if (state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(nameOf).sort().map(markUpNodeName);
@@ -50,7 +36,8 @@ function describeSuspicions({ state, nameOf }: NarratedRun): Report | null {
   for (const { id, nodeState, observation } of state.nodes.values()) {
     // A node's report is untrusted, and could put any text in the headline.
     const suspects = getSuspects(observation).filter((node) => state.nodes.has(node));
-    if (nodeState !== 'running' || suspects.length === 0) continue;
+    if (nodeState !== 'running' || state.narration.members.get(id)?.isUp === false || suspects.length === 0)
+      continue;
     groups.set(suspects.join(), {
       suspects,
       observers: [...(groups.get(suspects.join())?.observers ?? []), id],
@@ -60,6 +47,5 @@ function describeSuspicions({ state, nameOf }: NarratedRun): Report | null {
     .sort((a, b) => b.observers.length - a.observers.length)
     .map(({ observers, suspects }) => text.suspects(toNames(observers), toNames(suspects)));
   if (largest === undefined) return null;
-  const seenMs = state.narration.notes.at(-1)?.seenMs ?? 0;
-  return { text: largest, why: `${second} ${text.suspectsWhy}`.trim(), seenMs, isOngoing: true };
+  return { text: largest, why: `${second} ${text.suspectsWhy}`.trim(), stage: 'changed' };
 }

@@ -48,7 +48,7 @@ export const zab: typeof zabText.value = {
   },
   electedWhy: (_, epoch) =>
     `정족수 이상이 동기화를 마쳐 에포크(epoch) ${formatNumber(epoch)}의 브로드캐스트 단계가 시작되었습니다.`,
-  noLeaderWhy: '선출 단계에서는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
+  noLeaderWhy: '타임아웃된 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
   leaderChanges: {
     discovery: {
       text: (names) =>

@@ -51,7 +51,7 @@ export const zabText = defineText('zab', {
   },
   electedWhy: (_: string, epoch: number) =>
     `A quorum has synchronized with it. Epoch ${formatNumber(epoch)} is in the broadcast phase.`,
-  noLeaderWhy: 'In the election phase, nodes vote for the most up-to-date history.',
+  noLeaderWhy: 'Once the nodes time out, they vote for the one with the most up-to-date history.',
   leaderChanges: {
     discovery: {
       text: (names: readonly string[]) => `Discovery: ${summarizeNames(names)} is the prospective leader.`,

@@ -1,6 +1,7 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { BreakpointHit } from '@quorate/shared/runtime';
 import { listIssuers } from '@quorate/shared/wire';
+import { leftRoomCrashReason } from '../../api/availability.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
@@ -34,7 +35,6 @@ import { selectRunsToEnd } from './run-disks.js';
 /** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
 export const manualCrashReason = 'crashed by button';
 const breakpointCrashReason = 'crashed at a breakpoint';
-export const leftRoomCrashReason = 'left the room';
 /**
  * Maximum room size at which a protocol gets a direct link to every peer that it requests. Larger rooms
  * forward some traffic through other tabs, which makes heartbeats and retransmissions several times as

@@ -368,7 +368,7 @@ export class TabPresenceTracker {
       link: isSelf ? 'self' : (state ?? (isPresent ? 'indirect' : 'closed')),
       presence: isPresent ? 'here' : record.left ? 'left' : 'crashed',
       ...(!record.left && !isPresent && !hasClosed && { vanished: true }),
-      nodeState: this.#nodeStateOf(record),
+      nodeState: record.left ? 'idle' : this.#nodeStateOf(record),
       hidden,
       browser,
       roundTripMs: link?.roundTripMs ?? null,

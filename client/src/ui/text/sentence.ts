@@ -29,6 +29,11 @@ export function stripMarkup(sentence: string): string {
   return sentence.replace(/[\u2068\u2069]/g, '');
 }
 
+/** Joins sentences with spaces, omitting empty ones. */
+export function joinSentences(...sentences: readonly string[]): string {
+  return sentences.filter((sentence) => sentence !== '').join(' ');
+}
+
 export type SentencePiece = { readonly text: string; readonly kind: 'plain' | 'name' | 'quote' };
 
 /** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */

@@ -46,11 +46,11 @@ export function adoptStrategy(
       )
         throw new Error(byzantineText.value.unavailable);
       const before = isAdded ? [] : listBehaviours(stores, id).map((each) => each.strategy);
-      // Add first, so that the node is not correct in between.
+      // Remove last, so that the node is not correct in between, nor announced as such.
       await control.byzantine.add(id, strategy, { run });
+      if (!isSecret) await control.reveal(id, run);
       for (const each of before)
         if (each !== strategy && each !== 'manual') await control.byzantine.remove(id, each, run);
-      if (!isSecret) await control.reveal(id, run);
     }),
   };
 }

@@ -2,8 +2,8 @@ import { isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../feature.js';
 import { canMakeByzantine } from './actions.js';
 import { ByzantineMenu, ByzantineSubmenu } from './ByzantineMenu.js';
+import { listByzantineCauses } from './causes.js';
 import { EvidenceBanner, EvidenceList } from './Evidence.js';
-import { listByzantineReports } from './reports.js';
 
 /** Lets users make nodes Byzantine, and shows what those nodes send and the evidence against them. */
 export const byzantine: Feature = {
@@ -18,5 +18,5 @@ export const byzantine: Feature = {
       toleratesByzantine(stores.cluster) &&
       canMakeByzantine(stores, member) && <ByzantineMenu member={member} />,
   },
-  reports: listByzantineReports,
+  causes: listByzantineCauses,
 };

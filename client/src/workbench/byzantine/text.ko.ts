@@ -45,7 +45,6 @@ export const byzantine: typeof byzantineText.value = {
   },
   broadcasts: {
     silent: '아무것도 보내거나 중계하지 않습니다.',
-    'forge-votes': '자기 메시지를 다른 노드의 이름으로도 브로드캐스트합니다.',
   },
   stop: '정상으로 되돌리기',
   reveal: '공개',
@@ -87,33 +86,31 @@ const subject = (who: string | null): string => appendKoreanParticle(who ?? '내
 const listSent = (parts: SentValues): string =>
   parts.map(({ value, to }) => `${summarizeNames(to.map((name) => name ?? '나'))}에게는 ${value}`).join(', ');
 
+const about = (predicate: string) => (names: readonly string[] | null) =>
+  `${subject(names && summarizeNames(names))} ${predicate}`;
+
 export const behaviour: typeof behaviourText.value = {
-  started: (who, name) => `${subject(who)} 비잔틴이 되었습니다(${name}).`,
-  submit: '명령을 보내 보세요.',
-  submitAnother: '방금과 다른 명령을 보내 보세요.',
-  submitTwo: '서로 다른 명령 두 개를 보내 보세요.',
-  needsPrimary: (who, primary) =>
-    `${subject(who)} 공모를 골랐습니다. 프라이머리 ${primary}도 골라야 효과가 있습니다.`,
-  needsLeader: (who, leader) =>
-    `${subject(who)} 모순된 엔트리를 보내려면 리더여야 합니다. ${appendKoreanParticle(leader ?? '내 노드', '을/를')} 다운시켜 보세요.`,
-  needsColluders: (who, missing) =>
-    `${subject(who)} 공모를 골랐습니다. 노드 ${missing}개가 더 골라야 효과가 있습니다.`,
-  ended: (who) => `${subject(who)} 다시 프로토콜을 따릅니다.`,
-  sending: (who, sequence) =>
-    `${subject(who)} 순번 ${formatNumber(sequence)}에 서로 다른 제안을 보내고 있습니다.`,
-  proposed: (who, parts, sequence) =>
-    `${subject(who)} 순번 ${formatNumber(sequence)}에서 ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
+  active: {
+    silent: about('침묵합니다.'),
+    equivocating: about('모순된 메시지를 전송합니다.'),
+    'forge-votes': about('표를 위조합니다.'),
+    colluding: about('공모합니다.'),
+    manual: about('비잔틴입니다.'),
+  },
+  ended: about('다시 프로토콜을 따릅니다.'),
+  submit: '비잔틴 장애입니다. 명령을 보내 결과를 확인하세요.',
+  submitThere: '비잔틴 장애입니다. 그 노드에서 값을 보내 결과를 확인하세요.',
+  needsColluders: (missing) =>
+    `이 정도는 PBFT가 견디므로, 노드 ${missing}개가 더 공모해야 공격을 시작합니다.`,
+  needsLeader: '모순된 엔트리는 리더만 보낼 수 있습니다. 리더를 다운시켜 선거를 일으켜 보세요.',
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
-  entry: (kind) => `${kind} 엔트리`,
-  impersonates: (who) => `${subject(who)} 브로드캐스트를 다른 노드의 이름으로도 보냅니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,
-  forged: (who, value) =>
-    `${subject(who)} 다른 노드를 사칭해 ${appendKoreanParticle(value, '을/를')} 보냈지만, 서명이 틀려 거부되었습니다.`,
-  silent: (who, value, isCommitted) =>
-    `${subject(who)} ${value}에 대해 ${isCommitted ? '침묵했지만 나머지 노드가 커밋했습니다' : '아무것도 보내지 않았습니다'}.`,
-  awaitsTimeout: '타임아웃이 나면 뷰가 바뀝니다.',
-  outvoted: (who, value, needed) =>
-    `${subject(who)} 모순된 메시지를 보냈지만, ${needed}표가 일치한 ${value}만 커밋되었습니다.`,
-  unknown: '가짜 요청',
-  tolerated: (needed, of) => `${of}개 중 ${needed}개의 표만 일치하면 되므로 명령은 커밋되었습니다.`,
+  withheld: about('표를 보내지 않습니다.'),
+  forged: '다른 노드를 사칭한 표는 서명 검사에서 걸러집니다.',
+  unknown: '다른 요청',
+  tolerated: (needed, of) => `${of}표 중 ${needed}표만 일치하면 됩니다.`,
+  replaced: (role) => `타임아웃 뒤 새 ${subject(role)} 이어받았습니다.`,
+  tooMany: '장애가 너무 많아 아무것도 보장되지 않습니다.',
+  limit: (of, tolerated, faulty) =>
+    `레플리카 ${of}개는 장애를 ${tolerated}개까지 견디는데, 지금은 ${faulty}개입니다.`,
 };

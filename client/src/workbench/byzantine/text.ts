@@ -53,7 +53,6 @@ export const byzantineText = defineText('byzantine', {
   /** The other descriptions under a broadcast protocol, which has no votes. */
   broadcasts: {
     silent: 'Sends and relays nothing.',
-    'forge-votes': 'Also sends its own broadcasts in every other node’s name.',
   } as { readonly [strategy: string]: string },
   stop: 'Follow protocol',
   reveal: 'Reveal',
@@ -102,36 +101,33 @@ const listSent = (parts: SentValues, separator: string): string =>
     .map(({ value, to }) => `${value} to ${summarizeNames(to.map((name) => name ?? 'you'))}`)
     .join(separator);
 
-/** Headlines about a node that everyone knows to be Byzantine. */
+/** Returns a sentence about some nodes, or about the user if `names` is null. */
+const conjugate = (one: string, many: string) => (names: readonly string[] | null) =>
+  `${names === null ? 'You' : summarizeNames(names)} ${names?.length === 1 ? one : many}.`;
+
+/** Headlines about the nodes that everyone knows to be Byzantine. */
 export const behaviourText = defineText('behaviour', {
-  started: (who: Who, behaviour: string) =>
-    `${who === null ? 'You are' : `${who} is`} Byzantine (${behaviour}).`,
-  submit: 'Submit a command to see it.',
-  submitAnother: 'Submit a different command to see it.',
-  submitTwo: 'Submit two different commands to see it.',
-  needsPrimary: (who: Who, primary: string) =>
-    `${who ?? 'You'} chose Collude, which works only if the primary, ${primary}, does too.`,
-  needsLeader: (who: Who, leader: Who) =>
-    `${who ?? 'You'} can send conflicting entries only as the leader. Crash ${leader ?? 'your node'} to start an election.`,
-  needsColluders: (who: Who, missing: number) =>
-    `${who ?? 'You'} chose Collude, which needs ${formatCount(missing, 'more node')} to do the same.`,
-  ended: (who: Who) => `${who ?? 'Your node'} follows the protocol again.`,
-  sending: (who: Who, sequence: number) =>
-    `${who ?? 'Your node'} is sending conflicting proposals as number ${formatNumber(sequence)}.`,
-  proposed: (who: Who, parts: SentValues, sequence: number) =>
-    `${who ?? 'You'} sent ${listSent(parts, ', and ')}, ${parts.length === 2 ? 'both ' : ''}as number ${formatNumber(sequence)}.`,
+  active: {
+    silent: conjugate('stays silent', 'stay silent'),
+    equivocating: conjugate('equivocates', 'equivocate'),
+    'forge-votes': conjugate('forges votes', 'forge votes'),
+    colluding: conjugate('colludes', 'collude'),
+    manual: conjugate('is Byzantine', 'are Byzantine'),
+  },
+  ended: conjugate('follows the protocol again', 'follow the protocol again'),
+  submit: 'That is a Byzantine fault. Submit a command to see its effect.',
+  submitThere: 'That is a Byzantine fault. Send a value from that node to see its effect.',
+  needsColluders: (missing: number) =>
+    `PBFT tolerates that many faults, so the attack waits for ${formatCount(missing, 'more colluder')}.`,
+  needsLeader: 'Only a leader can send conflicting entries. Crash the leader to start an election.',
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
-  entry: (kind: string) => `a ${kind} entry`,
-  impersonates: (who: Who) => `${who ?? 'Your node'} also sends each broadcast in the other nodes’ names.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,
-  forged: (who: Who, value: string) =>
-    `${who ?? 'You'} sent ${value} in other nodes’ names, but the forged signatures were rejected.`,
-  silent: (who: Who, value: string, isCommitted: boolean) =>
-    `${who ?? 'You'} sent nothing about ${value}${isCommitted ? ', but the others committed it' : ''}.`,
-  awaitsTimeout: 'The backups will time out and change the view.',
-  outvoted: (who: Who, value: string, needed: number) =>
-    `${who ?? 'You'} equivocated, but only ${value} got ${needed} matching votes and is committed.`,
-  unknown: 'a fake request',
-  tolerated: (needed: number, of: number) =>
-    `The command is committed anyway, because ${needed} of ${of} matching votes are enough.`,
+  withheld: conjugate('sends no votes', 'send no votes'),
+  forged: 'Votes in other nodes’ names fail the signature check.',
+  unknown: 'another request',
+  tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
+  replaced: (role: string) => `A new ${role} took over after a timeout.`,
+  tooMany: 'Too many faults: nothing is guaranteed.',
+  limit: (of: number, tolerated: number, faulty: number) =>
+    `${of} replicas tolerate ${formatCount(tolerated, 'faulty node')}, not ${faulty}.`,
 });

@@ -1,76 +1,104 @@
+import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import { headlineDisplayDurationMs, isProgressEvent } from '../../cluster/state/narration/current-state.js';
-import type { ExplainedSentence, Report } from '../../protocols/protocol-view.js';
+import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
+import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
+import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
 import { type Stores, useStores } from '../stores/index.js';
-import { reportBlockingPartition, reportLatestFault, reportSilentNodes } from './fault-reports.js';
-import { reportOwnCommand } from './own-command.js';
+import { listFaultCauses } from './causes.js';
+import { describeOwnCommand, findOwnCommand } from './own-command.js';
 import { narrationText } from './text.js';
 
 /** Returns the current headline, or null if there is none. */
 export function useHeadline(): HeadlineText | null {
-  // The choice depends on the age of the newest report.
+  // The reason may count down to a timeout.
   usePeriodicRerender(1_000);
   return chooseHeadline(useStores());
 }
 
-/** Returns a feature's own headline, a violation that the user has not dismissed, or else a report on the run. */
+/** Returns a feature's own headline, a violation that the user has not dismissed, or else the current episode. */
 export function chooseHeadline(stores: Stores): HeadlineText | null {
-  const { cluster, viewStore } = stores;
+  const { cluster, connection, viewStore } = stores;
+  const text = narrationText.value;
   for (const feature of features.value) {
     const replacement = feature.headline?.(stores) ?? null;
     if (replacement !== null) return replacement;
   }
+  const isLive = viewStore.past.shown.value === null;
+  const connecting = isLive && connection !== null && isRunActive(cluster) ? text.connecting : null;
+  if (connecting !== null && isOutOfDate(stores)) return connecting;
   const violation = describeViolation(stores);
-  if (violation !== null) return { ...withCause(stores, violation), isViolation: true };
-  if (!isRunActive(cluster) && viewStore.now.value.run !== null && viewStore.past.shown.value === null)
-    return narrationText.value.stopped;
-  return chooseReport(listReports(stores), viewStore.localNowMs()) ?? reportMissingTraces(stores);
+  if (violation !== null) return { ...violation, isViolation: true };
+  if (isLive && !isRunActive(cluster) && viewStore.now.value.run !== null) return text.stopped;
+  return narrateEpisode(stores, getObservedRun(stores)) ?? connecting;
 }
 
-function reportMissingTraces({ cluster, connection, viewStore }: Stores): HeadlineText | null {
-  const isLive = connection !== null && viewStore.past.shown.value === null;
-  const isMissing = cluster.status.value.voters.some(
-    (node) => !viewStore.now.value.nodes.get(node)?.observation,
-  );
-  return isLive && isMissing ? narrationText.value.connecting : null;
-}
-
-/** Adds what a Byzantine node has sent, which the violation would otherwise hide as soon as it arrives. */
-function withCause(stores: Stores, violation: ExplainedSentence): ExplainedSentence {
-  const cause = listReports(stores).find(({ explainsViolation }) => explainsViolation);
-  if (cause === undefined) return violation;
-  return { text: narrationText.value.violatedAfter(cause.text), why: `${violation.text} ${cause.why}` };
+/** Returns whether this page has just opened or woken up, or still shows a run that is being replaced. */
+function isOutOfDate({ cluster, room, viewStore }: Stores): boolean {
+  const [{ run, voters }, view] = [cluster.status.value, viewStore.now.value];
+  const isReplaced = view.run !== run || voters.some((node) => view.nodes.get(node)?.nodeState === 'stopped');
+  return isReplaced || room?.isCatchingUp.value === true;
 }
 
 /**
- * Returns the newest report. After a few seconds, it gives way to the first ongoing one. Of two equally new
- * reports, the first is chosen.
+ * Joins the latest action on the cluster with the protocol's response to it, and later with its outcome. A command starts
+ * an episode of its own, whose cause is the newest fault that persists.
  */
-function chooseReport(reports: readonly Report[], nowMs: number): Report | null {
-  const [newest] = reports.toSorted((a, b) => (b.seenMs ?? 0) - (a.seenMs ?? 0));
-  if (newest === undefined) return null;
-  const isRecent = nowMs - (newest.seenMs ?? 0) < headlineDisplayDurationMs;
-  return isRecent ? newest : (reports.find(({ isOngoing }) => isOngoing) ?? newest);
+function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
+  const causes = [
+    ...features.value.flatMap((feature) => feature.causes?.(stores, run) ?? []),
+    ...listFaultCauses(stores, run),
+  ].sort((a, b) => b.seenMs - a.seenMs);
+  const sinceMs = causes[0]?.seenMs ?? Number.NEGATIVE_INFINITY;
+  const submission = findLatestSubmission(run.state.narration);
+  const own = findOwnCommand(stores, run, submission, sinceMs);
+  const commandMs = own?.changedMs ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
+  const cause = causes.find(({ isFault, seenMs }) => isFault || seenMs > commandMs);
+  const episode: Episode = {
+    sinceMs,
+    returned: cause?.returned ?? [],
+    withholding: causes.flatMap(({ withholding = [] }) => withholding),
+    ownCommand: own?.outcome.type === 'waiting' ? own.text : null,
+  };
+  const reported = getRunProtocol(stores.cluster).describeRun(run, episode);
+  const progress = (own && describeOwnCommand(stores, run, own, reported)) ?? reported;
+  if (cause === undefined) return progress;
+  // One sentence has room for one cause.
+  if (progress?.mentions !== undefined)
+    return cause.seenMs < commandMs || progress.mentions.includes(cause.subject ?? '')
+      ? progress
+      : { text: cause.text, why: progress.text };
+  const { text = '', why = '' } = { ...progress, ...cause.explain?.(progress) };
+  const isUnharmed = cause.isFault && progress?.stage === 'decided';
+  return {
+    text: isUnharmed ? narrationText.value.despite(cause.text, text) : joinSentences(cause.text, text),
+    why,
+  };
 }
 
-/** Returns everything that the headline could say about the run, most important first. */
-function listReports(stores: Stores): readonly Report[] {
+/**
+ * Returns the displayed run, corrected by the room's latest knowledge of the tabs. A node whose tab is silent counts as
+ * down, because its last report may no longer hold.
+ */
+function getObservedRun(stores: Stores): NarratedRun {
   const run = { ...getNarratedRun(stores), ...(stores.navigation.isProjector && { self: null }) };
-  const protocol = getRunProtocol(stores.cluster);
-  const progress = protocol.describeRun(run);
-  const progressMs = run.state.narration.events.findLast(isProgressEvent)?.seenMs ?? 0;
-  const stalled = protocol.describeStalledNodes?.(run) ?? null;
-  return [
-    reportLatestFault(stores, run, progress),
-    reportOwnCommand(stores, run),
-    reportBlockingPartition(stores, run),
-    ...features.value.flatMap((feature) => feature.reports?.(stores, run) ?? []),
-    progress && { seenMs: progressMs, ...progress },
-    stalled && { ...stalled, isOngoing: true },
-    reportSilentNodes(stores, run),
-  ].filter((report) => report !== null);
+  if (stores.viewStore.past.shown.value !== null || stores.connection === null) return run;
+  const when = { atMs: stores.viewStore.liveMs(), seenMs: stores.cluster.nowMs() };
+  const silent = new Set<string>();
+  let { narration } = run.state;
+  for (const tab of stores.roster.tabs) {
+    const member = narration.members.get(tab.id);
+    // A page that has just opened gets a locked phone's trace from another tab, long before its own link fails.
+    const isUnlinked = ['connecting', 'backoff'].includes(tab.link) && !(tab.id in run.status.nodes);
+    const isUp = isNodeUp(tab) && !(isUnlinked && member !== undefined);
+    if (!isUp && !isKnownToBeDown(tab) && !member?.hasReportedCrash) silent.add(tab.id);
+    if (isUp && run.state.down.has(tab.id)) narration = markNodeReachableAgain(narration, tab.id, when);
+    if (!isUp && member?.isUp)
+      narration = { ...narration, members: new Map(narration.members).set(tab.id, { ...member, isUp }) };
+  }
+  return { ...run, state: { ...run.state, narration }, wasSilent: (node) => silent.has(node) };
 }

@@ -3,44 +3,28 @@ import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getQuorumConfig } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
-import { narrationText } from './text.js';
+import { causeText, narrationText } from './text.js';
 
-/** Returns a headline that describes how the cut links divide the voters, with its explanation. */
+/** Returns a sentence that says how the cut links divide the voters. */
 export function describePartition(
   stores: Stores<'cluster' | 'roster'>,
   links: CutLinks,
-  self: string | null = null,
-): { readonly text: string; readonly why: string } {
-  const text = narrationText.value.cut;
-  const { voters } = getQuorumConfig(stores);
+  self: string | null,
+): string {
+  const text = causeText.value;
   const name = (node: string): string => markUpNodeName(stores.roster.nameOf(node));
-  const shape = classifyPartition(links, voters);
+  const shape = classifyPartition(links, getQuorumConfig(stores).voters);
   switch (shape.kind) {
     case 'none':
-      return { text: text.healed, why: text.healedWhy };
+      return text.healed;
     case 'minority':
-      return {
-        text: shape.nodes.every((node) => node === self)
-          ? text.ownPartitioned
-          : text.partitioned(shape.nodes.map(name)),
-        why: text.partitionedWhy,
-      };
+      return text.partitioned(shape.nodes.every((node) => node === self) ? null : shape.nodes.map(name));
     case 'split':
-      return { text: text.parts(shape.count), why: text.partsWhy };
-    case 'link': {
-      const ends = [name(shape.from), name(shape.to)] as const;
-      return shape.isBidirectional
-        ? { text: text.link(...ends), why: text.linkWhy }
-        : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
-    }
-    case 'links': {
-      const from = links[0]?.[0] ?? '';
-      const others = voters.filter((node) => node !== from);
-      const reached = others.filter((node) => !links.some(([, to]) => to === node)).length;
-      return voters.includes(from) && links.every(([each]) => each === from)
-        ? { text: text.from(name(from), reached, others.length), why: text.fromWhy }
-        : { text: text.links, why: text.linksWhy };
-    }
+      return text.parts(shape.count);
+    case 'link':
+      return text[shape.isBidirectional ? 'link' : 'oneWay'](name(shape.from), name(shape.to));
+    case 'links':
+      return text.links;
   }
 }
 

@@ -1,9 +1,11 @@
 import { formatValueText } from '@quorate/shared/store';
 import type { CommandResult } from '../../api/types.js';
-import { getCommandWaitReason } from '../../api/wait-reason.js';
-import { getProtocolKind } from '../../cluster/cluster.js';
+import { needsQuorum } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
-import type { NarratedRun, Report } from '../../protocols/protocol-view.js';
+import type { Submission } from '../../cluster/state/narration/current-state.js';
+import { describeMinority } from '../../protocols/common/quorum.js';
+import { eventText } from '../../protocols/common/text.js';
+import type { NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { SentCommand, SentMessage } from '../stores/commands.js';
@@ -13,56 +15,84 @@ import { ownCommandText } from './text.js';
 type Sent = SentCommand | SentMessage;
 
 const noticeableTimeoutScale = 2;
+/** The error with which a page dates a node's events, in ms. */
+const clockErrorMs = 250;
 
-/** Reports what only this tab knows about its latest command: that it waits, has failed or has a result. */
-export function reportOwnCommand(stores: Stores, run: NarratedRun): Report | null {
-  const { commands, viewStore } = stores;
-  const all = [commands.visibleLastMessage ?? [], commands.sent.value].flat();
-  const [sent] = all.sort((a, b) => b.changedMs - a.changedMs);
+/**
+ * Returns this tab's latest command if only this tab can describe it: it has not reached a log yet, or it has failed or
+ * returned a value since `sinceMs`. `latest` is the newest submission in the trace.
+ */
+export function findOwnCommand(
+  { commands, viewStore }: Stores,
+  { self }: NarratedRun,
+  latest: Submission | undefined,
+  sinceMs: number,
+): Sent | null {
+  const [sent] = [commands.visibleLastMessage ?? [], commands.sent.value]
+    .flat()
+    .sort((a, b) => b.changedMs - a.changedMs);
   if (sent === undefined || viewStore.past.shown.value !== null) return null;
-  const obstacle = sent.outcome.type === 'waiting' ? describeObstacle(stores, run, sent) : null;
-  const text = obstacle ?? describeOutcome(stores, run, sent);
-  return text === null ? null : { text, why: '', seenMs: sent.changedMs, isOngoing: obstacle !== null };
+  const { outcome, changedMs } = sent;
+  const latestMs = latest?.seenMs ?? Number.NEGATIVE_INFINITY;
+  if (outcome.type === 'waiting') {
+    const isSame = latest?.author === self && [undefined, summarizeCommand(sent.text)].includes(latest.text);
+    return changedMs > latestMs + (isSame ? clockErrorMs : 0) ? sent : null;
+  }
+  const isPlainWrite =
+    outcome.type === 'sent' || (outcome.type === 'result' && describeResult('', outcome.result) === null);
+  return !isPlainWrite && changedMs >= Math.max(latestMs, sinceMs) ? sent : null;
 }
 
-function describeObstacle({ cluster, roster }: Stores, run: NarratedRun, sent: Sent): string | null {
-  const reason = getCommandWaitReason(cluster.status.value, roster.tabs, cluster.faults.value);
-  const { nodes, leader } = cluster.status.value;
-  // A node without a server has no summary.
-  const scale = (nodes[run.self ?? ''] ?? nodes[leader ?? ''])?.timeoutScale ?? 1;
-  if (reason === 'on-its-way' && scale >= noticeableTimeoutScale)
-    return ownCommandText.value.slowNetwork(quoteUserText(sent.text), Math.round(scale));
-  if (reason === 'on-its-way' || reason === 'paused') return null;
-  return ownCommandText.value.waiting[reason](quoteUserText(sent.text), run.text.wording.leader);
-}
-
-/** Returns null if the protocol's own report says enough. */
-function describeOutcome({ cluster }: Stores, run: NarratedRun, sent: Sent): string | null {
+/** Describes a command from `findOwnCommand`. Returns null if the protocol's `progress` says enough. */
+export function describeOwnCommand(
+  stores: Stores,
+  run: NarratedRun,
+  sent: Sent,
+  progress: Progress | null,
+): Progress | null {
   const text = ownCommandText.value;
   const { outcome } = sent;
   const command = quoteUserText(sent.text);
   switch (outcome.type) {
     case 'waiting':
-      if (isAppended(run, sent)) return null;
-      return cluster.status.value.paused ? text.paused(command) : text.submitted(command);
+      return describeWait(stores, run, command, progress);
     case 'sent':
-      return getProtocolKind(cluster) === 'custom' ? text.submitted(command) : null;
+      return null;
     case 'error':
-      return text.failed(command, outcome.message);
+      return {
+        stage: 'blocked',
+        text: text.failed(command),
+        why: progress?.stage === 'blocked' ? progress.why : outcome.message,
+      };
     case 'result':
-      return describeResult(command, outcome.result);
+      return { stage: 'changed', text: describeResult(command, outcome.result) ?? '', why: '' };
     case 'chosen': {
       const value = formatValueText(outcome.choice.value);
       const by = markUpNodeName(run.nameOf(outcome.choice.by));
-      return value === sent.text ? text.chosen(command) : text.notChosen(command, by, quoteUserText(value));
+      if (value === sent.text || progress?.stage !== 'decided') return null;
+      return { ...progress, text: text.notChosen(command, by, quoteUserText(value)) };
     }
   }
 }
 
-function isAppended({ state: { narration }, self }: NarratedRun, sent: Sent): boolean {
-  return [...narration.uncommitted.values()].some(
-    ({ author, text }) => author === self && text === summarizeCommand(sent.text),
-  );
+function describeWait(
+  { cluster }: Stores,
+  run: NarratedRun,
+  command: string,
+  progress: Progress | null,
+): Progress {
+  const text = ownCommandText.value;
+  const { paused, nodes, leader } = cluster.status.value;
+  if (paused) return { stage: 'blocked', text: text.waits(command), why: text.paused };
+  if (progress?.stage === 'blocked' && progress.text.includes(command)) return progress;
+  const minority = needsQuorum(cluster) && run.self !== null ? describeMinority(run, run.self) : null;
+  if (minority !== null) return { ...minority, text: text.waits(command) };
+  if (progress?.stage === 'electing')
+    return { ...progress, text: text.awaitsLeader(command, run.text.wording.leader) };
+  // A node without a server has no summary.
+  const scale = (nodes[run.self ?? ''] ?? nodes[leader ?? ''])?.timeoutScale ?? 1;
+  const why = scale >= noticeableTimeoutScale ? text.slowNetwork(Math.round(scale)) : text.onItsWay;
+  return { stage: 'working', text: eventText.value.submitted(null, command), why };
 }
 
 function describeResult(command: string, result: CommandResult): string | null {

@@ -1,7 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { narrationText, ownCommandText } from './text.js';
+import type { causeText, narrationText, ownCommandText } from './text.js';
 
 function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
@@ -27,53 +27,51 @@ export const narration: typeof narrationText.value = {
     links: '일부 링크 끊김',
     connected: '네트워크 복구',
   },
-  cut: {
-    healed: '네트워크가 복구되었습니다.',
-    healedWhy: '이제 끊긴 링크가 없습니다.',
-    partitioned: (names) => `네트워크 파티션: ${summarizeNames(names)} 고립`,
-    ownPartitioned: '네트워크 파티션: 내 노드가 고립되었습니다.',
-    partitionedWhy: '파티션(partition) 너머로는 어느 방향으로도 메시지가 가지 않습니다.',
-    parts: (count) => `네트워크가 파티션 ${count}개로 나뉘었습니다.`,
-    partsWhy: '파티션(partition) 사이에는 메시지가 오가지 않습니다.',
-    oneWay: (from, to) => `${from}의 메시지가 ${to}에게 가지 않습니다.`,
-    oneWayWhy: (from, to) => `${to}의 메시지는 ${from}에게 갑니다. 링크가 한 방향만 끊겼습니다.`,
-    link: (from, to) => `${appendKoreanParticle(from, '과/와')} ${to} 사이의 링크가 끊겼습니다.`,
-    linkWhy: '다른 노드는 둘 모두와 통신할 수 있습니다.',
-    from: (node, reached, others) =>
-      reached === 0
-        ? `${node}의 메시지는 어느 노드에도 가지 않습니다.`
-        : `${node}의 메시지는 다른 노드 ${others}개 중 ${reached}개에만 갑니다.`,
-    fromWhy: '링크가 한 방향만 끊겨서 메시지를 받을 수는 있습니다.',
-    links: '일부 링크가 끊겼습니다.',
-    linksWhy: '직접 통신하지 못하는 노드들이 있지만 고립된 노드는 없습니다.',
-  },
-  noQuorum: (needed) => `정족수 미달: 어느 파티션도 동작 중인 노드가 ${needed}개에 못 미칩니다.`,
-  violatedAfter: (cause) => `안전성 위반. ${cause}`,
-  silentWhy: '다른 노드는 다운된 노드와 느린 노드를 구별할 수 없습니다.',
-  leaderInMinorityWhy: (needed, of) =>
-    `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,
+  // The formal endings -습니다 and -ㅂ니다 become the connective -지만.
+  despite: (cause, outcome) =>
+    `${cause
+      .replace(/습니다\.$/, '지만')
+      .replace(/합니다\.$/, '하지만')
+      .replace(/입니다\.$/, '이지만')} ${outcome}`,
   connecting: { text: '다른 노드에 연결하는 중…', why: '' },
   stopped: { text: '실행이 중지되었습니다.', why: '다음 실행을 시작할 때까지 이벤트는 타임라인에 남습니다.' },
   toEnd: '끝으로',
   end: '끝',
 };
 
-export const ownCommand: typeof ownCommandText.value = {
-  submitted: (command) => `${appendKoreanParticle(`“${command}”`, '을/를')} 보냈습니다.`,
-  paused: (command) =>
-    `클러스터가 일시정지되어 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`,
-  slowNetwork: (command, times) =>
-    `네트워크가 느려 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다. 타임아웃을 ${times}배로 늘렸습니다.`,
-  waiting: {
-    'no-majority': (command) =>
-      `동작 중인 노드가 정족수에 못 미쳐 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`,
-    partitioned: (command) =>
-      `내 노드가 정족수에 닿지 못해 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`,
-    'no-leader': (command, leader) =>
-      `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 새 ${appendKoreanParticle(leader, '을/를')} 기다립니다.`,
+const subject = (who: readonly string[] | null): string =>
+  appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '이/가');
+const linksOf = (ends: readonly string[]): string => `${ends.join('–') || '모든'} 링크가`;
+
+export const cause: typeof causeText.value = {
+  crashed: (who) => `${subject(who)} 다운되었습니다.`,
+  silent: (who) => `${subject(who)} 응답하지 않습니다.`,
+  left: (who) => `${subject(who)} 나갔습니다.`,
+  restarted: (who) => `${subject(who)} 재시작했습니다.`,
+  back: (who) => `${subject(who)} 돌아왔습니다.`,
+  partitioned: (who) => `${subject(who)} 고립되었습니다.`,
+  parts: (count) => `파티션 ${count}개로 나뉘었습니다.`,
+  oneWay: (from, to) => `${from}의 메시지가 ${to}에게 가지 않습니다.`,
+  link: (from, to) => `${linksOf([from, to])} 끊겼습니다.`,
+  links: '일부 링크가 끊겼습니다.',
+  healed: '네트워크가 복구되었습니다.',
+  faults: {
+    delay: (ends) => `${linksOf(ends)} 느려졌습니다.`,
+    drop: (ends) => `${linksOf(ends)} 메시지를 유실합니다.`,
+    duplicate: (ends) => `${linksOf(ends)} 메시지를 중복 전송합니다.`,
+    clock: ([node = '모든 노드']) => `${node}의 시계가 어긋났습니다.`,
   },
-  failed: (command, reason) => `“${command}”의 결과를 받지 못했습니다. ${reason}`,
-  chosen: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+  cleared: '장애가 해제되었습니다.',
+};
+
+export const ownCommand: typeof ownCommandText.value = {
+  onItsWay: '요청이 가는 중입니다.',
+  waits: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 대기합니다.`,
+  paused: '클러스터가 일시정지되어 있습니다.',
+  slowNetwork: (times) => `네트워크가 느려 타임아웃을 ${times}배로 늘렸습니다.`,
+  awaitsLeader: (command, leader) =>
+    `${appendKoreanParticle(`“${command}”`, '이/가')} 새 ${appendKoreanParticle(leader, '을/를')} 기다립니다.`,
+  failed: (command) => `“${command}”의 결과를 받지 못했습니다.`,
   notChosen: (own, by, value) =>
     `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,

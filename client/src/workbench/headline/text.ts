@@ -32,54 +32,55 @@ export const narrationText = defineText('narration', {
     links: 'links cut',
     connected: 'network healed',
   },
-  /** Headlines for network partitions and cut links. */
-  cut: {
-    healed: 'The network has healed.',
-    healedWhy: 'No link is cut any more.',
-    partitioned: (names: readonly string[]) =>
-      `Network partition: ${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} isolated.`,
-    ownPartitioned: 'Network partition: your node is isolated.',
-    partitionedWhy: 'No messages cross the partition in either direction.',
-    parts: (count: number) => `The network has ${count} partitions.`,
-    partsWhy: 'No messages get from one partition to another.',
-    oneWay: (from: string, to: string) => `${from} can’t reach ${to}.`,
-    oneWayWhy: (from: string, to: string) =>
-      `${to} can still reach ${from}: the link is cut in one direction only.`,
-    link: (from: string, to: string) => `The link between ${from} and ${to} is cut.`,
-    linkWhy: 'All other nodes can still reach both.',
-    from: (node: string, reached: number, others: number) =>
-      reached === 0
-        ? `${node} can’t reach any other node.`
-        : `${node} reaches only ${reached} of ${others} other nodes.`,
-    fromWhy: 'The cut is in one direction only: it still receives messages.',
-    links: 'Some links are cut.',
-    linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
-  },
-  noQuorum: (needed: number) => `No quorum: no side of the partition has ${needed} running nodes.`,
-  violatedAfter: (cause: string) => `Safety violated. ${cause}`,
-  silentWhy: 'The other nodes cannot distinguish a crashed node from a slow one.',
-  leaderInMinorityWhy: (needed: number, of: number) =>
-    `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
+  /** Joins a fault with the sentence that shows that it has done no harm. A marked-up name keeps its capital. */
+  despite: (cause: string, outcome: string) =>
+    `${cause.slice(0, -1)}, but ${outcome.charAt(0).toLowerCase()}${outcome.slice(1)}`,
   connecting: { text: 'Connecting to the other nodes…', why: '' },
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
   toEnd: 'Skip to end',
   end: 'End',
 });
 
+/** The names of some nodes, or null for the user's own. */
+type Who = readonly string[] | null;
+
+const predicate = (who: Who, one: string, many: string): string =>
+  who === null ? `Your node ${one}` : `${summarizeNames(who)} ${pluralize(who.length, one, many)}`;
+
+/** Names the links of a fault by their ends, of which there are none, one or two. */
+const linksOf = ([one, other]: readonly string[]): string =>
+  other === undefined ? `${one === undefined ? 'All' : `${one}’s`} links are` : `The link ${one}–${other} is`;
+
+/** The sentences with which an episode begins. */
+export const causeText = defineText('cause', {
+  crashed: (who: Who) => `${predicate(who, 'has', 'have')} crashed.`,
+  silent: (who: Who) => `${predicate(who, 'is', 'are')} not responding.`,
+  left: (who: Who) => `${predicate(who, 'has', 'have')} left.`,
+  restarted: (who: Who) => `${predicate(who, 'has', 'have')} restarted.`,
+  back: (who: Who) => `${predicate(who, 'is', 'are')} back.`,
+  partitioned: (who: Who) => `${predicate(who, 'is', 'are')} isolated.`,
+  parts: (count: number) => `The network has ${count} partitions.`,
+  oneWay: (from: string, to: string) => `${from} can’t reach ${to}.`,
+  link: (from: string, to: string) => `${linksOf([from, to])} cut.`,
+  links: 'Some links are cut.',
+  healed: 'The network has healed.',
+  faults: {
+    delay: (ends: readonly string[]) => `${linksOf(ends)} slow.`,
+    drop: (ends: readonly string[]) => `${linksOf(ends)} lossy.`,
+    duplicate: (ends: readonly string[]) => `${linksOf(ends)} duplicating messages.`,
+    clock: ([node = 'Every node']: readonly string[]) => `${node}’s clock is skewed.`,
+  },
+  cleared: 'The fault is cleared.',
+});
+
 /** Sentences about the user's latest command. */
 export const ownCommandText = defineText('ownCommand', {
-  submitted: (command: string) => `You submitted “${command}”.`,
-  paused: (command: string) => `Your “${command}” is waiting, because the cluster is paused.`,
-  slowNetwork: (command: string, times: number) =>
-    `Your “${command}” is waiting for a slow network. Timeouts are now ${times}× as long.`,
-  waiting: {
-    'no-majority': (command: string) =>
-      `Your “${command}” is waiting, because too few nodes are up for a quorum.`,
-    partitioned: (command: string) => `Your “${command}” is waiting, because your node can’t reach a quorum.`,
-    'no-leader': (command: string, leader: string) => `Your “${command}” is waiting for a new ${leader}.`,
-  },
-  failed: (command: string, reason: string) => `Your “${command}” got no result. ${reason}`,
-  chosen: (value: string) => `“${value}” is chosen.`,
+  onItsWay: 'The request is on its way.',
+  waits: (command: string) => `Your “${command}” must wait.`,
+  paused: 'The cluster is paused.',
+  slowNetwork: (times: number) => `The network is slow, so timeouts are now ${times}× as long.`,
+  awaitsLeader: (command: string, leader: string) => `Your “${command}” waits for a new ${leader}.`,
+  failed: (command: string) => `Your “${command}” got no result.`,
   notChosen: (own: string, by: string, value: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
   returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
   notFound: (command: string) => `Your “${command}” found nothing.`,

@@ -3,9 +3,9 @@ import { ActionButton } from '../actions/action.js';
 import type { Feature } from '../feature.js';
 import { showsTable } from '../stores/room.js';
 import { transferLeadership } from './actions.js';
+import { describeStartingProtocol, listMembershipCauses } from './causes.js';
 import { ContinueWithoutItem, MembershipMenu } from './MembershipMenu.js';
 import { RejoinedVotersNotice } from './RejoinedVotersNotice.js';
-import { listMembershipReports } from './reports.js';
 
 /** Lets the host change the voters and the leader. At a table, the voters change by themselves, and it narrates that. */
 export const membership: Feature = {
@@ -18,5 +18,6 @@ export const membership: Feature = {
       return roster.isUp(member.id) && <ActionButton action={transferLeadership(member)} />;
     },
   },
-  reports: listMembershipReports,
+  causes: listMembershipCauses,
+  headline: describeStartingProtocol,
 };

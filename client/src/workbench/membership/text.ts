@@ -40,11 +40,10 @@ export const membershipText = defineText('membership', {
       who === null
         ? 'You are back without your disk, as a new node.'
         : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} back without a disk, as a new node.`,
+    noQuorum: 'Without a quorum, the voters cannot change.',
     awaitsReturn: (who: readonly string[]) =>
-      `Without a quorum, the voters cannot change. Wait for ${summarizeNames(who)}, or tap their ${pluralize(who.length, 'node', 'nodes')} to go on without them.`,
-    awaitsRestart: 'Without a quorum, the voters cannot change. Restart a crashed node.',
-    noQuorumWhy: (up: number, needed: number) =>
-      `A membership change is a log entry. It needs ${needed} voters, and ${up} ${pluralize(up, 'is', 'are')} up.`,
+      `Wait for ${summarizeNames(who)}, or tap their ${pluralize(who.length, 'node', 'nodes')} to go on without them.`,
+    awaitsRestart: 'A membership change is a log entry. Restart a crashed node.',
     noLeader: 'Changing the voters needs a leader.',
     unreachable: 'The leader cannot reach the new node yet.',
     startingSpares: 'Spare nodes must start first.',

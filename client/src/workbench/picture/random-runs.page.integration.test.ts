@@ -10,8 +10,8 @@ import { RandomRun } from '../../../testing/dev/random-run.js';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { findFalseLabels } from '../../../testing/narration/check-picture.js';
-import { findFalseSentence } from '../../../testing/narration/check-sentence.js';
-import { RealCluster } from '../../../testing/narration/real-cluster.js';
+import { findFalseClauses } from '../../../testing/narration/check-sentence.js';
+import { getPlaygroundSource, RealCluster } from '../../../testing/narration/real-cluster.js';
 import { loadAssignments } from '../../room/monitor/assignment-check.js';
 import { languageCodes, overrideLanguage } from '../../ui/text/language.js';
 import { byzantine } from '../byzantine/feature.js';
@@ -72,7 +72,7 @@ test.each(cases)(
         protocol === 'custom' ? await loadProgram(size) : undefined,
       );
       const stores = createStores({ cluster: run.cluster, room: null, connection: null }, signal(reducers));
-      const real = new RealCluster(run, (node) => stores.roster.nameOf(node));
+      const real = new RealCluster(getPlaygroundSource(run, (node) => stores.roster.nameOf(node)));
       run.submitOwn = (value) => stores.commands.sendMessage(value);
       for (let step = 0; step < (size > 5 ? 8 : 20); step += 1) {
         await overrideLanguage('en');
@@ -81,7 +81,7 @@ test.each(cases)(
         real.read();
         const falsehoods = [
           ...findFalseLabels(getPicture(stores), real),
-          ...(await checkHeadlines(stores, real)),
+          ...(await checkHeadlines(run, stores, real)),
         ];
         await overrideLanguage(languageCodes[step % languageCodes.length] ?? 'en');
         expect([...falsehoods, ...findCovered(stores)], `seed ${seed}, step ${step}`).toEqual([]);
@@ -97,11 +97,16 @@ async function loadProgram(size: number) {
 }
 
 /** Checks the paused cluster's headline, and then the one that a violation or the pause may hide. */
-async function checkHeadlines(stores: Stores, real: RealCluster): Promise<readonly string[]> {
-  const check = () => findFalseSentence(chooseHeadline(stores)?.text ?? '', real);
+async function checkHeadlines(
+  { cluster }: RandomRun,
+  stores: Stores,
+  real: RealCluster,
+): Promise<readonly string[]> {
+  const check = () =>
+    findFalseClauses(chooseHeadline(stores) ?? expect.fail('no headline'), real, cluster.ownNode);
   const whilePaused = check();
   dismissViolation(stores);
-  await real.cluster.control.resume();
+  await cluster.control.resume();
   return [...whilePaused, ...check()];
 }
 

@@ -233,19 +233,6 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
 }
 
 /**
- * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
- * explain.
- */
-export function explainViolation(
-  invariant: InvariantVerdict,
-  safety: SafetyReport,
-  stores: Stores<'cluster' | 'roster'>,
-): string {
-  const toleranceWarning = describeExceededTolerance(safety, stores.cluster);
-  return toleranceWarning === null ? describeFirstConflict(invariant, stores) : `${toleranceWarning}.`;
-}
-
-/**
  * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
  * there is none.
  */

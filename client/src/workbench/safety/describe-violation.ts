@@ -1,23 +1,21 @@
 import { signal } from '@preact/signals';
-import type { TraceViolation } from '@quorate/shared/check';
 import { getOwn } from '@quorate/shared/core';
-import { type Cluster, toleratesByzantine } from '../../cluster/cluster.js';
-import { getProposalCommands } from '../../cluster/state/narration/proposals.js';
+import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
+import { listLastIndexes } from '../../figure/parts/cluster-logs.js';
 import { describeInvariant, type InvariantText } from '../../protocols/common/invariant-text.js';
 import { describeProblem } from '../../protocols/custom/problem.js';
 import type { ExplainedSentence } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
-import { getRunProtocolText } from '../run-protocol.js';
+import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
+import { getPicture } from '../picture/use-picture.js';
+import { getRunProtocol } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
-import type { Roster } from '../stores/roster.js';
 import {
-  type AgreementViolation,
   findAgreementViolation,
   getDisplayedSafetyReport,
   isViolationAnnounced,
 } from './displayed-safety.js';
-import { describeFirstConflict, explainViolation } from './InvariantsPanel.js';
+import { describeFirstConflict } from './InvariantsPanel.js';
 import { safetyText } from './text.js';
 
 /** The violations that the user has dismissed, as the key that `identifyViolations` returned. */
@@ -35,47 +33,38 @@ function identifyViolations({ cluster, viewStore }: Stores): string {
 
 /** Returns the headline for a violated invariant. Returns null if there is none, or if the user has dismissed it. */
 export function describeViolation(stores: Stores): ExplainedSentence | null {
-  const { cluster, viewStore } = stores;
+  const { cluster, roster, viewStore } = stores;
   if (dismissed.value?.cluster === cluster && dismissed.value.key === identifyViolations(stores)) return null;
-  const disagreement = findAgreementViolation(stores);
-  if (disagreement !== null) return describeDisagreement(stores, disagreement);
-  const safety = getDisplayedSafetyReport(stores);
-  const violated = safety?.invariants.find(({ verdict }) => verdict === 'violated');
-  if (safety !== null && violated !== undefined)
-    return {
-      text: summarizeViolation(getRunProtocolText(cluster).invariants, violated),
-      why: explainViolation(violated, safety, stores),
-    };
-  // A tab that joined late may lack the reports that prove the violation.
-  const isAnnounced = viewStore.past.shown.value === null && isViolationAnnounced(stores);
-  return isAnnounced ? { text: safetyText.value.violation.title, why: '' } : null;
-}
-
-/** Says what conflicts, and which nodes are known to be Byzantine. */
-function describeDisagreement(stores: Stores, { invariant, safety }: AgreementViolation): ExplainedSentence {
-  const { cluster, roster } = stores;
   const text = safetyText.value.violation;
-  const protocol = getRunProtocolText(cluster);
-  const problem = invariant.violations[0]?.problem;
-  const reason = describeFirstConflict(invariant, stores);
-  if (problem !== undefined) return { text: describeProblem(problem, []).text, why: reason };
-  const [conflict = summarizeViolation(protocol.invariants, invariant)] =
-    invariant.kind === 'prepared'
-      ? invariant.violations.flatMap((each) => describeConflict(stores, each) ?? [])
-      : [];
-  const byzantine = text.byzantine(namesOf(roster, safety.excluded), cluster.status.value.voters.length);
+  const safety = getDisplayedSafetyReport(stores);
+  const disagreement = findAgreementViolation(stores)?.invariant;
+  const violated = disagreement ?? safety?.invariants.find(({ verdict }) => verdict === 'violated');
+  // A tab that joined late may lack the reports that prove the violation.
+  if (safety === null || violated === undefined)
+    return viewStore.past.shown.value === null && isViolationAnnounced(stores)
+      ? { text: text.title(null), why: '' }
+      : null;
+  const problem = violated.violations[0]?.problem;
+  if (disagreement !== undefined && problem !== undefined)
+    return { text: describeProblem(problem, []).text, why: describeFirstConflict(violated, stores) };
+  const protocol = getRunProtocol(cluster);
+  const { name, invariants } = protocol.text.value;
+  const isAttack = safety.excluded.length > safety.byzantineTolerated;
+  const conflict = disagreement !== undefined || isAttack ? findConflict(stores, safety.excluded) : null;
+  const isLog = conflict !== null && getProtocolKind(cluster) === 'log';
+  const byzantine = safety.excluded.map((node) => markUpNodeName(roster.nameOf(node))).sort();
   const limit = toleratesByzantine(cluster)
-    ? text.limit(safety.byzantineTolerated)
-    : text.crashesOnly(protocol.name);
-  // A phone shows only the first sentence. The logs show the conflict, but not its cause.
-  if (toleratesByzantine(cluster) && safety.excluded.length > safety.byzantineTolerated)
-    return {
-      text: `${text.title} ${text.tooMany(safety.excluded.length, safety.byzantineTolerated)}`,
-      why: `${conflict} ${byzantine}`,
-    };
+    ? text.limit(cluster.status.value.voters.length, safety.byzantineTolerated)
+    : text.crashesOnly(name);
   return {
-    text: `${text.title} ${conflict}`,
-    why: safety.excluded.length === 0 ? reason : `${byzantine} ${limit}`,
+    text:
+      disagreement === undefined
+        ? summarizeViolation(invariants, violated)
+        : text.title(isLog ? conflict.index : null),
+    why: joinSentences(
+      conflict?.text ?? describeFirstConflict(violated, stores),
+      isAttack ? text.byzantine(byzantine, limit) : '',
+    ),
   };
 }
 
@@ -90,28 +79,34 @@ export function summarizeViolation(
   );
 }
 
-/** Names the commands on both sides of a conflict. Returns null if the trace no longer has them. */
-function describeConflict(
-  { viewStore, roster }: Stores<'viewStore' | 'roster'>,
-  { subject, sides }: TraceViolation,
-): string | null {
-  const [view = 0, sequence = 0] = subject.split(' ').map(Number);
-  const { proposals } = viewStore.panels.value.narration;
-  const [first, second] = sides
-    .flatMap(({ nodes, value }) => {
-      const commands = getProposalCommands(proposals, view, sequence, value);
-      return commands === null
-        ? []
-        : [{ nodes: namesOf(roster, nodes), commands: commands.map(quoteUserText) }];
-    })
-    .sort((a, b) => b.commands.length - a.commands.length);
-  if (first === undefined || second === undefined) return null;
-  return safetyText.value.violation.conflict(sequence, first, second);
-}
-
-function namesOf(roster: Roster, nodes: readonly string[]): readonly string[] {
-  return nodes
-    .map((node) => roster.nameOf(node))
-    .sort()
-    .map(markUpNodeName);
+/**
+ * Names two nodes whose logs conflict, with their values. It prefers committed entries, and nodes that are not
+ * `byzantine`. Returns null if the picture shows no conflict.
+ */
+function findConflict(stores: Stores, byzantine: readonly string[]): { index: number; text: string } | null {
+  const { members, rows } = getPicture(stores);
+  const { commands, violation } = safetyText.value;
+  const cells = rows
+    .flatMap(({ name, length, getCell }, i) =>
+      listLastIndexes(length).map((index) => ({
+        ...getCell(index),
+        name,
+        index,
+        isFaulty: byzantine.includes(members[i]?.id ?? ''),
+      })),
+    )
+    .filter(({ value, kind }) => (value ?? kind) !== undefined)
+    .sort((a, b) => Number(a.isFaulty) - Number(b.isFaulty) || a.index - b.index);
+  const marked = cells.filter(({ isConflicting }) => isConflicting);
+  const candidates = marked.length > 0 ? marked : cells;
+  const describe = ({ name, value = '', kind }: (typeof cells)[number]) =>
+    [markUpNodeName(name), commands(kind === undefined ? [quoteUserText(value)] : [])] as const;
+  for (const one of candidates) {
+    const other = candidates.find(
+      ({ id, index, value }) => (id ?? index) === (one.id ?? one.index) && value !== one.value,
+    );
+    if (other !== undefined)
+      return { index: one.index, text: violation.conflict(...describe(one), ...describe(other)) };
+  }
+  return null;
 }

@@ -19,7 +19,7 @@ export function getDisplayedSafetyReport({ viewStore }: Stores<'viewStore'>): Sa
 /**
  * An invariant violation in which nodes have decided different values. Nothing later in the run can undo it.
  */
-export type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
+type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
 
 /** Returns the agreement violation that had occurred by the displayed time, or null. */
 export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>): AgreementViolation | null {

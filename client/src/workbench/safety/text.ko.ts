@@ -3,7 +3,7 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import type { safetyText } from './text.js';
 
 const listCommands = (commands: readonly string[]): string =>
-  commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', ');
+  commands.length === 0 ? 'no-op' : commands.map((command) => `“${command}”`).join(', ');
 
 export const safety: typeof safetyText.value = {
   title: '안전성',
@@ -56,12 +56,12 @@ export const safety: typeof safetyText.value = {
     'view-monotonic': '레플리카의 뷰 번호가 줄었습니다.',
   },
   violation: {
-    title: '일치성 위반.',
-    conflict: (sequence, first, second) =>
-      `순번 ${formatNumber(sequence)}에서 ${first.nodes.join(', ')}의 요청은 ${listCommands(first.commands)}, ${second.nodes.join(', ')}의 요청은 ${listCommands(second.commands)}입니다.`,
-    byzantine: (names, all) => `비잔틴 노드: ${names.join(', ')}(${all}개 중 ${names.length}개).`,
-    limit: (tolerated) => `n ≥ 3f + 1이므로 허용 한도는 f = ${tolerated}입니다.`,
-    tooMany: (count, tolerated) => `비잔틴 노드가 ${count}개인데 허용 한도는 f = ${tolerated}입니다.`,
+    title: (index) => `${index === null ? '' : `${formatNumber(index)}번에서 `}일치성 위반.`,
+    conflict: (one, value, other, otherValue) =>
+      `${appendKoreanParticle(one, '은/는')} ${value}, ${appendKoreanParticle(other, '은/는')} ${otherValue}입니다.`,
+    byzantine: (names, limit) =>
+      `${appendKoreanParticle(names.join(', '), '이/가')} 비잔틴이었는데, ${limit}`,
+    limit: (all, tolerated) => `레플리카 ${all}개는 장애 ${tolerated}개만 견딥니다.`,
     crashesOnly: (protocol) => `${protocol}에서는 노드 다운만 견딜 수 있습니다.`,
   },
   broadcastAgreement: {

@@ -3,22 +3,13 @@ import { joinNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 
 const listCommands = (commands: readonly string[]): string =>
-  commands.length === 0 ? 'a null request' : commands.map((command) => `“${command}”`).join(', ');
+  commands.length === 0 ? 'a no-op' : commands.map((command) => `“${command}”`).join(', ');
 
 const reportsOf = (who: readonly string[]): string =>
   `${joinNames(
     who.map((name) => `${name}’s`),
     'or',
   )} reports`;
-
-/**
- * One of the two conflicting sides in an agreement violation: a set of replicas, and the commands that
- * they hold at the disputed sequence number.
- */
-type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
-
-const holds = ({ nodes, commands }: Side): string =>
-  `${joinNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} ${listCommands(commands)}`;
 
 /** A sentence that describes the violation of each invariant, keyed by the invariant's code. */
 const violations: { readonly [code: string]: string } = {
@@ -76,15 +67,14 @@ export const safetyText = defineText('safety', {
   isViolated: (invariant: string) => `The invariant “${invariant}” is violated.`,
   violations,
   violation: {
-    title: 'Agreement violated.',
-    conflict: (sequence: number, first: Side, second: Side) =>
-      `At number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
-    byzantine: (names: readonly string[], all: number) =>
-      `Byzantine: ${joinNames(names)} (${names.length} of ${all}).`,
-    limit: (tolerated: number) =>
-      `With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
-    tooMany: (count: number, tolerated: number) =>
-      `${formatCount(count, 'node is', 'nodes are')} Byzantine, but this cluster tolerates f\u00a0=\u00a0${tolerated}.`,
+    title: (index: number | null) =>
+      `Agreement violated${index === null ? '' : ` at entry ${formatNumber(index)}`}.`,
+    conflict: (one: string, value: string, other: string, otherValue: string) =>
+      `${one} has ${value}, but ${other} has ${otherValue}.`,
+    byzantine: (names: readonly string[], limit: string) =>
+      `${joinNames(names)} ${pluralize(names.length, 'was', 'were')} Byzantine, and ${limit}`,
+    limit: (all: number, tolerated: number) =>
+      `${all} replicas tolerate only ${formatCount(tolerated, 'fault')}.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
   /**

@@ -146,9 +146,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
     ['paxos', 'equivocating', 'node1'],
     ['best-effort', 'equivocating', 'node1'],
     ['reliable', 'equivocating', 'node1'],
-    ['reliable', 'forge-votes', 'node1'],
     ['gossip', 'equivocating', 'node1'],
-    ['gossip', 'forge-votes', 'node1'],
   ] as const)(
     '%s: a single Byzantine node with the strategy %s violates an invariant',
     (name, strategy, byzantineNode) => {

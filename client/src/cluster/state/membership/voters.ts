@@ -121,11 +121,3 @@ export function placeOwnTabLastAmongVoters(
 ): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
 }
-
-/**
- * Returns how many colluding Byzantine nodes are needed to create two conflicting quorums. This is the
- * minimum overlap of two quorums.
- */
-export function countColludersNeededToBreakSafety({ voters, needed }: QuorumConfig): number {
-  return 2 * needed - voters.length;
-}

@@ -1,23 +1,7 @@
 import type { Epoch, NodeId } from '@quorate/shared/core';
 import type { NodeInfo } from '../../../api/types.js';
-import type { TimelineEvent } from '../timeline/timeline-events.js';
-import { hasLogEntry } from './command-entry.js';
 import { isActingAsLeader } from './narration.js';
 import type { Narration } from './narration-state.js';
-
-/** A group of nodes that have crashed or restarted. */
-type CrashedOrRestartedNodes = {
-  readonly kind: 'crashed' | 'restarted';
-  readonly nodes: readonly NodeId[];
-};
-
-/** How long an event keeps the headline from an ongoing problem, such as a lost quorum, in real-time ms. */
-export const headlineDisplayDurationMs = 4_000;
-
-/** Returns whether an event is a step of the protocol, as opposed to a fault or its repair. */
-export function isProgressEvent({ kind }: TimelineEvent): boolean {
-  return kind !== 'crashed' && kind !== 'restarted' && kind !== 'cut' && kind !== 'equivocation';
-}
 
 /**
  * Returns whether a node that was down at the cluster time `atMs` is not known to have crashed then. Either it
@@ -68,53 +52,35 @@ export function findLeaders({ members }: Narration): readonly NodeId[] {
     .map(({ node }) => node);
 }
 
-/**
- * Returns the nodes of a crash event that are still down, or the nodes of a restart event that are still up.
- * Returns null if there are none.
- */
-export function findNodesStillAffectedByEvent(
-  { members }: Narration,
-  event: TimelineEvent | undefined,
-): CrashedOrRestartedNodes | null {
-  if (event?.kind !== 'crashed' && event?.kind !== 'restarted') return null;
-  const { kind } = event;
-  const all = kind === 'crashed' ? event.nodes : [event.node];
-  const nodes = all.filter((node) => members.get(node)?.isUp === (kind === 'restarted'));
-  return nodes.length === 0 ? null : { kind, nodes };
+/** Returns the running nodes, among these, with which a node can exchange messages. They include the node itself. */
+export function listReachable({ members, cut }: Narration, node: NodeId, among: readonly NodeId[]): NodeId[] {
+  const isCut = (other: NodeId): boolean =>
+    other !== node && cut.some((link) => link.includes(node) && link.includes(other));
+  return among.filter((other) => members.get(other)?.isUp === true && !isCut(other));
 }
 
-/**
- * Returns whether a timeline event still describes the cluster. For example, a crash no longer does once the
- * node has restarted.
- */
-export function doesEventStillDescribeCluster(
-  narration: Narration,
-  [leader]: readonly NodeId[],
-  event: TimelineEvent,
-): boolean {
-  const { members } = narration;
-  switch (event.kind) {
-    case 'elected':
-      return event.node === leader;
-    case 'crashed':
-      return findNodesStillAffectedByEvent(narration, event) !== null;
-    case 'restarted':
-      // After a change to the network, the restart would seem to be its consequence.
-      return (
-        findNodesStillAffectedByEvent(narration, event) !== null &&
-        !narration.events.some(({ kind, atMs }) => kind === 'cut' && atMs > event.atMs)
-      );
-    case 'overwritten': {
-      const observation = members.get(event.node)?.observation ?? null;
-      return observation !== null && hasLogEntry(observation, event.entry) === false;
-    }
-    case 'committed':
-    case 'retried':
-    case 'deduplicated':
-    case 'equivocation':
-      return true;
-    default:
-      // The remaining kinds of event never appear in the headline of a leader-based protocol.
-      return false;
-  }
+/** A command, proposal or broadcast. `seenMs` is when it first appeared. A Paxos ballot has no `text` in phase 1. */
+export type Submission = { readonly author: NodeId; readonly text?: string; readonly seenMs: number };
+
+/** Returns the newest submission. A request that is retried or proposed again keeps the time of its first appearance. */
+export function findLatestSubmission(narration: Narration): Submission | undefined {
+  const { committed, uncommitted, proposals, events, notes } = narration;
+  const copies = [
+    ...committed.values(),
+    ...uncommitted.values(),
+    ...[...proposals.values()].flatMap(({ commands, seenMs }) =>
+      commands.map((each) => ({ ...each, seenMs })),
+    ),
+  ].sort((a, b) => b.seenMs - a.seenMs);
+  const all: Submission[] = [
+    ...new Map(copies.map((each) => [`${each.author} ${each.request}`, each])).values(),
+    ...events.flatMap((event) => {
+      if (event.kind === 'proposes') return { ...event, author: event.node, text: event.value };
+      return event.kind === 'broadcast' || event.kind === 'prepare' ? { ...event, author: event.node } : [];
+    }),
+    ...notes.flatMap(({ node, code, data, seenMs }) =>
+      code === 'request' ? { author: node, text: String(data['value']), seenMs } : [],
+    ),
+  ];
+  return all.sort((a, b) => a.seenMs - b.seenMs).at(-1);
 }

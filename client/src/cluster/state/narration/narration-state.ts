@@ -16,9 +16,9 @@ export type NodeStateForNarration = {
   readonly isUp: boolean;
   /** Set if the trace confirms that this incarnation has crashed, as opposed to being unreachable. */
   readonly hasReportedCrash?: true;
+  /** True if that crash was the user's press of Leave. */
+  readonly hasLeft?: boolean;
   readonly role: string;
-  /** When this tab saw the node take its role and epoch, on its own clock. */
-  readonly roleSeenMs?: number;
   /** Set while a node is reachable again, but has not yet shown whether it has restarted. */
   readonly isReturning?: boolean;
   /** True if this node reports that it is the leader. Its `leader` field may also name it while it is a candidate. */

@@ -1,5 +1,6 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { leftRoomCrashReason } from '../../../api/availability.js';
 import { type EventTime, markLeadershipEnded } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
 import { createTimelineEventForCutLinks, findCutLinksReportedByMajority } from './cuts.js';
@@ -39,7 +40,7 @@ function applyCommonEvent(
     case 'started':
       return applyStart(narration, event, event.recovered, when);
     case 'crashed':
-      return isFromOldIncarnation(narration, event) ? narration : applyCrash(narration, event.node, when);
+      return isFromOldIncarnation(narration, event) ? narration : applyCrash(narration, event, when);
     case 'stopped':
       return isFromOldIncarnation(narration, event) ? narration : applyStop(narration, event.node, when);
     case 'role':
@@ -76,11 +77,22 @@ export function markNodeCrashed(narration: Narration, node: NodeId, when: EventT
   return withTimelineEvent(gone, { ...when, kind: 'crashed', nodes: [node], leader });
 }
 
-function applyCrash(narration: Narration, node: NodeId, when: EventTime): Narration {
+function applyCrash(
+  narration: Narration,
+  { node, why }: Extract<TraceEvent, { readonly type: 'crashed' }>,
+  when: EventTime,
+): Narration {
   const next = markNodeCrashed(narration, node, when);
   const member = next.members.get(node);
   if (member === undefined) return next;
-  return { ...next, members: new Map(next.members).set(node, { ...member, hasReportedCrash: true }) };
+  return {
+    ...next,
+    members: new Map(next.members).set(node, {
+      ...member,
+      hasReportedCrash: true,
+      hasLeft: why === leftRoomCrashReason,
+    }),
+  };
 }
 
 /** Marks a node as down without recording a crash, because the run has ended or the node was removed. */
@@ -147,7 +159,6 @@ function applyRole(
     isUp: before?.isUp ?? true,
     isReturning: false,
     role,
-    roleSeenMs: when.seenMs,
     hasLeaderRole: role === rules.leaderRole,
     epoch,
     observation: before?.observation ?? null,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AcceptedProposals, addProposal, getProposalCommands } from './proposals.js';
+import { type AcceptedProposals, addProposal } from './proposals.js';
 
 const place = {
   incarnation: 1,
@@ -32,7 +32,6 @@ test('a full history of PBFT proposals never evicts those that conflict with eac
   let proposals = accept(accept(new Map(), 'a', 1, 'aaaa', 'pizza'), 'b', 1, 'bbbb');
   for (let sequence = 2; sequence < 400; sequence += 1)
     proposals = accept(proposals, 'a', sequence, 'cccc', 'tea');
-  expect(getProposalCommands(proposals, 0, 1, 'aaaa')).toEqual(['pizza']);
-  expect(getProposalCommands(proposals, 0, 1, 'bbbb')).toEqual([]);
-  expect(getProposalCommands(proposals, 0, 2, 'cccc')).toBeNull();
+  const digests = [...proposals.values()].filter(({ sequence }) => sequence <= 2).map(({ digest }) => digest);
+  expect(digests).toEqual(['aaaa', 'bbbb']);
 });

@@ -78,23 +78,6 @@ function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly
 }
 
 /**
- * Returns the text of each command in a proposal. Returns an empty list for the null request (a no-op),
- * and null if the proposal is unknown.
- */
-export function getProposalCommands(
-  proposals: AcceptedProposals,
-  epoch: Epoch,
-  sequence: number,
-  digest: string,
-): readonly string[] | null {
-  // A proposal holds only the first digits of its digest.
-  const found = [...proposals.values()].find(
-    (each) => each.epoch === epoch && each.sequence === sequence && digest.startsWith(each.digest),
-  );
-  return found?.commands.map(({ text }) => text) ?? null;
-}
-
-/**
  * What one replica (`to`) received from a primary that sent conflicting proposals. `command` is the first
  * command at or after the conflicting sequence number, or null if there is none.
  */

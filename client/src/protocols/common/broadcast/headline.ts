@@ -3,7 +3,7 @@ import type { Narration, TrackedBroadcast } from '../../../cluster/state/narrati
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import type { NarratedRun, Report } from '../../protocol-view.js';
+import type { NarratedRun, Progress } from '../../protocol-view.js';
 import { type BroadcastText, broadcastText } from './text.js';
 
 /** How long the last messages of a crashed sender may take to appear in the trace, in ms on this tab's clock. */
@@ -14,7 +14,7 @@ export function describeBroadcast(
   run: NarratedRun,
   own: BroadcastText,
   isNeverRelayed: boolean,
-): Report | null {
+): Progress | null {
   const { narration, nodes, down } = run.state;
   if (!run.quorum.voters.every((node) => nodes.get(node)?.observation || down.has(node))) return null;
   const latest = [...narration.broadcasts].at(-1);
@@ -23,13 +23,13 @@ export function describeBroadcast(
     : new BroadcastOutcome(run, latest, own, isNeverRelayed).describe();
 }
 
-function describeIdle({ state }: NarratedRun): Report | null {
+function describeIdle({ state }: NarratedRun): Progress | null {
   const text = broadcastText.value;
   const nodes = [...state.narration.members.keys()];
   const isKnown =
     nodes.some((node) => hasAllDeliveries(state, node)) &&
     !nodes.some((node) => readCount(state, node, 'delivered') > 0);
-  return isKnown ? { text: text.nothing, why: text.nothingWhy, seenMs: 0 } : null;
+  return isKnown ? { text: text.nothing, why: text.nothingWhy, stage: 'idle' } : null;
 }
 
 function readCount({ nodes }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {
@@ -60,7 +60,6 @@ class BroadcastOutcome {
   readonly #running: readonly NodeId[];
   /** The nodes that are not known to have delivered the broadcast, whether or not they are running. */
   readonly #missing: readonly NodeId[];
-  readonly #firstDeliveryMs: number;
   readonly #lastDeliveryMs: number;
 
   constructor(
@@ -85,26 +84,22 @@ class BroadcastOutcome {
     this.#missing = nodes.filter(
       (node) => node !== origin && !deliveredBy.has(node) && run.tabOf(node)?.presence !== 'left',
     );
-    this.#firstDeliveryMs = Math.min(...times);
     this.#lastDeliveryMs = Math.max(...times);
   }
 
-  describe(): Report {
+  describe(): Progress {
     const { state } = this.#run;
     if (this.#running.length === 0)
       return {
         text: this.#text.allDown,
         why: '',
-        seenMs: this.#findCrashMs(this.#run.quorum.voters),
-        isOngoing: true,
+        stage: 'blocked',
+        mentions: this.#run.quorum.voters,
       };
     const missing = this.#missing.filter((node) => hasAllDeliveries(state, node));
     const waiting = missing.filter((node) => this.#running.includes(node));
     if (waiting.length > 0)
-      return {
-        ...(this.#describeAltered(waiting) ?? this.#describeLoss(missing) ?? this.#describeWait(waiting)),
-        isOngoing: true,
-      };
+      return this.#describeAltered(waiting) ?? this.#describeLoss(missing) ?? this.#describeWait(waiting);
     return (
       this.#describeRescue() ??
       this.#describeLoss(missing) ??
@@ -113,7 +108,7 @@ class BroadcastOutcome {
     );
   }
 
-  #describeAltered(waiting: readonly NodeId[]): Report | null {
+  #describeAltered(waiting: readonly NodeId[]): Progress | null {
     const { deliveries } = this.#run.state;
     const victims = waiting.filter((node) =>
       deliveries
@@ -124,12 +119,12 @@ class BroadcastOutcome {
     return {
       text: this.#text.altered(this.#names(victims), this.#value),
       why: this.#text.alteredWhy,
-      seenMs: this.#lastDeliveryMs,
+      stage: 'changed',
     };
   }
 
   /** Describes a crashed sender's broadcast that no node is going to pass on. */
-  #describeLoss(missing: readonly NodeId[]): Report | null {
+  #describeLoss(missing: readonly NodeId[]): Progress | null {
     const { state, nowMs } = this.#run;
     const { origin, deliveredBy } = this.#broadcast;
     const isInFlight = [...state.flights.values()].some(
@@ -153,7 +148,7 @@ class BroadcastOutcome {
   }
 
   /** Describes a broadcast that some running nodes may still deliver. */
-  #describeWait(waiting: readonly NodeId[]): Report {
+  #describeWait(waiting: readonly NodeId[]): Progress {
     const { cut, events } = this.#run.state.narration;
     const { origin } = this.#broadcast;
     const [text, names] = [this.#text, this.#names(waiting)];
@@ -164,9 +159,13 @@ class BroadcastOutcome {
     const change = events.findLast(
       (event) => event.kind === 'cut' || (event.kind === 'restarted' && waiting.includes(event.node)),
     );
-    const seenMs = Math.max(this.#lastDeliveryMs, change?.seenMs ?? 0);
     if (sources.length > 0 && sources.every(isCutFrom))
-      return { text: text.partitioned(this.#value, names), why: this.#own.partitionedWhy, seenMs };
+      return {
+        text: text.partitioned(this.#value, names),
+        why: this.#own.partitionedWhy,
+        stage: 'blocked',
+        mentions: ['network'],
+      };
     if (this.#isSenderDown)
       return this.#afterCrash(
         text.interrupted(this.#cause(), this.#value, names),
@@ -178,11 +177,11 @@ class BroadcastOutcome {
       : isCatchingUp
         ? this.#own.catchUpWhy
         : this.#own.spreadsWhy(this.#sender);
-    return { text: text.spreads(this.#sender, this.#value, names), why, seenMs };
+    return { text: text.spreads(this.#sender, this.#value, names), why, stage: 'working' };
   }
 
   /** Describes a broadcast that other nodes have relayed for its failed sender. */
-  #describeRescue(): Report | null {
+  #describeRescue(): Progress | null {
     const { relayers, receivers } = this.#listRelays();
     const hasFailed = this.#hasSenderCrashed() || this.#isSenderDown;
     if (relayers.length === 0 || !hasFailed) return null;
@@ -193,38 +192,30 @@ class BroadcastOutcome {
   }
 
   /** Describes a broadcast that is missing only at nodes that are down. */
-  #describeAbsence(missing: readonly NodeId[]): Report | null {
+  #describeAbsence(missing: readonly NodeId[]): Progress | null {
     if (missing.length === 0) return null;
     const isSilent = missing.some((node) => this.#run.wasSilent(node));
     return {
       text: this.#text[isSilent ? 'unconfirmed' : 'missed'](this.#names(missing), this.#sender, this.#value),
       why: this.#isSenderDown ? this.#own.senderCrashedWhy : this.#own.catchUpWhy,
-      seenMs: this.#findCrashMs(missing),
+      stage: 'blocked',
+      mentions: missing,
     };
   }
 
-  #describeCompletion(): Report {
-    const [text, sender, value, seenMs] = [this.#text, this.#sender, this.#value, this.#lastDeliveryMs];
+  #describeCompletion(): Progress {
+    const [text, sender, value] = [this.#text, this.#sender, this.#value];
     const { deliveredBy } = this.#broadcast;
     if (this.#missing.length > 0)
-      return { text: text.atLeast(deliveredBy.size, sender, value), why: text.atLeastWhy, seenMs };
+      return { text: text.atLeast(deliveredBy.size, sender, value), why: text.atLeastWhy, stage: 'changed' };
     if (this.#isSenderDown)
       return this.#afterCrash(text.outlived(this.#cause(), value), text.outlivedWhy(sender));
     const other = this.#findReordered();
     if (other !== undefined)
-      return { text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy, seenMs };
+      return { text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy, stage: 'changed' };
     const { relayers, receivers } = this.#listRelays();
     const why = relayers.length === 0 ? text.directWhy(sender) : text.relayedWhy(relayers, receivers);
-    const recovery = this.#run.state.narration.events.findLast(
-      (event) =>
-        (event.kind === 'restarted' || event.kind === 'cut') &&
-        event.seenMs > this.#firstDeliveryMs &&
-        event.seenMs <= seenMs,
-    );
-    if (recovery?.kind === 'restarted')
-      return { text: text.returned(this.#name(recovery.node), value), why, seenMs };
-    const hasHealed = recovery?.kind === 'cut' && recovery.links.length === 0;
-    return { text: hasHealed ? text.healed(value) : text.allDelivered(sender, value), why, seenMs };
+    return { text: text.allDelivered(sender, value), why, stage: 'decided' };
   }
 
   /** Returns a different value that all nodes have delivered, some before this broadcast and some after it. */
@@ -272,17 +263,8 @@ class BroadcastOutcome {
     );
   }
 
-  #afterCrash(text: string, why: string): Report {
-    const { origin } = this.#broadcast;
-    return { text, why, seenMs: this.#findCrashMs([origin]), crashedNode: origin };
-  }
-
-  /** Returns the time of the latest crash among these nodes, or of the last delivery if that is later. */
-  #findCrashMs(nodes: readonly NodeId[]): number {
-    const crash = this.#run.state.narration.events.findLast(
-      (event) => event.kind === 'crashed' && event.nodes.some((node) => nodes.includes(node)),
-    );
-    return Math.max(this.#lastDeliveryMs, crash?.seenMs ?? 0);
+  #afterCrash(text: string, why: string): Progress {
+    return { text, why, stage: 'changed', mentions: [this.#broadcast.origin] };
   }
 
   #name(node: NodeId): string {

@@ -56,7 +56,7 @@ function listStored({ state, nameOf }: NarratedRun): readonly StoredTable[] {
 const maxBroadcasts = 64;
 
 /** Records which nodes have delivered each broadcast, and adds its first and last delivery to the timeline. */
-export function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTime): Narration {
+function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTime): Narration {
   if (event.type !== 'delivery') return narration;
   const { node, origin, originIncarnation, relayedBy, preview: text } = event;
   const { members, broadcasts } = narration;

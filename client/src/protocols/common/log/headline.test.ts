@@ -1,17 +1,16 @@
-import { emptyLogObservation, type Observation, serverInstanceName } from '@quorate/shared/core';
+import { emptyLogObservation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { headlineDisplayDurationMs } from '../../../cluster/state/narration/current-state.js';
 import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
 import type { Narration, NodeStateForNarration } from '../../../cluster/state/narration/narration-state.js';
 import { emptyNarration } from '../../../cluster/state/narration/narration-state.js';
-import { findRecentStepDown, raftHeadlineRules } from '../../raft/narration.js';
+import { raftHeadlineRules } from '../../raft/narration.js';
 import { protocolViews } from '../../registry.js';
 import { computeHeadline } from './headline.js';
 
 const voters = ['n1', 'n2', 'n3'];
 const quorum = { voters, needed: 2 };
-const lateMs = 60_000;
+const sinceMs = 0;
 
 function narrationOf(members: {
   readonly [node: string]: readonly [role: string, epoch: number];
@@ -25,7 +24,7 @@ function narrationOf(members: {
 
 test('the headline reports an election instead of the old leader once there is a candidate in a newer term', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
-  expect(computeHeadline(raftHeadlineRules, narration, quorum, lateMs)).toMatchObject({
+  expect(computeHeadline(raftHeadlineRules, narration, quorum, sinceMs)).toMatchObject({
     kind: 'leader-change',
     step: 'election',
     nodes: ['n2'],
@@ -33,30 +32,18 @@ test('the headline reports an election instead of the old leader once there is a
   });
 });
 
-test("the headline keeps reporting an overwritten entry for a few seconds, even if the client's retry commits at once", () => {
-  const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
+test('a commit from before the episode is not its outcome', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
-  const n3 = { incarnation: 1, isUp: true, role: 'follower', hasLeaderRole: false, epoch: 5, observation };
-  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 4, seenMs: 0 };
-  const withOverwrite: Narration = {
-    ...narration,
-    members: new Map(narration.members).set('n3', n3),
-    events: [
-      { kind: 'overwritten', atMs: 0, seenMs: lateMs, node: 'n3', entry },
-      { kind: 'committed', atMs: 1, seenMs: lateMs + 100, count: 1, entry: { ...entry, index: 4, epoch: 5 } },
-    ],
-  };
-  expect(computeHeadline(raftHeadlineRules, withOverwrite, quorum, lateMs + 1_000)?.kind).toBe('overwritten');
-  expect(
-    computeHeadline(raftHeadlineRules, withOverwrite, quorum, lateMs + headlineDisplayDurationMs)?.kind,
-  ).toBe('committed');
+  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
+  const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
+  expect(computeHeadline(raftHeadlineRules, { ...narration, events }, quorum, 1)?.kind).toBe('elected');
 });
 
 test('the headline for a committed entry never says that fewer than a quorum of nodes store it', () => {
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
   const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
   const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
-  expect(computeHeadline(raftHeadlineRules, { ...narration, events }, quorum, lateMs)).toMatchObject({
+  expect(computeHeadline(raftHeadlineRules, { ...narration, events }, quorum, sinceMs)).toMatchObject({
     kind: 'committed',
     holders: 2,
   });
@@ -72,9 +59,9 @@ test.each([
   (name, role, step) => {
     const rules = protocolViews[name].headline ?? expect.fail('no headline rules');
     const others = { n2: [role, 6], n3: ['follower', 5] } as const;
-    const headline = computeHeadline(rules, narrationOf(others), quorum, lateMs);
+    const headline = computeHeadline(rules, narrationOf(others), quorum, sinceMs);
     expect(headline).toMatchObject({ kind: 'leader-change', step, nodes: ['n2'], epoch: 6 });
-    expect(computeHeadline(rules, narrationOf({ n1: ['leader', 5], ...others }), quorum, lateMs)?.kind).toBe(
+    expect(computeHeadline(rules, narrationOf({ n1: ['leader', 5], ...others }), quorum, sinceMs)?.kind).toBe(
       'elected',
     );
   },
@@ -88,15 +75,8 @@ function withNote(narration: Narration, node: string, code: string, data: object
 test('the headline does not say that a candidate timed out if leadership was transferred to it', () => {
   const inTerm = (term: number): Narration =>
     withNote(narrationOf({ n1: ['follower', 5], n2: ['candidate', term] }), 'n2', 'timeout-now', { term: 5 });
-  expect(computeHeadline(raftHeadlineRules, inTerm(6), quorum, lateMs)).toMatchObject({ step: 'transfer' });
-  expect(computeHeadline(raftHeadlineRules, inTerm(7), quorum, lateMs)).toMatchObject({ step: 'election' });
-});
-
-test('the headline reports a leader that has recently stepped down, but not a candidate', () => {
-  const after = (was: string): Narration => withNote(emptyNarration, 'n1', 'stepped-down', { was });
-  expect(findRecentStepDown(after('leader'), 1_000)?.node).toBe('n1');
-  expect(findRecentStepDown(after('leader'), headlineDisplayDurationMs)).toBeNull();
-  expect(findRecentStepDown(after('candidate'), 1_000)).toBeNull();
+  expect(computeHeadline(raftHeadlineRules, inTerm(6), quorum, sinceMs)).toMatchObject({ step: 'transfer' });
+  expect(computeHeadline(raftHeadlineRules, inTerm(7), quorum, sinceMs)).toMatchObject({ step: 'election' });
 });
 
 test.each([
@@ -120,7 +100,7 @@ test.each([
     }),
   );
   const headlineAfter = (notes: Narration['notes']) =>
-    computeHeadline(raftHeadlineRules, { ...narration, members, notes }, quorum, lateMs);
+    computeHeadline(raftHeadlineRules, { ...narration, members, notes }, quorum, sinceMs);
   const refusal = { node: 'n2', code: 'vote-refused', data: { to: 'n1', term: 6 }, seenMs: 0 };
   expect(headlineAfter([refusal])).toMatchObject({ step });
   expect(headlineAfter([]), 'before any RequestVote is answered').toMatchObject({ step: 'election' });

@@ -3,28 +3,23 @@ import type { QuorumConfig } from '../../../cluster/state/membership/voters.js';
 import {
   type CommandLogEntry,
   hasLogEntry,
+  isSameRequest,
   type SubmittedCommand,
 } from '../../../cluster/state/narration/command-entry.js';
-import {
-  doesEventStillDescribeCluster,
-  findLeaders,
-  headlineDisplayDurationMs,
-  isProgressEvent,
-} from '../../../cluster/state/narration/current-state.js';
+import { findLeaders } from '../../../cluster/state/narration/current-state.js';
 import { isEntryRetried, isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
 import type { Narration } from '../../../cluster/state/narration/narration-state.js';
 import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 
 /**
- * The one-sentence summary shown at the top of the screen, with the data for its explanation. `up` counts the
- * running voters, and `holders` counts the voters that store the entry.
+ * The one-sentence summary shown at the top of the screen, with the data for its explanation. `holders` counts
+ * the voters that store the entry.
  */
-export type Headline<Step extends string = string> = { readonly seenMs?: number } & (
+export type Headline<Step extends string = string> =
   | { readonly kind: 'elected'; readonly node: NodeId; readonly epoch: number; readonly votes: number }
   /** Two nodes act as leader: `stale` is the old leader, which has not yet learned of the newer epoch. */
   | { readonly kind: 'two-leaders'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
-  | { readonly kind: 'no-quorum'; readonly up: number }
-  | { readonly kind: 'leaderless'; readonly crash: { readonly node: NodeId; readonly atMs: number } | null }
+  | { readonly kind: 'leaderless' }
   | (LeaderChange<Step> & { readonly kind: 'leader-change' })
   /** The leader `node` stores an entry that is not known to be committed. */
   | {
@@ -42,7 +37,6 @@ export type Headline<Step extends string = string> = { readonly seenMs?: number 
   | {
       readonly kind: 'committed';
       readonly entry: CommandLogEntry;
-      readonly count: number;
       readonly holders: number;
       readonly isRetry: boolean;
     }
@@ -52,8 +46,7 @@ export type Headline<Step extends string = string> = { readonly seenMs?: number 
       readonly node: NodeId;
       readonly isRetried: boolean;
     }
-  | Extract<TimelineEvent, { readonly kind: 'retried' | 'deduplicated' }>
-);
+  | Extract<TimelineEvent, { readonly kind: 'deduplicated' }>;
 
 /** An attempt to replace the leader: `nodes` are at the same `step` of it, in the same epoch. */
 export type LeaderChange<Step extends string = string> = {
@@ -75,6 +68,8 @@ export type LeaderChange<Step extends string = string> = {
  */
 export type HeadlineRules<Step extends string = string> = {
   readonly findLeaderChange: (narration: Narration, quorum: QuorumConfig) => LeaderChange<Step> | null;
+  /** The timer after which a node tries to replace the leader. */
+  readonly timer?: string;
   /** Returns how many votes for a leader this tab has seen. */
   readonly countVotes?: (narration: Narration, leader: NodeId, epoch: number) => number;
   /** Returns the commands that must collect votes before they enter the log, oldest first. */
@@ -102,40 +97,38 @@ export function findNodesInRole(
 }
 
 /**
- * Returns the one-sentence status to show on screen for a log-based protocol, or null if there is nothing to
- * report. Anything that blocks all commits comes first, and then the latest progress.
- * `nowMs` is on this tab's clock.
+ * Returns the state of a replicated log: a change of leader, else a command under way, else the latest outcome since
+ * `sinceMs` on this tab's clock, else the leader. Returns null if no voter has reported.
  */
 export function computeHeadline<Step extends string>(
   rules: HeadlineRules<Step>,
   fullNarration: Narration,
   { voters, needed }: QuorumConfig,
-  nowMs: number,
+  sinceMs: number,
 ): Headline<Step> | null {
   // Ignore nodes that are no longer voters.
   const members = new Map([...fullNarration.members].filter(([node]) => voters.includes(node)));
   const narration = { ...fullNarration, members };
   if (members.size === 0) return null;
-  const up = voters.filter((node) => members.get(node)?.isUp).length;
-  if (up < needed) return { kind: 'no-quorum', up };
   const leaders = findLeaders(narration);
   const [leader] = leaders;
   const change = rules.findLeaderChange(narration, { voters, needed });
-  if (change !== null && (leader === undefined || overrides(change, members.get(leader)?.epoch ?? 0))) {
-    const seenMs = Math.max(...change.nodes.map((node) => members.get(node)?.roleSeenMs ?? 0));
-    return { ...change, kind: 'leader-change', seenMs };
-  }
-  if (leader === undefined) return leaderlessHeadline(narration);
-  const last = latestRelevantEvent(narration, leaders, nowMs);
+  if (change !== null && (leader === undefined || overrides(change, members.get(leader)?.epoch ?? 0)))
+    return { ...change, kind: 'leader-change' };
+  if (leader === undefined) return { kind: 'leaderless' };
+  const last = narration.events.findLast((event) => event.seenMs >= sinceMs && isOutcome(narration, event));
   const pending = findPendingCommand(rules, narration, leaders);
-  const isRecent = last !== undefined && nowMs - last.seenMs < headlineDisplayDurationMs;
-  if (pending !== null && (!isRecent || (pending.isNew && pending.seenMs >= last.seenMs))) return pending;
+  // A command that is stuck at a stale leader must not hide later commits, nor a retry the overwrite that caused it.
+  const isOvertaken =
+    last?.kind === 'committed'
+      ? last.entry.seenMs > (pending?.seenMs ?? 0)
+      : last?.kind === 'overwritten' && pending !== null && isSameRequest(last.entry, pending.entry);
+  if (pending !== null && !isOvertaken) return pending;
   switch (last?.kind) {
     case 'committed':
       return {
         kind: 'committed',
         entry: last.entry,
-        count: last.count,
         // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
         holders: Math.max(needed, countHolders(narration, last.entry)),
         isRetry: isReportedAsRetry(narration, last.entry),
@@ -147,7 +140,6 @@ export function computeHeadline<Step extends string>(
         node: last.node,
         isRetried: isEntryRetried(narration, last.entry),
       };
-    case 'retried':
     case 'deduplicated':
       return last;
     default:
@@ -155,15 +147,15 @@ export function computeHeadline<Step extends string>(
   }
 }
 
-/** Returns the newest command that a leader is trying to commit. `isNew` is false for a client's retry. */
-function findPendingCommand(
+/** Returns the newest command that a leader is trying to commit. */
+export function findPendingCommand(
   rules: HeadlineRules,
   narration: Narration,
   leaders: readonly NodeId[],
-): (Headline<never> & { readonly seenMs: number; readonly isNew: boolean }) | null {
+): (Extract<Headline, { readonly kind: 'voting' | 'uncommitted' }> & { readonly seenMs: number }) | null {
   const voting = rules.findCommandsInVoting?.(narration).at(-1);
   if (voting !== undefined)
-    return { kind: 'voting', entry: voting.command, votes: voting.votes, seenMs: voting.seenMs, isNew: true };
+    return { kind: 'voting', entry: voting.command, votes: voting.votes, seenMs: voting.seenMs };
   const { members, uncommitted } = narration;
   for (const entry of [...uncommitted.values()].reverse()) {
     const node = leaders.find((leader) => {
@@ -171,28 +163,23 @@ function findPendingCommand(
       return observation !== null && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
     });
     if (node === undefined) continue;
-    const [holders, isNew] = [countHolders(narration, entry), !isReportedAsRetry(narration, entry)];
-    return { kind: 'uncommitted', node, entry, holders, seenMs: entry.seenMs, isNew };
+    return {
+      kind: 'uncommitted',
+      node,
+      entry,
+      holders: countHolders(narration, entry),
+      seenMs: entry.seenMs,
+    };
   }
   return null;
 }
 
-/**
- * Returns the latest timeline event that still describes the cluster. A recently overwritten entry takes
- * priority, because otherwise the client's retry and its commit would hide it at once.
- */
-function latestRelevantEvent(
-  narration: Narration,
-  leaders: readonly NodeId[],
-  nowMs: number,
-): TimelineEvent | undefined {
-  const current = narration.events.filter(
-    (event) => isProgressEvent(event) && doesEventStillDescribeCluster(narration, leaders, event),
-  );
-  const before = current.findLast(({ kind }) => kind !== 'retried' && kind !== 'committed');
-  const isRecentOverwrite =
-    before?.kind === 'overwritten' && nowMs - before.seenMs < headlineDisplayDurationMs;
-  return isRecentOverwrite ? before : current.at(-1);
+/** Returns whether an event is an outcome that still holds. */
+function isOutcome({ members }: Narration, event: TimelineEvent): boolean {
+  if (event.kind === 'elected') return event.untilMs === null;
+  if (event.kind !== 'overwritten') return event.kind === 'committed' || event.kind === 'deduplicated';
+  const observation = members.get(event.node)?.observation ?? null;
+  return observation !== null && hasLogEntry(observation, event.entry) === false;
 }
 
 function leaderHeadline(
@@ -210,15 +197,6 @@ function leaderHeadline(
 
 function overrides({ overridesLeader, epoch }: LeaderChange, leaderEpoch: number): boolean {
   return overridesLeader === 'always' || (overridesLeader === 'newer-epoch' && epoch > leaderEpoch);
-}
-
-function leaderlessHeadline({ members, events }: Narration): Headline<never> {
-  const last = events.findLast(
-    (event) => event.kind === 'elected' || (event.kind === 'crashed' && event.leader !== null),
-  );
-  if (last?.kind !== 'crashed' || last.leader === null || members.get(last.leader)?.isUp !== false)
-    return { kind: 'leaderless', crash: null };
-  return { kind: 'leaderless', crash: { node: last.leader, atMs: last.atMs } };
 }
 
 /** Counts the nodes that store the entry. A snapshot counts only if the entry is the committed one. */

@@ -22,13 +22,10 @@ test.each(listProtocolNames('log').filter((name) => isFull || name === 'raft'))(
     // In seed 22, the logs of Raft's nodes fork.
     const seeds = listSeeds(name === 'raft' ? [22] : [1], 25);
     checkNarrationInSimulations(name, seeds, ({ seed, narration, when, voters, recent }) => {
-      const headline = computeHeadline(
-        rules,
-        narration,
-        { voters, needed: majority(voters.length) },
-        when.seenMs,
-      );
-      if (headline === null) return;
+      const headline = computeHeadline(rules, narration, { voters, needed: majority(voters.length) }, 0);
+      // Without a quorum, the screen reports that instead.
+      const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
+      if (headline === null || up < majority(voters.length)) return;
       headlineKinds.add(headline.kind);
       if (!recent.some((truth) => isTrue(headline, narration, truth)))
         expect({ seed, when, headline, recent }).toBe('true');
@@ -75,8 +72,6 @@ function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeS
       });
     case 'leaderless':
       return [...nodes.keys()].every((node) => !leads(node));
-    case 'no-quorum':
-      return states.length === headline.up;
     case 'uncommitted': {
       const { node, entry, holders } = headline;
       const running = states.filter((state) => hasLogEntry(state, entry) === true).length;
@@ -92,8 +87,6 @@ function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeS
     case 'committed':
     case 'deduplicated':
       return has(headline.entry);
-    case 'retried':
-      return states.some(({ epoch }) => epoch >= headline.entry.epoch);
     case 'overwritten': {
       const state = nodes.get(headline.node) ?? null;
       return state !== null && hasLogEntry(state, headline.entry) === false;

@@ -38,18 +38,34 @@ export const logFamily: typeof logFamilyText.value = {
   },
 };
 
+const subject = (who: string | null): string => appendKoreanParticle(who ?? '내 노드', '이/가');
+const topic = (who: string): string => appendKoreanParticle(who, '은/는');
+
 export const log: typeof logText.value = {
-  headline: {
-    atStaleLeader: (leader) => `이전 리더인 ${leader ?? '내 노드'}에서 멈춰 있습니다.`,
-    twoLeadersWhy: (stale, older, newer) =>
-      `${appendKoreanParticle(stale, '은/는')} 아직 ${older}에 머물러 있어 ${appendKoreanParticle(newer, '을/를')} 모릅니다.`,
-    allDown: '모든 노드가 다운되었습니다.',
-    retried: '클라이언트가 같은 명령을 새 엔트리로 재시도했습니다.',
-    retriedWhy: (index) =>
-      `결과를 받지 못해 같은 명령을 다시 보냈습니다. 새 엔트리의 인덱스는 ${formatNumber(index)}입니다.`,
-    deduplicatedWhy: (original, duplicate) =>
-      `인덱스 ${formatNumber(original)}, ${formatNumber(duplicate)}에 두 번 있지만 세션이 중복을 걸러 한 번만 실행됩니다.`,
-    voting: (missing) =>
-      missing > 0 ? `PREPARE가 ${missing}개 더 필요합니다.` : 'prepare가 끝나 COMMIT을 주고받습니다.',
+  leader: {
+    is: (who, role) => `${subject(who)} ${role}입니다.`,
+    isNew: (who, role) => `${subject(who)} 새 ${role}입니다.`,
+    isStill: (who, role) => `${subject(who)} 계속 ${role}입니다.`,
   },
+  unsupported: (role) => `${subject(role)} 정족수를 잃었습니다.`,
+  staleWhy: (node, role, older, newer) =>
+    `${role} ${topic(node)} 아직 ${older}에 머물러 있어 ${appendKoreanParticle(newer, '을/를')} 모릅니다.`,
+  stuck: (value) => `${subject(`“${value}”`)} 이전 리더에서 멈춰 있습니다.`,
+  stuckWhy: (node, newer) =>
+    `과반수가 ${appendKoreanParticle(newer, '으로/로')} 넘어가 ${topic(node)} 정족수를 채울 수 없습니다.`,
+  catchingUp: (names) => `${topic(summarizeNames(names))} 아직 다른 노드를 따라잡지 못했습니다.`,
+  caughtUp: (names, leader) =>
+    `${subject(summarizeNames(names))} ${leader}의 로그를 따라잡았습니다. 사라진 명령은 없습니다.`,
+  gaveWay: (node, older, newer) =>
+    `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
+  orderWhy: (author, value, role) =>
+    `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
+  allDown: '모든 노드가 다운되었습니다.',
+  retried: '클라이언트가 재시도했습니다.',
+  deduplicatedWhy: (original, duplicate) =>
+    `인덱스 ${formatNumber(original)}, ${formatNumber(duplicate)}에 두 번 있지만 세션이 중복을 걸러 한 번만 실행됩니다.`,
+  voting: (missing) =>
+    missing > 0
+      ? `백업의 일치하는 PREPARE가 ${missing}개 더 필요합니다.`
+      : 'prepare가 끝나 COMMIT을 주고받습니다.',
 };

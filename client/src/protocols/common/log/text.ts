@@ -8,7 +8,7 @@ import {
 import { defineText } from '../../../ui/text/language.js';
 import { summarizeNames } from '../../../ui/text/names.en.js';
 import { formatEntryRange } from '../../../ui/text/ranges.en.js';
-import { formatCount, formatNumber } from '../../../ui/text/sentence.js';
+import { formatCount, formatNumber, pluralize } from '../../../ui/text/sentence.js';
 import type { SharedText } from '../../protocol-text.js';
 
 /** The names and event log sentences that all replicated logs share. */
@@ -40,25 +40,35 @@ export const logFamilyText = defineText('logFamily', {
   }),
 } satisfies SharedText);
 
-/** Text for the headline and the panels of a replicated log. */
+const is = (who: string | null): string => (who === null ? 'You are' : `${who} is`);
+
+/** Text for the headline of a replicated log. `role` is the protocol's word for a leader, and an epoch is a label such as `term 2`. */
 export const logText = defineText('log', {
-  headline: {
-    /**
-     * Explains why two nodes act as leader at once. The old leader, `stale`, is still in the epoch `older`
-     * (such as `term 2`) and has not learned of the epoch `newer`.
-     */
-    atStaleLeader: (leader: string | null) => `It is stuck at ${leader ?? 'your node'}, a stale leader.`,
-    twoLeadersWhy: (stale: string, older: string, newer: string) =>
-      `${stale} is still in ${older} and has not learned of ${newer}.`,
-    allDown: 'All nodes are down.',
-    retried: 'The client has retried the command as a new entry.',
-    retriedWhy: (index: number) =>
-      `It got no result, so it sent the command again. The new entry has index ${formatNumber(index)}.`,
-    deduplicatedWhy: (original: number, duplicate: number) =>
-      `It is in the log at indexes ${formatNumber(original)} and ${formatNumber(duplicate)}, but its session ensures that it is executed once.`,
-    voting: (missing: number) =>
-      missing > 0
-        ? `It needs ${formatCount(missing, 'more PREPARE')}.`
-        : 'It is prepared, and replicas exchange COMMITs.',
+  leader: {
+    is: (who: string | null, role: string) => `${is(who)} the ${role}.`,
+    isNew: (who: string | null, role: string) => `${is(who)} the new ${role}.`,
+    isStill: (who: string | null, role: string) => `${is(who)} still the ${role}.`,
   },
+  unsupported: (role: string) => `The ${role} has no quorum.`,
+  staleWhy: (node: string, role: string, older: string, newer: string) =>
+    `${node} is a ${role}: it is still in ${older}, and has not learned of ${newer}.`,
+  stuck: (value: string) => `“${value}” is stuck at a stale leader.`,
+  stuckWhy: (node: string, newer: string) =>
+    `${node} can’t get a quorum for it, because a majority has moved to ${newer}.`,
+  catchingUp: (names: readonly string[]) =>
+    `${summarizeNames(names)} ${pluralize(names.length, 'has', 'have')} yet to catch up with the others.`,
+  caughtUp: (names: readonly string[], leader: string) =>
+    `${summarizeNames(names)} ${pluralize(names.length, 'follows', 'follow')} ${leader} and ${pluralize(names.length, 'has', 'have')} caught up. No command is lost.`,
+  gaveWay: (node: string, older: string, newer: string) =>
+    `${node} led ${older}, but saw the higher ${newer}, gave way and caught up.`,
+  orderWhy: (author: string, value: string, role: string) =>
+    `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
+  allDown: 'All nodes are down.',
+  retried: 'The client has retried it.',
+  deduplicatedWhy: (original: number, duplicate: number) =>
+    `It is in the log at indexes ${formatNumber(original)} and ${formatNumber(duplicate)}, but its session ensures that it is executed once.`,
+  voting: (missing: number) =>
+    missing > 0
+      ? `It needs ${formatCount(missing, 'more matching PREPARE')} from the backups.`
+      : 'It is prepared, and the replicas exchange COMMITs.',
 });

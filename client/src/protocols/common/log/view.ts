@@ -1,12 +1,11 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { isNodeUp } from '../../../api/availability.js';
 import { getStoreContents } from '../../../cluster/state/narration/store-contents.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
-import { describeHeadline, type LogText } from './describe.js';
-import { computeHeadline, type Headline, type HeadlineRules } from './headline.js';
+import { describeLog, type LogContext, type LogText } from './describe.js';
+import type { HeadlineRules } from './headline.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
@@ -14,20 +13,10 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'hasEle
   readonly text: ReadonlySignal<LogText<Step>>;
   readonly trace: TraceRules & { readonly leaderRole: string };
   readonly headline: HeadlineRules<Step>;
-  /** Returns an explanation that replaces the usual one for this headline, or null. */
-  readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
+  readonly explainHeadline?: LogContext<Step>['explain'];
   /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
   readonly sharedText?: ReadonlySignal<SharedText>;
 };
-
-const ongoingKinds: ReadonlySet<Headline['kind']> = new Set([
-  'no-quorum',
-  'leaderless',
-  'leader-change',
-  'two-leaders',
-  'uncommitted',
-  'voting',
-]);
 
 /** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
 export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
@@ -45,29 +34,10 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     figure: options.figure,
     hasElectionTimeout: options.hasElectionTimeout ?? false,
     headline,
-    describeRun: (run) => {
-      const current = computeHeadline(headline, run.state.narration, run.quorum, run.nowMs);
-      if (current === null || (current.kind === 'no-quorum' && isAwaitingReports(run))) return null;
-      const usual = describeHeadline(run, text.value, current);
-      const { kind, seenMs } = current;
-      const why = explainHeadline?.(run, current) ?? usual.why;
-      return {
-        text: usual.text,
-        why,
-        isOngoing: ongoingKinds.has(kind),
-        ...(seenMs !== undefined && { seenMs }),
-      };
-    },
+    describeRun: (run, episode) =>
+      describeLog({ run, episode, rules: headline, own: text.value, explain: explainHeadline }),
     listStored,
   };
-}
-
-/** Returns whether a voter is up but has not reported yet, so that the number of running voters is unknown. */
-function isAwaitingReports({ quorum, state, tabOf }: NarratedRun): boolean {
-  return quorum.voters.some((voter) => {
-    const tab = tabOf(voter);
-    return !state.narration.members.has(voter) && tab !== undefined && isNodeUp(tab);
-  });
 }
 
 function listStored({ state: { narration }, text, nameOf }: NarratedRun): readonly StoredTable[] {

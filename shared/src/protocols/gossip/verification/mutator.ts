@@ -1,4 +1,4 @@
-import type { MessageMutator, MutationContext, NodeId } from '../../../core/index.js';
+import type { MessageMutator } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
 import { gossipManifest } from '../manifest.js';
 import type { GossipMessage } from '../messages.js';
@@ -10,7 +10,6 @@ import type { GossipMessage } from '../messages.js';
 export const gossipMutator = {
   ...gossipManifest.mutator,
   equivocate,
-  impersonate,
 } satisfies MessageMutator<GossipMessage>;
 
 function equivocate(message: GossipMessage): GossipMessage | null {
@@ -21,10 +20,4 @@ function equivocate(message: GossipMessage): GossipMessage | null {
     message: corruptBroadcastMessage(missed.message),
   }));
   return { ...message, messages };
-}
-
-/** Disguises the node's own broadcast as a relayed one from another origin. */
-function impersonate(message: GossipMessage, as: NodeId, { self }: MutationContext): GossipMessage | null {
-  if (message.type !== 'gossip' || message.message.origin !== self) return null;
-  return { ...message, round: message.round + 1, message: { ...message.message, origin: as } };
 }

@@ -4,7 +4,7 @@ import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { raftActivity } from '../../../testing/simulated-room/groups.js';
-import { stripMarkup } from '../../ui/text/sentence.js';
+import { joinSentences, stripMarkup } from '../../ui/text/sentence.js';
 import { performAction } from '../actions/action.js';
 import { switchProtocol } from '../actions/switch-protocol.js';
 import { features } from '../feature.js';
@@ -28,7 +28,10 @@ async function openTable(size: number, isStudyGroup = true, latecomerCount = 0) 
   const connection = new SimulatedConnection(size);
   connection.attach(room, find('Bo'));
   const stores = createTabStores(connection);
-  const read = (): string => stripMarkup(chooseHeadline(stores)?.text ?? '');
+  const read = (): string => {
+    const { text = '', why = '' } = chooseHeadline(stores) ?? {};
+    return stripMarkup(joinSentences(text, why));
+  };
   const pass = async (durationMs: number): Promise<void> => {
     for (let ms = 0; ms < durationMs; ms += turnMs) {
       await room.advanceWithPromises(turnMs);

@@ -2,9 +2,10 @@ import { getAvailability, isTabResponding } from '../../api/availability.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import { type Cluster, isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
 import { minVoters } from '../../cluster/state/membership/voters.js';
-import type { ExplainedSentence, NarratedRun, Report } from '../../protocols/protocol-view.js';
+import type { ExplainedSentence, NarratedRun } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { Cause } from '../headline/causes.js';
 import type { Stores } from '../stores/index.js';
 import { getCurrentGroup, getRoomInfo, showsTable } from '../stores/room.js';
 import { membershipText } from './text.js';
@@ -12,42 +13,46 @@ import { membershipText } from './text.js';
 /** The people by whom two sets of voters differ. */
 type Turnover = { readonly joined: readonly string[]; readonly left: readonly string[] };
 
+/** A step of a membership change. `who` is the sentence about the people concerned. */
+type Step = ExplainedSentence & { readonly who: string; readonly isStalled?: boolean };
+
 /** What a page has seen of a run's voters. Times are on the page's clock. */
 type History = {
   readonly run: string | null;
-  readonly startedMs: number;
   voters: readonly string[];
   /** The latest completed change. */
   change: (Turnover & { readonly spares: number; readonly seenMs: number }) | null;
-  /** The sentence about the change in progress. */
-  progress: { readonly text: string; readonly seenMs: number } | null;
+  /** The latest step of the change in progress. */
+  progress: (Step & { readonly seenMs: number }) | null;
 };
 
-/** How long the outcome of a change outranks the protocol's own steps, in ms. */
-const readingMs = 12_000;
 const histories = new WeakMap<Cluster, History>();
 
-/** Reports who is joining or leaving a table's cluster, what the change is waiting for, and its outcome. */
-export function listMembershipReports(stores: Stores, run: NarratedRun): readonly Report[] {
-  if (!showsTable(stores.room) || stores.viewStore.past.shown.value !== null) return [];
-  const starting = stores.commands.startingProtocol.value;
-  if (starting !== null)
-    return [{ text: membershipText.value.starting(getProtocolName(starting)), why: '', seenMs: run.nowMs }];
-  if (!isRunActive(stores.cluster)) return [];
+/** Says that the protocol that the user has chosen is waiting for its nodes. */
+export function describeStartingProtocol({ commands }: Stores): ExplainedSentence | null {
+  const starting = commands.startingProtocol.value;
+  return starting === null
+    ? null
+    : { text: membershipText.value.starting(getProtocolName(starting)), why: '' };
+}
+
+/** Says who is joining or leaving a table's cluster, what the change is waiting for, and its outcome. */
+export function listMembershipCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
+  const { cluster, room, viewStore } = stores;
+  if (!showsTable(room) || viewStore.past.shown.value !== null || !isRunActive(cluster)) return [];
   const history = followVoters(stores, run);
-  const progress = describeProgress(stores, run);
-  if (progress?.text !== history.progress?.text)
-    history.progress = progress && { text: progress.text, seenMs: run.nowMs };
-  if (progress !== null) return [{ ...progress, ...history.progress, isOngoing: true }];
-  const outcome = describeOutcome(stores, run, history);
-  return outcome === null ? [] : [outcome];
+  const step = describeProgress(stores, run);
+  if (step?.isStalled || step?.who !== history.progress?.who || step?.text !== history.progress?.text)
+    history.progress = step && { ...step, seenMs: cluster.nowMs() };
+  if (history.progress === null)
+    return describeOutcome(stores, run, history).filter(({ text }) => text !== '');
+  return [{ text: history.progress.who, seenMs: history.progress.seenMs, explain: () => step ?? {} }];
 }
 
 function followVoters({ cluster }: Stores, run: NarratedRun): History {
   const { run: id, voters } = cluster.status.value;
   const known = histories.get(cluster);
-  const history =
-    known?.run === id ? known : { run: id, startedMs: run.nowMs, voters, change: null, progress: null };
+  const history = known?.run === id ? known : { run: id, voters, change: null, progress: null };
   histories.set(cluster, history);
   const added = voters.filter((node) => !history.voters.includes(node));
   const removed = history.voters.filter((node) => !voters.includes(node));
@@ -64,7 +69,7 @@ function followVoters({ cluster }: Stores, run: NarratedRun): History {
   return history;
 }
 
-function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence | null {
+function describeProgress(stores: Stores, run: NarratedRun): Step | null {
   const { cluster, room, roster } = stores;
   const text = membershipText.value.table;
   const status = cluster.status.value;
@@ -83,7 +88,7 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   const left = voters.filter((node) => isPerson(node) && !isSeated(node));
   const who = describeTurnover(stores, run, { joined, left });
   if (who === '') return null;
-  const say = (step: string, why = ''): ExplainedSentence => ({ text: `${who} ${step}`, why });
+  const say = (step: string, why = ''): Step => ({ who, text: step, why });
   if (paused) return say(text.paused);
   if (!supportsReconfiguration(cluster)) return say(text.restartsSoon(getProtocolName(protocol ?? '')));
   const stalled = findVoterSetWithoutMajority(status, (node) => roster.isUp(node));
@@ -91,25 +96,18 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
     const absent = roster.tabs.filter(
       (tab) => stalled.includes(tab.id) && isSeated(tab.id) && !isTabResponding(tab),
     );
-    const why = text.noQuorumWhy(
-      stalled.filter((node) => roster.isUp(node)).length,
-      Math.floor(stalled.length / 2) + 1,
-    );
-    if (absent.length > 0)
-      return say(text.awaitsReturn(absent.map(({ id }) => markUpNodeName(run.nameOf(id)))), why);
+    const names = absent.map(({ id }) => markUpNodeName(run.nameOf(id)));
+    if (absent.length > 0) return { ...say(text.noQuorum, text.awaitsReturn(names)), isStalled: true };
     const canRestart = roster.tabs.some(
       (tab) => stalled.includes(tab.id) && getAvailability(tab) === 'crashed',
     );
-    return canRestart ? say(text.awaitsRestart, why) : { text: who, why };
+    return canRestart ? { ...say(text.noQuorum, text.awaitsRestart), isStalled: true } : say('');
   }
   // A new run replaces empty logs, so no leader is needed.
-  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0))
-    return { text: who, why: '' };
+  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0)) return say('');
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
-    return voters.every((node) => !roster.isUp(node) || node in status.nodes)
-      ? say(text.noLeader)
-      : { text: who, why: '' };
+    return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : say('');
   const name = leader === run.self ? null : markUpNodeName(run.nameOf(leader));
   if (incoming.length > 0) return say(text.joint, text.jointWhy);
   const isBlocked = (node: string): boolean =>
@@ -120,35 +118,22 @@ function describeProgress(stores: Stores, run: NarratedRun): ExplainedSentence |
   return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending);
 }
 
-function describeOutcome(stores: Stores, run: NarratedRun, { change, startedMs }: History): Report | null {
+function describeOutcome(stores: Stores, run: NarratedRun, { change }: History): readonly Cause[] {
   const text = membershipText.value.table;
-  const turnover = getRoomInfo(stores.room)?.turnover ?? null;
-  const sinceMs = change?.seenMs ?? startedMs;
-  const { events, uncommitted } = run.state.narration;
-  // Whatever a user does next takes the headline at once.
-  const isSuperseded =
-    [...uncommitted.values()].some(({ seenMs }) => seenMs > sinceMs) ||
-    events.some(
-      (event) =>
-        event.seenMs > sinceMs &&
-        event.kind !== 'elected' &&
-        (event.kind !== 'crashed' || event.nodes.some((node) => run.status.voters.includes(node))),
-    );
-  if (isSuperseded || run.nowMs - sinceMs > readingMs) return null;
   if (change !== null) {
-    const sentence =
-      change.joined.length > 0
-        ? text.voting(listNames(run, change.joined), change.spares)
-        : describeTurnover(stores, run, change);
-    return sentence === '' ? null : { text: sentence, why: text.keptLog, seenMs: run.nowMs };
+    const { joined, spares, seenMs } = change;
+    const who =
+      joined.length > 0 ? text.voting(listNames(run, joined), spares) : describeTurnover(stores, run, change);
+    const explain: Cause['explain'] = (progress) =>
+      progress?.stage === 'idle' ? { text: '', why: text.keptLog } : {};
+    return [{ text: who, seenMs, explain }];
   }
+  const turnover = getRoomInfo(stores.room)?.turnover ?? null;
   // A page that opens later must not call the logs empty.
-  const isUsed = Object.values(run.status.nodes).some(({ decided }) => decided.length > 0);
-  const who = turnover === null || isUsed ? '' : describeTurnover(stores, run, turnover);
-  const reason = supportsReconfiguration(stores.cluster)
-    ? text.startedAgain
-    : text.fixedMembers(getProtocolName(stores.cluster.status.value.protocol ?? ''));
-  return who === '' ? null : { text: `${who} ${reason}`, why: '', seenMs: run.nowMs };
+  if (turnover === null || Object.values(run.status.nodes).some(({ decided }) => decided.length > 0))
+    return [];
+  const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
+  return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, explain: () => ({ why }) }];
 }
 
 /** Returns the sentence that says who has joined or, failing that, who is out. It is empty if nobody has. */

@@ -1,0 +1,338 @@
+import { pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { getSupportedStrategies } from '@quorate/shared/faults';
+import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
+import { expect, vi } from 'vitest';
+import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
+import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { stripMarkup } from '../../src/ui/text/sentence.js';
+import { performAction } from '../../src/workbench/actions/action.js';
+import { switchProtocol } from '../../src/workbench/actions/switch-protocol.js';
+import { adoptStrategy, followProtocol, listBehaviours } from '../../src/workbench/byzantine/actions.js';
+import { byzantine } from '../../src/workbench/byzantine/feature.js';
+import { features } from '../../src/workbench/feature.js';
+import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
+import { membership } from '../../src/workbench/membership/feature.js';
+import type { Stores } from '../../src/workbench/stores/index.js';
+import { SimulatedConnection } from '../dev/simulated-connection.js';
+import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
+import { createTabStores } from '../live/stores.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { RoomTruth } from './room-truth.js';
+
+const protocols = [
+  'raft',
+  'pbft',
+  'zab',
+  'multi-paxos',
+  'paxos',
+  'best-effort',
+  'reliable',
+  'gossip',
+  'raft',
+  'pbft',
+];
+const stepCount = 16;
+const turnMs = 100;
+/** How old a page's knowledge may be. */
+const lagMs = 1_500;
+/** How long the other pages may take to notice that a phone has been locked, unlocked or reopened. */
+const noticeMs = 8_000;
+/** How long an action may take to reach its outcome. It covers several split votes or view changes. */
+const outcomeMs = 90_000;
+
+/** The sentences with which an episode may end. */
+const endings = new RegExp(
+  [
+    '(is|are) (still )?the (new )?(leader|primary)\\.(?!.*yet to catch up)',
+    'is (committed|chosen|overwritten|truncated|deduplicated|stuck)|violated|Two logs|two values|has been accepted|got no result',
+    'Too many faults|No side has|must wait|can’t reach|All nodes are down',
+    'Submit a command|Send a value|Only a leader',
+    'Nothing has been|suspects? |delivered|never reached|reached everyone|relayed|missed|may lack|no other running',
+  ].join('|'),
+);
+
+type Phone = {
+  readonly tab: VirtualTab;
+  stores: Stores;
+  /** When the page was opened or unlocked. */
+  awakeSinceMs: number;
+  sentence: string;
+};
+
+/** A period in which pages may show what was true at its start. */
+type Delay = { readonly fromMs: number; readonly toMs: number };
+
+/** What the phones must show after an action. If `on` is set, only that phone can know of it. */
+type Expectation = { readonly mention: RegExp; readonly on?: Phone };
+
+/**
+ * Lets four or five friends experiment at random, while their phones lock, reload, and lack some or all traces for a while.
+ * Throws, with a transcript, if a phone shows a clause that is not true, or an action has no outcome with a reason.
+ */
+export async function fuzzNarration(seed: number): Promise<void> {
+  features.value = [byzantine, membership];
+  const table = new NarratedTable(seed);
+  await table.start(protocols[seed % protocols.length] ?? 'raft');
+  for (let step = 0; step < stepCount; step += 1) await table.experiment();
+  await table.leave();
+}
+
+class NarratedTable {
+  readonly #room: PhoneRoom;
+  readonly #truth: RoomTruth;
+  readonly #random: RandomState;
+  readonly #phones: readonly Phone[];
+  readonly #delays: Delay[] = [];
+  readonly #dueChecks: (() => void)[] = [];
+  readonly #transcript: string[] = [];
+  #isQuiet = true;
+
+  constructor(seed: number) {
+    this.#random = seedRandom(seed, 'narration');
+    this.#room = new PhoneRoom(this.#pick([4, 4, 5]), seed, this.#pick([5, 80]), { isStudyGroup: true });
+    this.#truth = new RoomTruth(this.#room);
+    this.#phones = this.#room.students.map((tab) => ({
+      tab,
+      stores: this.#openPage(tab),
+      awakeSinceMs: 0,
+      sentence: '',
+    }));
+  }
+
+  async start(protocol: string): Promise<void> {
+    const room = this.#room;
+    const { groups, speed } = room.host.quorate;
+    await room.waitFor(speed.set(1 / 40));
+    await room.waitFor(groups.split(9, { includesHost: true }));
+    await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getTextbookOptions(protocol) }));
+    this.#note(`${protocol} starts`);
+    await this.#awaitOutcome({ mention: /./ });
+  }
+
+  /** Performs one action. It usually waits for the outcome, but sometimes the next action interrupts it. */
+  async experiment(): Promise<void> {
+    const away = this.#phones.filter(({ tab }) => !this.#truth.real.node(tab.id).isUp);
+    const phone = this.#pick([...this.#phones, ...away]);
+    const expectation = away.includes(phone) ? this.#bringBack(phone) : this.#act(phone);
+    if (this.#pick([true, false, false])) this.#holdTraces(this.#pick(this.#awake));
+    const wasQuiet = this.#isQuiet;
+    this.#isQuiet = this.#pick([true, true, false]);
+    // Pages may learn of two actions in either order.
+    if (this.#isQuiet) await this.#awaitOutcome(wasQuiet ? expectation : { mention: /./ });
+    else await this.#pass(this.#pick([600, 1_500, 3_000]));
+  }
+
+  /** The membership change that follows is checked by the table fuzzer. */
+  async leave(): Promise<void> {
+    const [witness, ...others] = this.#awake;
+    const { tab } = others.find((phone) => !phone.sentence.includes('crashed')) ?? {};
+    if (witness === undefined || tab === undefined || !this.#isQuiet) return;
+    this.#note(`${tab.name} leaves`);
+    tab.room.leave();
+    for (let ms = 0; ms < 3_000; ms += turnMs) {
+      await this.#advance();
+      const text = stripMarkup(chooseHeadline(witness.stores)?.text ?? '');
+      if (new RegExp(`${tab.name},? (has )?crashed`).test(text))
+        this.#fail(`${witness.tab.name} reads “${text}”`);
+    }
+  }
+
+  #act(phone: Phone): Expectation {
+    const { tab, stores } = phone;
+    const { real, submitted } = this.#truth;
+    const { commands } = stores;
+    const others = real.voters.filter((node) => node !== tab.id);
+    const own = (predicate: string) => ({
+      mention: new RegExp(`(${tab.name}|You).*(${predicate})|All nodes are down`),
+    });
+    const leaving = this.#awake.length > 2 ? (['close', 'lock'] as const) : [];
+    const network =
+      real.faults.length > 0 ? (['heal', 'heal'] as const) : (['isolate', 'split', 'link'] as const);
+    const attacks =
+      real.protocol === 'pbft' ? (['attack', 'attack', 'attack', 'attack'] as const) : (['attack'] as const);
+    const action = real.hasDiverged
+      ? 'switch'
+      : this.#pick([
+          'submit',
+          'submit',
+          'submit',
+          'submit',
+          'submit',
+          'crash',
+          'switch',
+          ...leaving,
+          ...network,
+          ...attacks,
+        ] as const);
+    this.#note(`${tab.name}: ${action}`);
+    switch (action) {
+      case 'submit': {
+        const value = `dish${submitted.length}`;
+        submitted.push({ author: tab.id, value });
+        commands.sendMessage(value);
+        return { mention: new RegExp(`${value}|can’t reach a quorum|Too many|No side`), on: phone };
+      }
+      case 'crash':
+        commands.act(() => tab.quorate.crash());
+        return own('crashed');
+      case 'close':
+        tab.close();
+        return own('crashed');
+      case 'lock':
+        this.#room.lock(tab, this.#pick([true, false]));
+        this.#delays.push({ fromMs: this.#nowMs, toMs: this.#nowMs + noticeMs });
+        return own('responding');
+      case 'isolate':
+      case 'split': {
+        const side = [tab.id, ...others.splice(0, Number(action === 'split'))];
+        commands.act(() => tab.quorate.faults.set(createLinkCutFaults(side, others)));
+        return { mention: /isolated|partitions|are cut/ };
+      }
+      case 'link':
+        commands.act(() =>
+          tab.quorate.faults.set(
+            createBidirectionalFaults(this.#pick(['cut', 'delay']), tab.id, this.#pick(others)),
+          ),
+        );
+        return { mention: /link/i };
+      case 'heal':
+        commands.act(() => tab.quorate.faults.clear());
+        return { mention: /healed|cleared/ };
+      case 'attack': {
+        const strategy = this.#pick(getSupportedStrategies(findManifest(real.protocol)?.mutator));
+        const isEnd = listBehaviours(stores, tab.id).some((each) => each.strategy === strategy);
+        this.#note(isEnd ? 'follow the protocol' : strategy);
+        performAction(isEnd ? followProtocol(tab.id) : adoptStrategy(tab.id, strategy), stores);
+        return own(isEnd ? 'the protocol again' : 'silent|equivocate|forge|collude|Byzantine');
+      }
+      case 'switch': {
+        const protocol = this.#pick(protocols);
+        this.#note(protocol);
+        performAction(switchProtocol(protocol), stores);
+        return { mention: /./ };
+      }
+    }
+  }
+
+  #bringBack(phone: Phone): Expectation {
+    const { tab } = phone;
+    this.#note(`${tab.name}: ${tab.isFrozen ? 'unlock' : tab.isOpen ? 'restart' : 'reopen'}`);
+    if (this.#awake.includes(phone)) phone.stores.commands.act(() => tab.quorate.restart());
+    else {
+      phone.awakeSinceMs = this.#nowMs;
+      this.#delays.push({ fromMs: this.#nowMs, toMs: this.#nowMs + noticeMs });
+      if (tab.isFrozen) this.#room.unlock(tab);
+      else {
+        tab.open();
+        phone.stores = this.#openPage(tab);
+      }
+      if (this.#pick([true, false])) this.#holdTraces(phone);
+    }
+    return { mention: /./ };
+  }
+
+  /** Withholds the traces that a page receives from one node or from all. Summaries still arrive. */
+  #holdTraces(phone: Phone): void {
+    const { tab } = phone;
+    const { trace } = tab.room;
+    if (Object.hasOwn(trace, 'receive')) return;
+    const [ms, only] = [this.#pick([1_000, 4_000, 7_000]), this.#pick([null, this.#pick(this.#phones).tab])];
+    this.#note(`${tab.name} lacks the traces of ${only?.name ?? 'all'} for ${ms} ms`);
+    const receive = trace.receive.bind(trace);
+    const held: Parameters<typeof receive>[] = [];
+    trace.receive = (from, frame) =>
+      void (from === (only?.id ?? from) ? held.push([from, frame]) : receive(from, frame));
+    // The held frames include the other pages' requests.
+    this.#delays.push({ fromMs: this.#nowMs, toMs: this.#nowMs + ms + lagMs });
+    this.#room.clock.after(ms, () => {
+      Reflect.deleteProperty(trace, 'receive');
+      if (!tab.isOpen || tab.room.trace !== trace) return;
+      for (const [from, frame] of held) receive(from, frame);
+    });
+  }
+
+  async #awaitOutcome({ mention, on }: Expectation): Promise<void> {
+    const unaware = new Set(on === undefined ? this.#awake : [on]);
+    const isOver = ({ sentence }: Phone): boolean =>
+      endings.test(sentence) && /\| .|All nodes/.test(sentence);
+    for (let ms = 0; ms < outcomeMs; ms += turnMs) {
+      await this.#pass(turnMs);
+      for (const phone of unaware)
+        if (mention.test(phone.sentence) || this.#truth.real.hasDiverged) unaware.delete(phone);
+      const isSettled = ms > 3_000 && this.#delays.every(({ toMs }) => toMs < this.#nowMs);
+      if (isSettled && unaware.size === 0 && this.#awake.every(isOver)) return;
+    }
+    const { tab, sentence } =
+      [...unaware][0] ?? this.#awake.find((phone) => !isOver(phone)) ?? expect.fail('no phone');
+    this.#fail(`${tab.name} sees no ${unaware.size > 0 ? mention : 'outcome'}, but “${sentence}”`);
+  }
+
+  async #pass(durationMs: number): Promise<void> {
+    for (let ms = 0; ms < durationMs; ms += turnMs) {
+      await this.#advance();
+      const [witness] = this.#awake.toSorted((a, b) => a.awakeSinceMs - b.awakeSinceMs);
+      if (witness !== undefined) this.#truth.read(witness.tab);
+      for (const check of this.#dueChecks.splice(0)) check();
+      for (const phone of this.#awake) this.#check(phone);
+    }
+  }
+
+  async #advance(): Promise<void> {
+    await this.#room.advanceWithPromises(turnMs);
+    await vi.advanceTimersByTimeAsync(turnMs);
+  }
+
+  #check(phone: Phone): void {
+    const { tab, stores } = phone;
+    const headline = chooseHeadline(stores);
+    const [text, why] = [stripMarkup(headline?.text ?? ''), stripMarkup(headline?.why ?? '')];
+    const isNew = phone.sentence !== `${text} | ${why}`;
+    phone.sentence = `${text} | ${why}`;
+    if (isNew) this.#note(`  ${tab.name}: ${phone.sentence}`);
+    if (/^((Connecting|Starting).*…)?$/.test(text) || (!isNew && this.#nowMs % 500 >= turnMs)) return;
+    const delays = this.#delays.filter(({ toMs }) => toMs >= this.#nowMs).map(({ fromMs }) => fromMs);
+    const sinceMs = Math.min(this.#nowMs, ...delays) - lagMs;
+    // The room may announce a change just before the node applies it.
+    this.#room.clock.after(3 * turnMs, () =>
+      this.#dueChecks.push(() => {
+        const wrong = this.#truth.findNeverTrue({ text, why }, tab.id, sinceMs);
+        if (wrong.length > 0)
+          this.#fail(
+            `${tab.name} reads “${wrong.join(' ')}” ${stores.roster.tabs.map((t) => `${t.name}:${t.link}/${t.presence}`)}`,
+          );
+      }),
+    );
+  }
+
+  #openPage(tab: VirtualTab): Stores {
+    const connection = new SimulatedConnection(0);
+    connection.attach(this.#room, tab);
+    return createTabStores(connection);
+  }
+
+  get #awake(): readonly Phone[] {
+    return this.#phones.filter(({ tab }) => tab.isOpen && !tab.isFrozen);
+  }
+
+  get #nowMs(): number {
+    return this.#room.clock.now();
+  }
+
+  #pick<Item>(items: readonly Item[]): Item {
+    return pickRandom(this.#random, items);
+  }
+
+  #note(line: string): void {
+    this.#transcript.push(`${(this.#nowMs / 1_000).toFixed(1)} ${line}`);
+  }
+
+  #fail(problem: string): never {
+    const { protocol, nodes } = this.#truth.real;
+    const states = nodes.map(
+      ({ name, isUp, absence, role, epoch }) =>
+        `${name} ${isUp ? `${role} ${epoch}` : (absence ?? 'crashed')}`,
+    );
+    this.#note(states.join(', '));
+    throw new Error(`${protocol}: ${problem}\n${this.#transcript.join('\n')}`);
+  }
+}

@@ -1,0 +1,16 @@
+// @module-tag seeded
+
+import { listSeeds } from '@quorate/shared/testing/seeds';
+import { isFull } from '@quorate/shared/testing/suite';
+import { beforeEach, test } from 'vitest';
+import { stubBrowser } from '../live/virtual-browser.js';
+import { fuzzNarration } from './fuzz-narration.js';
+
+beforeEach(() => stubBrowser());
+
+const fixedSeeds = Array.from({ length: isFull ? 40 : 8 }, (_, i) => i);
+
+test.each(listSeeds(fixedSeeds, 20))(
+  'seed %i: every sentence is true, and every action has an outcome',
+  fuzzNarration,
+);

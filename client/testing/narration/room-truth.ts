@@ -1,0 +1,137 @@
+import { serverInstanceName } from '@quorate/shared/core';
+import type { Fault } from '@quorate/shared/faults';
+import { Runtime } from '@quorate/shared/runtime';
+import { type TraceEvent, TraceRecorder } from '@quorate/shared/trace';
+import { expect, onTestFinished } from 'vitest';
+import type { ExplainedSentence } from '../../src/protocols/protocol-view.js';
+import type { PhoneRoom } from '../lab-fuzzer/phone-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { findFalseClauses } from './check-sentence.js';
+import { RealCluster, type Snapshot } from './real-cluster.js';
+
+/** The events that `RealCluster` reads. */
+const keptTypes = new Set(['started', 'role', 'note', 'entryText', 'proposed', 'delivery', 'cuts']);
+
+const denial = /\b(no|nothing|never|too many)\b/i;
+
+/** Records the real states of a simulated room's nodes, against which a page's late view of them is checked. */
+export class RoomTruth {
+  readonly submitted: { readonly author: string; readonly value: string }[] = [];
+  readonly #runtimes = new Map<string, Runtime>();
+  readonly #events = new Map<string, TraceEvent[]>();
+  readonly #strategies = new Map<string, readonly string[]>();
+  readonly #faults = new Map<string, readonly Fault[]>();
+  readonly #runs = new Map<string, RealCluster>();
+  readonly #history: { readonly atMs: number; readonly real: RealCluster; readonly snapshot: Snapshot }[] =
+    [];
+
+  /** Taps every runtime until the test ends. A spy would retain the arguments of every call. */
+  constructor(readonly room: PhoneRoom) {
+    const [runtimes, events, strategies] = [this.#runtimes, this.#events, this.#strategies];
+    const { record } = TraceRecorder.prototype;
+    const { startRun, setByzantine } = Runtime.prototype;
+    TraceRecorder.prototype.record = function (run, instance, atMs, body) {
+      const { node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'> = Reflect.get(this, 'options');
+      const isKept = body.type === 'sent' ? strategies.get(run + node)?.length : keptTypes.has(body.type);
+      if (!events.has(run)) events.set(run, []);
+      if (isKept) events.get(run)?.push({ ...body, run, instance, atMs, node, incarnation } as TraceEvent);
+      record.call(this, run, instance, atMs, body);
+    };
+    Runtime.prototype.startRun = function (spec, ready) {
+      runtimes.set(this.self, this);
+      startRun.call(this, spec, ready);
+    };
+    Runtime.prototype.setByzantine = function (run, spec) {
+      strategies.set(run + this.self, spec?.strategies ?? []);
+      setByzantine.call(this, run, spec);
+    };
+    onTestFinished(() => {
+      Object.assign(TraceRecorder.prototype, { record });
+      Object.assign(Runtime.prototype, { startRun, setByzantine });
+    });
+  }
+
+  /** The newest run. */
+  get real(): RealCluster {
+    return [...this.#runs.values()].at(-1) ?? expect.fail('no run has started');
+  }
+
+  /** Adds the nodes' current states to the history. `witness` is a tab that knows the current run. */
+  read(witness: VirtualTab): void {
+    const entry = witness.room.runInView;
+    if (entry === null) return;
+    const { id: run, protocol, voters, faults } = entry;
+    this.#faults.set(
+      run,
+      faults.map(({ fault }) => fault),
+    );
+    if (!this.#runs.has(run)) this.#runs.set(run, this.#follow(run, protocol, voters));
+    const { real } = this;
+    real.read();
+    this.#history.push({ atMs: this.room.clock.now(), real, snapshot: real.snapshot });
+  }
+
+  /**
+   * Returns the clauses of a headline that were not true at any time since `sinceMs`. Each node's trace has its own delay,
+   * so a count or a list may combine states from two times. A claim that something does not exist may not.
+   */
+  findNeverTrue(headline: ExplainedSentence, self: string, sinceMs: number): readonly string[] {
+    const window = this.#history
+      .slice(this.#history.findLastIndex(({ atMs }) => atMs < sinceMs) + 1)
+      .reverse();
+    const check = (real: RealCluster, snapshot: Snapshot): readonly string[] => {
+      const present = real.snapshot;
+      real.snapshot = snapshot;
+      const found = findFalseClauses(headline, real, self);
+      real.snapshot = present;
+      return found;
+    };
+    let wrong = check(this.real, this.real.snapshot);
+    for (const { real, snapshot } of window) {
+      if (wrong.length === 0) return [];
+      const before = wrong;
+      wrong = check(real, snapshot).filter((clause) => before.includes(clause));
+    }
+    if (wrong.some((clause) => denial.test(clause))) return wrong;
+    for (const { real, snapshot } of window)
+      for (let mask = 0; mask < 2 ** real.nodes.length && wrong.length > 0; mask += 1) {
+        const [before, nodes] = [
+          wrong,
+          real.nodes.map((node, i) => ((mask >> i) & 1 ? (snapshot.nodes[i] ?? node) : node)),
+        ];
+        wrong = check(real, { ...real.snapshot, nodes }).filter((clause) => before.includes(clause));
+      }
+    return wrong;
+  }
+
+  #follow(run: string, protocol: string, voters: readonly string[]): RealCluster {
+    const findTab = (node: string) =>
+      this.room.nodeTabs.find(({ id }) => id === node) ?? expect.fail(`no tab has ${node}`);
+    const isAlive = (node: string): boolean =>
+      findTab(node).isOpen && findTab(node).room.nodeHandle?.alive === true;
+    const getRun = (node: string) => (isAlive(node) ? this.#runtimes.get(node)?.run(run) : undefined);
+    return new RealCluster({
+      protocol,
+      voters,
+      nodes: voters,
+      submitted: this.submitted,
+      nameOf: (node) => findTab(node).name,
+      getRun,
+      getAbsence: (node) => {
+        if (!isAlive(node)) return undefined;
+        if (findTab(node).isFrozen) return 'asleep';
+        return getRun(node)?.instance(serverInstanceName)?.running ? undefined : 'starting';
+      },
+      listStrategies: (node) => {
+        const applied = this.#strategies.get(run + node) ?? [];
+        const own = findTab(node).isOpen ? findTab(node).room.runInView?.revealed : [];
+        const isWaiting = own?.some(
+          (each) => each.node === node && each.strategy === 'colluding' && !each.ended,
+        );
+        return applied.length === 0 && isWaiting ? ['waiting-to-collude'] : applied;
+      },
+      listFaults: () => this.#faults.get(run) ?? [],
+      listEvents: () => this.#events.get(run) ?? [],
+    });
+  }
+}
