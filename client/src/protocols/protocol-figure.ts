@@ -1,4 +1,5 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
+import type { ActiveFault } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { NodeView, TrackedMessage, ViewState } from '../cluster/state/view-state/state.js';
 import type { Panel } from '../figure/figure.js';
@@ -20,7 +21,7 @@ export type ProtocolFigure = {
   /** Returns the messages that remain in the picture after they have arrived or been lost. */
   listTrail?(run: DrawnRun): readonly TrackedMessage[];
   /** Returns a panel to draw below the logs, at its minimum height. */
-  getFooter?(run: DrawnRun): Panel;
+  getFooter?(run: DrawnRun): Panel | undefined;
   /** True if the node that drives a ballot gets no crown. */
   readonly isLeaderless?: boolean;
 };
@@ -33,6 +34,7 @@ export type DrawnRun = {
   readonly text: ProtocolText;
   readonly state: ViewState;
   readonly clusterMs: number;
+  readonly faults: readonly ActiveFault[];
   readonly quorum: QuorumConfig;
   readonly nameOf: (node: NodeId) => string;
 };

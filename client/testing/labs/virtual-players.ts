@@ -19,9 +19,8 @@ export function submitValue(
   node: string,
   value: string,
 ): void {
-  const path =
-    getRound(lab, progress).writePath ?? (stage.status.protocol === 'zab' ? `/menu/${node}` : null);
-  stage.beginSubmit(node, path === null ? value : { op: 'put', path, value });
+  const path = getRound(lab, progress).writePath;
+  stage.beginSubmit(node, path === undefined ? value : { op: 'put', path, value });
 }
 
 /** Plays a lab through its drivers. Something else must advance the virtual clock meanwhile. */

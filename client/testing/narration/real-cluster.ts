@@ -261,7 +261,7 @@ export class RealCluster {
         );
       case 'zab':
         return (state as ZabState).history.entries.map(({ command, zxid }, i) =>
-          toEntry(command, `${zxid.epoch}:${zxid.counter}`, i),
+          toEntry(command, `(${zxid.epoch}, ${zxid.counter})`, i),
         );
       case 'multi-paxos': {
         const { log, accepted } = state as MultiPaxosState;

@@ -65,8 +65,8 @@ function readLabels(stores: Stores): readonly string[] {
 
 test.each([
   ['raft', ['Append 1, tea', '1 copy, needs 3', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
-  ['multi-paxos', ['Accept 1, tea', '1 accept, needs 3', 'Accepted 1, tea', 'holds the lease']],
-  ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '1:1 tea', '/menu']],
+  ['multi-paxos', ['Accept 1, tea', '1 accept, needs 3', 'Accepted 1, tea']],
+  ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '(1, 1) tea']],
   [
     'pbft',
     ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '1 PREPARE, needs 3', 'COMMIT 1, tea', '1 COMMIT, needs 4'],
@@ -91,6 +91,22 @@ test.each([
     await stage.until(() => getPicture(stores).actors.every(({ value }) => value === 'tea'));
   },
 );
+
+test.each([
+  ['multi-paxos', /lease/],
+  ['zab', /znodes/],
+])('%s: the picture shows %s only once a value is stored at a path', async (protocol, label) => {
+  const { stage, stores } = await openStage(protocol);
+  const readLater = async () => {
+    await stage.sleep(8_000);
+    await drawFrames();
+    return readLabels(stores).join();
+  };
+  stores.commands.sendMessage('tea');
+  expect(await readLater()).not.toMatch(label);
+  stores.commands.submit({ op: 'put', path: '/lunch', value: 'pizza' });
+  expect(await readLater()).toMatch(label);
+});
 
 test('Raft: the picture shows the damage that an equivocating leader does', async () => {
   const { stage, stores } = await openStage('raft');

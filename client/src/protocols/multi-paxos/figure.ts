@@ -74,8 +74,12 @@ function countAccepts({ id, observation }: ReportedNode, { state, quorum }: Draw
 /** Says whether a node holds or has granted a lease by its own clock. Holding one beside a later leader is a fault. */
 function describeLease(
   { leases, observation }: ReportedNode,
-  { state, clusterMs }: DrawnRun,
+  { state, clusterMs, faults }: DrawnRun,
 ): Detail | undefined {
+  // A lease matters only to someone who has skewed a clock, or has stored a value to read.
+  const isSkewed = faults.some(({ fault }) => fault.kind === 'clock');
+  if (!isSkewed && ![...state.narration.committed.values()].some(({ path }) => path !== undefined))
+    return undefined;
   const text = labelsText.value;
   if (leases.heldUntilMs <= clusterMs)
     return leases.grantedUntilMs > clusterMs ? { text: text.grantedLease } : undefined;

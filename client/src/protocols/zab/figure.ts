@@ -103,15 +103,16 @@ export const zabFigure: ProtocolFigure = {
 function formatEntryZxid({ logEpochs, firstIndex }: Observation, epoch: Epoch, index: Index): string {
   const [first = 1] = logEpochs.findLast(([start]) => start <= index) ?? [];
   // The counter is unknown if the epoch may have begun in the snapshot.
-  return first > 1 && first === firstIndex ? `e${epoch}` : `${epoch}:${index - first + 1}`;
+  return first > 1 && first === firstIndex ? `e${epoch}` : `(${epoch}, ${index - first + 1})`;
 }
 
 const rootWidth = 68;
 const minLeafWidth = 72;
 
-/** Returns a panel with the most recently written znode, its parent and as many of its siblings as fit. */
-function znodeTree({ state }: DrawnRun): Panel {
+/** Returns a panel with the most recently written znode, its parent and as many of its siblings as fit, if there is one. */
+function znodeTree({ state }: DrawnRun): Panel | undefined {
   const znodes = [...getStoreContents(state.narration)];
+  if (znodes.length === 0) return undefined;
   const parent = znodes.at(-1)?.[0].replace(/\/[^/]*$/, '') ?? '';
   const draw = ({ x, y, width }: Box) => {
     const capacity = Math.max(1, Math.floor((width - rootWidth) / minLeafWidth));

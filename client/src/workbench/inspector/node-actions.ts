@@ -156,7 +156,7 @@ export function submitValueVia({ id, isSelf }: Member, value: string): Action {
   return {
     label: () => redact(value),
     perform: controlRun(async (control, run, { cluster, commands }) => {
-      const write = commands.toWrite(id, value);
+      const write = commands.toWrite(value);
       if (isSelf) commands.sendMessage(value);
       else if (write !== null) await control.submit(id, write, run);
       else if (getProtocolKind(cluster) === 'decision') await control.propose(id, value, run);

@@ -1,7 +1,7 @@
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
-import type { Places } from '../../figure/figure.js';
+import type { Panel, Places } from '../../figure/figure.js';
 import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import { foldConfigurations } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
@@ -45,9 +45,10 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
   );
 }
 
-/** Draws the nodes' logs. */
-export function LogsPicture() {
-  const panel = usePicture().drawLogs();
+/** Draws the nodes' logs, or the given table in their place. */
+export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
+  const picture = usePicture();
+  const panel = table ?? picture.drawLogs();
   return (
     <div
       class="logs-picture"

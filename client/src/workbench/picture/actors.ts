@@ -1,6 +1,5 @@
 import { getOwn } from '@quorate/shared/core';
 import { isNodeUp } from '../../api/availability.js';
-import type { ActiveFault } from '../../api/types.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
@@ -20,7 +19,6 @@ import { pictureText } from './text.js';
 export type PictureSource = DrawnRun & {
   readonly figure: ProtocolFigure;
   readonly members: readonly Member[];
-  readonly faults: readonly ActiveFault[];
   /** Whether the first run has yet to start, so that some members and links may not exist. */
   readonly isStarting: boolean;
   readonly hasLinkMenu: boolean;

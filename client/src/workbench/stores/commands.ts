@@ -151,12 +151,9 @@ export class CommandStore {
     );
   }
 
-  /** Returns the write that submits a value, or null if the value is broadcast. Under ZAB, each node has its own znode. */
-  toWrite(node: string, value: string): Command | null {
-    if (this.writePath !== undefined) return { op: 'put', path: this.writePath, value };
-    if (this.#cluster.status.value.protocol !== 'zab') return null;
-    const name = this.#roster.nameOf(node).replace(/[^\p{L}\p{N}]/gu, '') || node;
-    return { op: 'put', path: `/menu/${name}`, value };
+  /** Returns the write that submits a value, or null if the value is broadcast. */
+  toWrite(value: string): Command | null {
+    return this.writePath === undefined ? null : { op: 'put', path: this.writePath, value };
   }
 
   /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
@@ -205,7 +202,7 @@ export class CommandStore {
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
     const kind = getProtocolKind(this.#cluster);
     if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
-    const write = this.toWrite(this.#roster.self?.id ?? '', text);
+    const write = this.toWrite(text);
     await (write === null ? this.client().broadcast(text) : this.client().submit(write));
     return { type: 'sent' };
   }

@@ -8,8 +8,9 @@ import { SubjectMenu } from '../../../workbench/actions/SubjectMenu.js';
 import { ClusterScene } from '../../../workbench/ClusterView.js';
 import { Headline } from '../../../workbench/headline/Headline.js';
 import { Inspector } from '../../../workbench/inspector/Inspector.js';
-import { NodePlaces } from '../../../workbench/picture/ClusterPicture.js';
-import { useSelection } from '../../../workbench/stores/index.js';
+import { LogsPicture, NodePlaces } from '../../../workbench/picture/ClusterPicture.js';
+import { getNarratedRun } from '../../../workbench/run-protocol.js';
+import { useSelection, useStores } from '../../../workbench/stores/index.js';
 import type { CourseEntry } from '../lesson.js';
 import { playerText } from '../text.js';
 import { LessonBar } from './LessonBar.js';
@@ -45,7 +46,7 @@ export function FreePlayPage({ entry, places, back, startOver, nextLink }: Props
           <div class="panel free-scene">
             <Headline />
             <ClusterScene onSelect={(subject, anchor) => selection.openMenu(subject, anchor)}>
-              {selection.inspected.value === null ? undefined : <Inspector />}
+              {selection.inspected.value === null ? <FreePlayTable entry={entry} /> : <Inspector />}
             </ClusterScene>
           </div>
         }
@@ -65,4 +66,9 @@ export function FreePlayPage({ entry, places, back, startOver, nextLink }: Props
       <SubjectMenu />
     </NodePlaces.Provider>
   );
+}
+
+function FreePlayTable({ entry }: Pick<Props, 'entry'>) {
+  const stores = useStores();
+  return <LogsPicture table={entry.lesson.drawFreePlayTable?.(getNarratedRun(stores))} />;
 }

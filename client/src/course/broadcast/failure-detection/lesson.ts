@@ -6,7 +6,7 @@ import type { Stage } from '../../../activities/stage/stage.js';
 import { startRun } from '../../../activities/stage/start.js';
 import { textbookReliableBroadcast, untilStarted, untilSuspected } from '../set-up.js';
 import prose from './en.md';
-import { drawDetector } from './figures.js';
+import { drawDetector, drawSuspicions } from './figures.js';
 import { type Detection, text } from './text.js';
 
 const heartbeatMs = 50;
@@ -45,6 +45,8 @@ export const failureDetection = defineLesson({
   prose,
   text,
   nodeCount: 4,
+  freePlayOptions: { detector: createDetectorOptions(timeoutMs) },
+  drawFreePlayTable: drawSuspicions,
   code: {
     path: 'shared/src/detector/suspicion.ts',
     functionName: 'shouldSuspect',
@@ -104,9 +106,13 @@ export const failureDetection = defineLesson({
   },
 });
 
+function createDetectorOptions(silenceMs: number) {
+  return { ...plainDetector, acceptablePauseMs: silenceMs - phiTimeoutMs };
+}
+
 /** Starts four nodes that suspect a peer after `silenceMs`, and pauses after three heartbeats. */
 async function startDetectors(stage: Stage, silenceMs: number, speed: number): Promise<Nodes<4>> {
-  const detector = { ...plainDetector, acceptablePauseMs: silenceMs - phiTimeoutMs };
+  const detector = createDetectorOptions(silenceMs);
   const voters = await startRun(stage, 'reliable', 4, { ...textbookReliableBroadcast, detector }, speed);
   await untilStarted(stage);
   await stage.runFor(2.8 * heartbeatMs);

@@ -109,8 +109,7 @@ export const discoveryByHand = defineRound({
       const label = {
         FollowerInfo: `CEPOCH ${epoch}`,
         LeaderInfo: `NEWEPOCH ${epoch}`,
-        // The logs write the zxid (1, 2) as 1:2.
-        AckEpoch: messages.report(String(summary['last']).replace(/\((\d+), (\d+)\)/, '$1:$2')),
+        AckEpoch: messages.report(String(summary['last'])),
         Propose: messages.proposal(epoch),
         Ack: Number(summary['index']) > 1 && 'ACK',
       }[kind];
