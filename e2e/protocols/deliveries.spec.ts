@@ -37,12 +37,12 @@ for (const [protocol, outcome, label] of [
   test(`${protocol}: the screen shows the outcome of closing the sender’s tab after its first copy`, async () => {
     const page = await startFromLobby(protocol);
     const sender = getItemOrThrow(tabs, 3).page;
-    await typeCommand(sender, 'tea');
+    await sender.evaluate(() => window.quorate.broadcast('tea'));
     await expect(getHeadline(page)).toHaveText('All delivered sora’s “tea”.');
     // At this speed the copies leave a minute apart, so a busy machine cannot miss the interval.
     await page.evaluate(() => window.quorate.speed.set(1 / 1_000));
     await sender.waitForFunction(() => window.quorate.status().speed < 1);
-    await typeCommand(sender, 'pizza');
+    await sender.evaluate(() => window.quorate.broadcast('pizza'));
     await page.waitForFunction(() =>
       window.quorate
         .trace()
