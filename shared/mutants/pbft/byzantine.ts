@@ -37,6 +37,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     nodes: 4,
+    byzantineStrategy: 'corrupt-view-change',
     maxSeeds: 300,
     foundBy: ['new-view-valid'],
   },
@@ -124,6 +125,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     nodes: 4,
+    byzantineStrategy: 'corrupt-checkpoint',
     maxSeeds: 300,
     foundBy: ['stable-needs-quorum', 'equal-checkpoints'],
   },
@@ -139,6 +141,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     nodes: 4,
+    byzantineStrategy: 'corrupt-replies',
     maxSeeds: 200,
     // The one false reply may also claim that the client's session has expired.
     foundBy: ['linearizability', 'session-liveness'],
@@ -155,6 +158,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
     ],
     nodes: 4,
+    byzantineStrategy: 'corrupt-digest',
     maxSeeds: 100,
     // The replica's own PREPARE for the first batch may be counted for the second.
     foundBy: ['no-contradiction', 'prepared-needs-quorum'],
