@@ -43,7 +43,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     colluding: {
       name: '공모',
       label: '공모 중',
-      text: '공모(collusion) 노드가 f개를 넘으면 시작합니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가 합의를 깹니다.',
+      text: '공모(collusion) 노드가 f개를 넘으면 시작합니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가, 다음 명령에서 합의를 깹니다.',
     },
     manual: { name: '직접 조종', label: '비잔틴', text: '사람이 메시지를 하나씩 고릅니다.' },
   },

@@ -41,7 +41,7 @@ export const byzantineStateText = defineText('byzantineState', {
     colluding: {
       name: 'Collude',
       label: 'colludes',
-      text: 'Waits until more than f nodes collude. They withhold votes until one is primary, then break agreement.',
+      text: 'Waits until more than f nodes collude. They withhold votes until one is primary, then break agreement on the next command.',
     },
     manual: { name: 'Played by hand', label: 'Byzantine', text: 'A person chooses each message.' },
   },

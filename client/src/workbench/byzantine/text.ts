@@ -48,7 +48,7 @@ export const byzantineText = defineText('byzantine', {
     leader: 'Sends some followers the command, and the rest a different entry.',
     follower: 'Has no effect until this node leads. Then it sends conflicting entries.',
     decision: 'Proposes, or claims to accept, a different value for some nodes.',
-    broadcast: 'Alters the copies that it sends to some nodes. Send from this node to see it.',
+    broadcast: 'Alters any copy that it sends or relays directly to certain nodes.',
   },
   /** The other descriptions under a broadcast protocol, which has no votes. */
   broadcasts: {

@@ -56,6 +56,7 @@ describe('the observation of a Raft server', () => {
         index: 7,
         epoch: 2,
         command,
+        ...(command === 'configuration' && { members: [['a'], ['a']] }),
       })),
     );
     expect(raft.entryIn?.({ kind: 'compactTo', index: 7 })).toBeNull();
