@@ -1,7 +1,6 @@
 import { batch, type Signal, signal } from '@preact/signals';
 import { Throttle } from '@quorate/shared/core';
 import { indicatesBusyNode, maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
-import { isKnownToBeDown, isNodeUp } from '../api/availability.js';
 import type {
   ActiveFault,
   ClusterStatus,
@@ -30,9 +29,6 @@ const refreshEveryMs = (): number => 200;
 /** Number of consecutive updates about a lesson's or a lab's progress that need not wait for that interval. */
 const progressBurst = (): number => 16;
 
-/** How long a page that has just become visible waits for a silent voter, and for any voter's state, in real ms. */
-const catchUpMs = { silence: 2_000, max: 10_000 } as const;
-
 /** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
 export class RoomSignals {
   /** The room's state, or null until this tab has joined. */
@@ -45,18 +41,20 @@ export class RoomSignals {
   readonly isMixed = signal(false);
   /** Whether this tab only watches the room and runs no node. */
   readonly isSpectator = signal(false);
-  /** True from the moment that the page opens or is hidden until it has the voters' current states. */
-  readonly isCatchingUp = signal(false);
   readonly api: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
   readonly #published = new Map<string, string>();
   #room: Room | null = null;
   #shown: TraceScope = 'own';
-  #cancelCatchUp: (() => void) | undefined;
 
   constructor(api: Quorate) {
     this.api = api;
     this.status = signal(api.status());
+  }
+
+  /** The room that the signals follow, or null until this tab has joined. */
+  get followed(): Room | null {
+    return this.#room;
   }
 
   onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
@@ -136,7 +134,7 @@ export class RoomSignals {
       }),
     );
     summaries.on(ifVisible(() => reading.request()));
-    room.page.onVisibility(() => this.#catchUp(room));
+    room.page.onVisibility(() => refreshing.request());
     // No trace events arrive while the page is hidden, unless a script has asked for them.
     buffer.on((events) => {
       if (events.some(indicatesBusyNode)) busyUntilMs = scheduler.now() + maxTraceDelayMs;
@@ -149,30 +147,6 @@ export class RoomSignals {
     this.isSpectator.value = room.nodeHandle === null;
     room.trace.setScope(this.#shown);
     this.#refresh(room);
-    this.#catchUp(room);
-  }
-
-  /** Polls until the page is current twice in a row, so that the views have time to apply what has arrived. */
-  #catchUp(room: Room, waitedMs = 0, wasCurrent = false): void {
-    this.#cancelCatchUp?.();
-    this.isCatchingUp.value = true;
-    if (room.page.isHidden()) return;
-    this.#refresh(room);
-    const { voters } = this.status.peek();
-    const { tabs = [], server } = this.info.peek() ?? {};
-    const hasWaited = waitedMs >= catchUpMs.silence && server === 'online';
-    const isCurrent = voters.every((voter) => {
-      const tab = tabs.find(({ id }) => id === voter);
-      if (tab === undefined) return hasWaited;
-      if (isKnownToBeDown(tab) || (isNodeUp(tab) && !room.trace.isBehind(tab.id))) return true;
-      return hasWaited && !room.reachability.responds(tab.id);
-    });
-    if (voters.length === 0 || (isCurrent && wasCurrent) || waitedMs >= catchUpMs.max)
-      this.isCatchingUp.value = false;
-    else {
-      const next = (): void => this.#catchUp(room, waitedMs + refreshEveryMs(), isCurrent);
-      this.#cancelCatchUp = room.page.scheduler.after(refreshEveryMs(), next);
-    }
   }
 
   #refresh(room: Room): void {

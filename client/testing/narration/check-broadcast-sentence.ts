@@ -1,3 +1,4 @@
+import { findManifest } from '@quorate/shared/manifest';
 import type { RealCluster, RealNode } from './real-cluster.js';
 
 /** The parts of a sentence that vary. `nodes` has the named nodes in order, and `n` is the first number. */
@@ -15,6 +16,7 @@ type Facts = NonNullable<ReturnType<typeof readFacts>>;
 /** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
 export const broadcastClaims: Record<string, Claim> = {
   'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
+  'Any node can broadcast a word': ({ real }) => findManifest(real.protocol)?.kind === 'broadcast',
   '@ V has yet to reach @': about(({ lists, sender, waiting }) => lists([sender], waiting)),
   'Links are cut, so V can’t reach @': about(
     ({ real, lists, sender, holders, waiting }) =>

@@ -36,7 +36,7 @@ const causeClaims: Claims = {
   '(The link @–@ is|@ links are) slow': (parts) => hasFault(parts, 'delay'),
   '@ links are lossy': (parts) => hasFault(parts, 'drop'),
   '@ clock is skewed': (parts) => hasFault(parts, 'clock'),
-  'The fault is cleared': ({ real }) => real.faults.every(({ kind }) => kind === 'cut'),
+  'A fault is cleared': ({ real }) => real.faults.every(({ kind }) => kind === 'cut'),
 };
 
 const quorumClaims: Claims = {
@@ -46,7 +46,8 @@ const quorumClaims: Claims = {
     listVoting(real).length + real.nodes.filter(({ absence }) => absence === 'starting').length < real.quorum,
   'Without @, # remains?': (parts) => areAll(parts, (node) => !listVoting(parts.real).includes(node)),
   'No side has a quorum|No quorum: V must wait': ({ real }) =>
-    listVoting(real).every((node) => countSupporters(real, node) < real.quorum),
+    listVoting(real).filter((node) => countSupporters(real, node) >= real.quorum).length <
+    (real.protocol === 'pbft' ? real.quorum : 1),
   'The largest side has #': ({ real, n }) =>
     n === Math.max(...real.running.map((node) => countSupporters(real, node))),
   '@ can’t reach a quorum': ({ real, a }) => real.countReachable(a.id) < real.quorum,
@@ -144,6 +145,7 @@ const byzantineClaims: Claims = {
   '@ colludes?': (parts) => areAll(parts, ({ strategies }) => strategies.join().includes('collud')),
   '@ (is|are) Byzantine': (parts) => areAll(parts, ({ strategies }) => strategies.length > 0),
   '@ follows? the protocol again': ({ a }) => a.wasByzantine && a.strategies.length === 0,
+  'The attack starts once @ collude, .*': ({ real, n }) => n === real.voters.length - real.quorum + 1,
   '@ sends? no votes': (parts) => areAll(parts, (node) => !listVoting(parts.real).includes(node)),
   '@ sent ((a vote |, and )?(for )?(V|a no-op) to @)+': hasSent,
   'Too many faults: nothing is guaranteed|# replicas tolerate # faulty nodes?, not #': ({ real }) =>

@@ -47,7 +47,7 @@ const endings = new RegExp(
     'is (committed|chosen|overwritten|truncated|deduplicated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
     'Submit a command|Send a value|Only a leader',
-    'Nothing has been|suspects? |delivered|never reached|reached everyone|relayed|missed|may lack|no other running',
+    'Nothing has been|Any node can|suspects? |delivered|never reached|reached everyone|relayed|missed|may lack|no other running',
   ].join('|'),
 );
 
@@ -296,10 +296,7 @@ class NarratedTable {
     this.#room.clock.after(3 * turnMs, () =>
       this.#dueChecks.push(() => {
         const wrong = this.#truth.findNeverTrue({ text, why }, tab.id, sinceMs);
-        if (wrong.length > 0)
-          this.#fail(
-            `${tab.name} reads “${wrong.join(' ')}” ${stores.roster.tabs.map((t) => `${t.name}:${t.link}/${t.presence}`)}`,
-          );
+        if (wrong.length > 0) this.#fail(`${tab.name} reads “${wrong.join(' ')}”`);
       }),
     );
   }

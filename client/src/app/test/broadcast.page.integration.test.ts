@@ -89,8 +89,8 @@ test('a page that lacks traces does not say that nothing has been broadcast', as
   const run = getNarratedRun(student.stores);
   const narration = { ...run.state.narration, broadcasts: new Map() };
   expect(
-    describeRun({ ...run, state: { ...run.state, narration, deliveries: new Map() } }, episode),
-  ).toBeNull();
+    describeRun({ ...run, state: { ...run.state, narration, deliveries: new Map() } }, episode)?.text,
+  ).toBe('Any node can broadcast a word.');
 });
 
 test('says who suspects whom after one node has crashed and another is isolated', async () => {

@@ -15,7 +15,7 @@ test.each([
   ['student', 'forge-votes', /fail the signature check/],
   ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
   ['leader', 'silent', /no votes\. A new primary took over/],
-  ['student', 'colluding', /waits for 1 more colluder/],
+  ['student', 'colluding', /starts once 2 nodes collude/],
 ] as const)(
   'if the %s chooses %s, every screen gives the outcome of the next command and its reason within 15 s',
   async (role, strategy, reason) => {
@@ -69,7 +69,7 @@ test.each(['equivocating', 'silent'] as const)(
 test('says what collusion still needs, and keeps the violation on each screen until it is dismissed there', async () => {
   const { leader, student, other, pass } = await openPhones('pbft', 1);
   performAction(adoptStrategy(student.id, 'colluding'), student.stores);
-  await student.shows(/waits for 1 more colluder/);
+  await student.shows(/starts once 2 nodes collude/);
   performAction(adoptStrategy(leader.id, 'colluding'), leader.stores);
   await student.shows(/Submit a command/);
   other.stores.commands.sendMessage('tea');

@@ -1,6 +1,6 @@
 import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { parseTraceEvent } from '@quorate/shared/trace';
 import type { TraceScope } from '../../api/types.js';
 import { type Mesh, type Scheduler, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
@@ -108,8 +108,6 @@ export class TraceExchange {
   readonly #summaryBroadcast: Throttle;
   readonly #summaryRepeat: Throttle;
   readonly #summaryReceivedAtMs = new Map<NodeId, number>();
-  /** The latest event of each node that this page has decoded, and the one that the node's latest summary repeats. */
-  readonly #latest = { buffer: new Map<NodeId, TraceEvent>(), summaries: new Map<NodeId, TraceEvent>() };
   /** This tab's node, or null if the page only observes. */
   #nodeHandle: NodeHandle | null = null;
   #bytesSinceKeyframe = 0;
@@ -171,12 +169,8 @@ export class TraceExchange {
         return run === null || protocol === null ? null : { protocol, voters: run.voters };
       },
     });
-    for (const source of ['buffer', 'summaries'] as const)
-      this[source].on((events) => {
-        this.evidence.addEvents(events);
-        const latest = this.#latest[source];
-        for (const event of events) if (isLater(event, latest.get(event.node))) latest.set(event.node, event);
-      });
+    for (const source of [this.buffer, this.summaries])
+      source.on((events) => this.evidence.addEvents(events));
     this.#summaryBroadcast = new Throttle(
       () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
       () => getSummaryIntervals(context).changeMs,
@@ -312,16 +306,6 @@ export class TraceExchange {
     return now - (this.#summaryReceivedAtMs.get(node) ?? now) > summaryOverdueMs;
   }
 
-  /** Returns whether a node's summary is missing, overdue, or newer than all that this page has decoded of its trace. */
-  isBehind(node: NodeId): boolean {
-    const summary = this.#latest.summaries.get(node);
-    const { self, reachability } = this.#context;
-    const isFresh = this.#summaryReceivedAtMs.has(node) && !this.isSummaryOverdue(node);
-    // A large room repeats its summaries too rarely.
-    const isOverdue = !isFresh && node !== self && !reachability.isLargeRoom;
-    return isOverdue || (summary !== undefined && isLater(summary, this.#latest.buffer.get(node)));
-  }
-
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
   repeatSummary(): void {
     const runs = listActiveRuns(this.#context.document.version?.document ?? null);
@@ -373,7 +357,7 @@ export class TraceExchange {
 
   /** Discards the trace data of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
-    for (const each of [this.#summaryReceivedAtMs, ...Object.values(this.#latest)]) each.delete(node);
+    this.#summaryReceivedAtMs.delete(node);
     this.#traces.forget(node);
     this.#fetcher.forwarded.delete(node);
     this.#reader.forget(node);
@@ -434,8 +418,4 @@ export class TraceExchange {
     const { document, roster } = this.#context;
     return document.version?.document.group?.members ?? roster.list().map(({ id }) => id);
   }
-}
-
-function isLater(event: TraceEvent, other: TraceEvent | undefined): boolean {
-  return other === undefined || (event.incarnation - other.incarnation || event.seq - other.seq) > 0;
 }

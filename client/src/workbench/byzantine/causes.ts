@@ -37,7 +37,7 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
       missing > 0 &&
       (progress?.stage === 'idle' || progress?.stage === 'decided')
     )
-      return { why: text.needsColluders(missing) };
+      return { why: text.needsColluders(run.quorum.voters.length - run.quorum.needed + 1) };
     const submittedMs = findLatestSubmission(run.state.narration)?.seenMs ?? Number.NEGATIVE_INFINITY;
     if (progress?.stage === 'idle' && submittedMs < seenMs)
       return { text: '', why: describeNextStep(stores, run, shown) };
@@ -126,6 +126,8 @@ function explainAttack(
   const limit =
     faulty > voters.length - needed ? text.limit(voters.length, voters.length - needed, faulty) : null;
   if (isDecided) {
+    if (strategy === 'colluding' && effect === '' && limit !== null)
+      return { why: joinSentences(limit, text.submitAgain) };
     const isReplaced = events.some(({ kind, seenMs }) => kind === 'elected' && seenMs > submittedMs);
     const reason = isReplaced
       ? text.replaced(run.text.wording.leader)

@@ -11,6 +11,9 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { safetyText } from '../safety/text.js';
 import { behaviourText } from './text.js';
 
+/** Maximum number of messages to compare. Later ones are retransmissions. */
+const maxCompared = 32;
+
 /** Says which conflicting values a node has sent to whom since the latest submission. Returns null if it has sent none. */
 export function describeConflictingMessages(run: NarratedRun, node: NodeId): string | null {
   const { narration, clock, completed, flights } = run.state;
@@ -24,11 +27,14 @@ export function describeConflictingMessages(run: NarratedRun, node: NodeId): str
     .flatMap((message) => {
       const value = describeContent(narration.proposals, message);
       return value === null ? [] : { ...message, value };
-    });
+    })
+    .slice(0, maxCompared);
   const name = (id: NodeId): string | null => (id === run.self ? null : markUpNodeName(run.nameOf(id)));
   const identifyStep = ({ info }: TrackedMessage): string =>
     [info.kind, info.epoch, info.summary['sequence'], info.summary['prevLogIndex']].join();
-  const [first] = sent;
+  const first = sent.find((one) =>
+    sent.some((other) => identifyStep(other) === identifyStep(one) && other.value !== one.value),
+  );
   if (first === undefined) return null;
   const copies = sent.filter((each) => identifyStep(each) === identifyStep(first));
   const firstCopies = copies.filter((each) => each === copies.find(({ to }) => to === each.to));

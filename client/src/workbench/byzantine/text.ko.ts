@@ -100,8 +100,8 @@ export const behaviour: typeof behaviourText.value = {
   ended: about('다시 프로토콜을 따릅니다.'),
   submit: '비잔틴 장애입니다. 명령을 보내 결과를 확인하세요.',
   submitThere: '비잔틴 장애입니다. 그 노드에서 값을 보내 결과를 확인하세요.',
-  needsColluders: (missing) =>
-    `이 정도는 PBFT가 견디므로, 노드 ${missing}개가 더 공모해야 공격을 시작합니다.`,
+  needsColluders: (needed) => `노드 ${needed}개가 공모해야 공격을 시작합니다. 그보다 적으면 PBFT가 견딥니다.`,
+  submitAgain: '한 번 더 보내 보세요. 공모하는 프라이머리는 일치성을 깰 수 있습니다.',
   needsLeader: '모순된 엔트리는 리더만 보낼 수 있습니다. 리더를 다운시켜 선거를 일으켜 보세요.',
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,

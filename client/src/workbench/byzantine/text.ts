@@ -117,8 +117,9 @@ export const behaviourText = defineText('behaviour', {
   ended: conjugate('follows the protocol again', 'follow the protocol again'),
   submit: 'That is a Byzantine fault. Submit a command to see its effect.',
   submitThere: 'That is a Byzantine fault. Send a value from that node to see its effect.',
-  needsColluders: (missing: number) =>
-    `PBFT tolerates that many faults, so the attack waits for ${formatCount(missing, 'more colluder')}.`,
+  needsColluders: (needed: number) =>
+    `The attack starts once ${needed} nodes collude, because PBFT tolerates fewer.`,
+  submitAgain: 'Submit again: a colluding primary can break agreement.',
   needsLeader: 'Only a leader can send conflicting entries. Crash the leader to start an election.',
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,

@@ -60,34 +60,39 @@ function observe({ cluster, viewStore }: Stores, condition: string, isActive: bo
   return changes.get(condition);
 }
 
-function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
+/** Returns a node's current outage or else its latest return, if it has had any. */
+function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | undefined {
   const { members, events } = run.state.narration;
-  const changes = stores.roster.nodes.value.flatMap((node): readonly Outage[] => {
-    const [member, tab] = [members.get(node), run.tabOf(node)];
-    const isDown = member === undefined ? tab !== undefined && !isNodeUp(tab) : !member.isUp;
-    const silence = observe(stores, `${node} is silent`, isDown && run.wasSilent(node));
-    const crash = observe(stores, `${node} has crashed`, isDown && !run.wasSilent(node));
-    const event = events.findLast((each) =>
-      isDown
-        ? each.kind === 'crashed' && each.nodes.includes(node)
-        : each.kind === 'restarted' && each.node === node,
-    );
-    if (isDown) {
-      const kind =
-        tab?.presence === 'left' || member?.hasLeft ? 'left' : run.wasSilent(node) ? 'silent' : 'crashed';
-      // The room reports a crash shortly before the timeline has its event.
-      const isNew =
-        stores.viewStore.panels.value.narration.members.get(node)?.isUp && !run.state.down.has(node);
-      const seenMs = silence?.isActive ? silence.seenMs : isNew ? run.nowMs : (event?.seenMs ?? 0);
-      return [{ node, kind, seenMs }];
-    }
-    const isLatest = event?.kind === 'restarted' && event.seenMs > (silence?.seenMs ?? 0) - returnMs;
-    const followsCrash = (crash?.seenMs ?? 0) > (silence?.seenMs ?? 0);
+  const [member, tab] = [members.get(node), run.tabOf(node)];
+  const isDown = member === undefined ? tab !== undefined && !isNodeUp(tab) : !member.isUp;
+  const silence = observe(stores, `${node} is silent`, isDown && run.wasSilent(node));
+  const crash = observe(stores, `${node} has crashed`, isDown && !run.wasSilent(node));
+  const event = events.findLast(
+    (each) =>
+      (each.kind === 'crashed' && each.nodes.includes(node)) ||
+      (each.kind === 'restarted' && each.node === node),
+  );
+  if (isDown) {
     const kind =
-      followsCrash || (isLatest && !event.isReconnection && !member?.isReturning) ? 'restarted' : 'back';
-    const seenMs = (isLatest ? event : silence)?.seenMs;
-    return seenMs === undefined ? [] : [{ node, kind, seenMs }];
-  });
+      tab?.presence === 'left' || member?.hasLeft ? 'left' : run.wasSilent(node) ? 'silent' : 'crashed';
+    // The room reports a crash shortly before the timeline has its event.
+    const dated = silence?.isActive ? silence : event?.kind === 'crashed' ? event : member && crash;
+    return { node, kind, seenMs: dated?.seenMs ?? 0 };
+  }
+  const silenceMs = silence?.seenMs ?? 0;
+  if (event?.kind !== 'restarted' || event.seenMs < silenceMs - returnMs)
+    return silence && { node, kind: 'back', seenMs: silenceMs };
+  if (crash !== undefined && crash.seenMs > silenceMs)
+    return { node, kind: 'restarted', seenMs: Math.min(crash.seenMs, event.seenMs) };
+  return {
+    node,
+    kind: event.isReconnection || member?.isReturning ? 'back' : 'restarted',
+    seenMs: event.seenMs,
+  };
+}
+
+function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
+  const changes = stores.roster.nodes.value.flatMap((node) => findOutage(stores, run, node) ?? []);
   return changes.map(({ node, kind, seenMs }) => {
     const isFault = kind !== 'restarted' && kind !== 'back';
     const nodes = isFault ? changes.flatMap((each) => (each.kind === kind ? each.node : [])) : [node];
@@ -131,8 +136,11 @@ function listOtherFaults(stores: Stores, run: NarratedRun): readonly Cause[] {
           isFault: true,
         },
   );
-  const any = observe(stores, 'any fault', active.length > 0);
-  return any?.isActive === false ? [{ text: text.cleared, seenMs: any.seenMs }] : active;
+  const keys = stores.viewStore.faults.value.map(({ id }) => `fault ${id}`);
+  const cleared = [...(observations.get(stores.cluster)?.changes.keys() ?? [])]
+    .filter((key) => key.startsWith('fault ') && !keys.includes(key))
+    .flatMap((key) => observe(stores, key, false) ?? []);
+  return [...active, ...cleared.map(({ seenMs }) => ({ text: text.cleared, seenMs }))];
 }
 
 function listEnds(fault: Fault): readonly NodeId[] {

@@ -2,7 +2,9 @@ import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
+import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
+import { isCatchingUp } from '../../room/trace/catch-up.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
@@ -12,6 +14,9 @@ import { type Stores, useStores } from '../stores/index.js';
 import { listFaultCauses } from './causes.js';
 import { describeOwnCommand, findOwnCommand } from './own-command.js';
 import { narrationText } from './text.js';
+
+/** How long after a node has stopped its page may still learn of the next run, in ms. */
+const nextRunMs = 3_000;
 
 /** Returns the current headline, or null if there is none. */
 export function useHeadline(): HeadlineText | null {
@@ -30,9 +35,9 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
   }
   const isLive = viewStore.past.shown.value === null;
   const connecting = isLive && connection !== null && isRunActive(cluster) ? text.connecting : null;
-  if (connecting !== null && isOutOfDate(stores)) return connecting;
   const violation = describeViolation(stores);
   if (violation !== null) return { ...violation, isViolation: true };
+  if (connecting !== null && isOutOfDate(stores)) return connecting;
   if (isLive && !isRunActive(cluster) && viewStore.now.value.run !== null) return text.stopped;
   return narrateEpisode(stores, getObservedRun(stores)) ?? connecting;
 }
@@ -40,8 +45,16 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
 /** Returns whether this page has just opened or woken up, or still shows a run that is being replaced. */
 function isOutOfDate({ cluster, room, viewStore }: Stores): boolean {
   const [{ run, voters }, view] = [cluster.status.value, viewStore.now.value];
-  const isReplaced = view.run !== run || voters.some((node) => view.nodes.get(node)?.nodeState === 'stopped');
-  return isReplaced || room?.isCatchingUp.value === true;
+  const hasJustStopped = (voter: string): boolean => {
+    const node = view.nodes.get(voter);
+    return (
+      node?.nodeState === 'stopped' &&
+      cluster.nowMs() - clusterToLocalTime(view.clock, node.sinceMs) < nextRunMs
+    );
+  };
+  return (
+    (room?.followed != null && isCatchingUp(room.followed)) || view.run !== run || voters.some(hasJustStopped)
+  );
 }
 
 /**

@@ -24,7 +24,7 @@ const clockErrorMs = 250;
  */
 export function findOwnCommand(
   { commands, viewStore }: Stores,
-  { self }: NarratedRun,
+  { self, state }: NarratedRun,
   latest: Submission | undefined,
   sinceMs: number,
 ): Sent | null {
@@ -40,7 +40,8 @@ export function findOwnCommand(
   }
   const isPlainWrite =
     outcome.type === 'sent' || (outcome.type === 'result' && describeResult('', outcome.result) === null);
-  return !isPlainWrite && changedMs >= Math.max(latestMs, sinceMs) ? sent : null;
+  const electedMs = state.narration.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? 0;
+  return !isPlainWrite && changedMs >= Math.max(latestMs, sinceMs, electedMs) ? sent : null;
 }
 
 /** Describes a command from `findOwnCommand`. Returns null if the protocol's `progress` says enough. */

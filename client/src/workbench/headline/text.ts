@@ -70,7 +70,7 @@ export const causeText = defineText('cause', {
     duplicate: (ends: readonly string[]) => `${linksOf(ends)} duplicating messages.`,
     clock: ([node = 'Every node']: readonly string[]) => `${node}’s clock is skewed.`,
   },
-  cleared: 'The fault is cleared.',
+  cleared: 'A fault is cleared.',
 });
 
 /** Sentences about the user's latest command. */

@@ -16,20 +16,25 @@ export function describeBroadcast(
   isNeverRelayed: boolean,
 ): Progress | null {
   const { narration, nodes, down } = run.state;
-  if (!run.quorum.voters.every((node) => nodes.get(node)?.observation || down.has(node))) return null;
+  if (
+    !run.quorum.voters.every((node) => nodes.get(node)?.observation || down.has(node) || run.wasSilent(node))
+  )
+    return null;
   const latest = [...narration.broadcasts].at(-1);
   return latest === undefined
     ? describeIdle(run)
     : new BroadcastOutcome(run, latest, own, isNeverRelayed).describe();
 }
 
-function describeIdle({ state }: NarratedRun): Progress | null {
+function describeIdle({ state }: NarratedRun): Progress {
   const text = broadcastText.value;
   const nodes = [...state.narration.members.keys()];
   const isKnown =
     nodes.some((node) => hasAllDeliveries(state, node)) &&
     !nodes.some((node) => readCount(state, node, 'delivered') > 0);
-  return isKnown ? { text: text.nothing, why: text.nothingWhy, stage: 'idle' } : null;
+  return isKnown
+    ? { text: text.nothing, why: text.nothingWhy, stage: 'idle' }
+    : { text: text.prompt, why: text.nothingWhy, stage: 'idle' };
 }
 
 function readCount({ nodes }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {

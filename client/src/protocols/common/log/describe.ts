@@ -126,12 +126,7 @@ function describeHeadline<Step extends string>(
       return { stage: 'working', text: describeSubmission(run, entry), why };
     }
     case 'voting':
-      return {
-        stage: 'working',
-        why: text.voting(needed - headline.votes),
-        ...describeFailingLeader(context),
-        text: describeSubmission(run, headline.entry),
-      };
+      return describeVoting(context, headline);
     case 'committed': {
       const { entry, holders, isRetry } = headline;
       const value = quoteUserText(entry.text);
@@ -161,6 +156,29 @@ function describeHeadline<Step extends string>(
         why: text.deduplicatedWhy(headline.original.index, headline.entry.index),
       };
   }
+}
+
+function describeVoting<Step extends string>(
+  context: LogContext<Step>,
+  { entry, votes }: Extract<Headline, { readonly kind: 'voting' }>,
+): Progress {
+  const { run, episode } = context;
+  const { voters, needed } = run.quorum;
+  // Every replica collects votes, so it is not enough that the primary reaches a quorum.
+  const able = voters.filter(
+    (node) => run.state.narration.members.get(node)?.isUp && countSupporters(run, episode, node) >= needed,
+  );
+  if (able.length < needed)
+    return {
+      stage: 'blocked',
+      text: quorumText.value.noSide(quoteUserText(entry.text)),
+      why: logText.value.sparse(needed),
+    };
+  const wait = describeFailingLeader(context) ?? {
+    stage: 'working',
+    why: logText.value.voting(needed - votes),
+  };
+  return { ...wait, text: describeSubmission(run, entry) };
 }
 
 /** Names the command of another author that was committed together with this one. Returns null if there is none. */

@@ -60,6 +60,7 @@ export const log: typeof logText.value = {
     `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
   orderWhy: (author, value, role) =>
     `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
+  sparse: (needed) => `끊긴 링크가 너무 많습니다. 레플리카 ${needed}개가 저마다 ${needed}표를 모아야 합니다.`,
   allDown: '모든 노드가 다운되었습니다.',
   retried: '클라이언트가 재시도했습니다.',
   deduplicatedWhy: (original, duplicate) =>

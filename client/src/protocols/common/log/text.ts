@@ -63,6 +63,7 @@ export const logText = defineText('log', {
     `${node} led ${older}, but saw the higher ${newer}, gave way and caught up.`,
   orderWhy: (author: string, value: string, role: string) =>
     `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
+  sparse: (needed: number) => `Too many links are cut: ${needed} replicas must each collect ${needed} votes.`,
   allDown: 'All nodes are down.',
   retried: 'The client has retried it.',
   deduplicatedWhy: (original: number, duplicate: number) =>

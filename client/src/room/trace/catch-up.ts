@@ -1,0 +1,78 @@
+import { signal } from '@preact/signals';
+import { evictOldest, type NodeId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
+import type { Room } from '../room.js';
+import { maxTabs } from '../tabs/roster.js';
+import type { TraceEventBuffer } from './trace-event-buffer.js';
+
+/** How long a page waits for a voter that does not respond, and for any voter, in real ms. */
+const maxWaitMs = { silent: 2_000, any: 10_000 } as const;
+const pollMs = 200;
+
+const monitors = new WeakMap<Room, CatchUpMonitor>();
+
+/** Returns whether a page has just opened or woken up, and still lacks the voters' current states. It reads a signal. */
+export function isCatchingUp(room: Room): boolean {
+  const monitor = monitors.get(room) ?? new CatchUpMonitor(room);
+  monitors.set(room, monitor);
+  return monitor.isBehind.value;
+}
+
+/** Compares each voter's decoded trace with its summary, which arrives first. */
+class CatchUpMonitor {
+  readonly isBehind = signal(true);
+  readonly #room: Room;
+  readonly #traced: ReadonlyMap<NodeId, TraceEvent>;
+  readonly #summarized: ReadonlyMap<NodeId, TraceEvent>;
+  #cancelPoll: (() => void) | undefined;
+
+  constructor(room: Room) {
+    this.#room = room;
+    this.#traced = followLatestEvents(room.trace.buffer);
+    this.#summarized = followLatestEvents(room.trace.summaries);
+    room.page.onVisibility(() => this.#poll(0, false));
+    this.#poll(0, true);
+  }
+
+  /** Polls until the page is current twice in a row, so that the views have time to apply what has arrived. */
+  #poll(waitedMs: number, wasCurrent: boolean): void {
+    const { page } = this.#room;
+    this.#cancelPoll?.();
+    const isCurrent = !page.isHidden() && this.#isCurrent(waitedMs);
+    const isBehind = !(isCurrent && wasCurrent) && waitedMs < maxWaitMs.any;
+    this.isBehind.value = isBehind;
+    if (isBehind && !page.isHidden())
+      this.#cancelPoll = page.scheduler.after(pollMs, () => this.#poll(waitedMs + pollMs, isCurrent));
+  }
+
+  #isCurrent(waitedMs: number): boolean {
+    const { runInView, reachability, trace } = this.#room;
+    const { tabs, server } = this.#room.info();
+    const hasWaited = waitedMs >= maxWaitMs.silent && server === 'online';
+    return (runInView?.voters ?? []).every((node) => {
+      const [tab, summary] = [tabs.find(({ id }) => id === node), this.#summarized.get(node)];
+      // A large room repeats its summaries too rarely to wait for one.
+      const isFresh = reachability.isLargeRoom || (summary !== undefined && !trace.isSummaryOverdue(node));
+      const isTraced = isFresh && (summary === undefined || !isLater(summary, this.#traced.get(node)));
+      if (tab !== undefined && (isKnownToBeDown(tab) || (isNodeUp(tab) && isTraced))) return true;
+      return hasWaited && !reachability.responds(node);
+    });
+  }
+}
+
+/** Returns a map that always has each node's latest event in a buffer. */
+function followLatestEvents(buffer: TraceEventBuffer): ReadonlyMap<NodeId, TraceEvent> {
+  const latest = new Map<NodeId, TraceEvent>();
+  const add = (events: readonly TraceEvent[]): void => {
+    for (const event of events) if (isLater(event, latest.get(event.node))) latest.set(event.node, event);
+    evictOldest(latest, maxTabs);
+  };
+  add(buffer.events());
+  buffer.on(add);
+  return latest;
+}
+
+function isLater(event: TraceEvent, other: TraceEvent | undefined): boolean {
+  return other === undefined || (event.incarnation - other.incarnation || event.seq - other.seq) > 0;
+}
