@@ -1,6 +1,7 @@
 import process from 'node:process';
 import { Command } from 'commander';
 import { benchmarkSoak } from './class/soak.js';
+import { benchmarkExperiments } from './experiments/report.js';
 import { addBenchCommands, type BenchOptions, type TargetCommandOptions } from './options.js';
 import type { BenchReport } from './report-parts.js';
 import { benchmarkServerCluster } from './server-cluster/report.js';
@@ -27,6 +28,8 @@ function runBenchmark(options: BenchOptions): Promise<BenchReport> {
   switch (options.what) {
     case 'targets':
       return benchmarkTargetsAndWaits(options);
+    case 'experiments':
+      return benchmarkExperiments(options);
     case 'wifi':
       return benchmarkWifi(options);
     case 'soak':

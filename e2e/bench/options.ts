@@ -40,7 +40,19 @@ export type WifiOptions = Options<'wifi'> & {
   readonly baseline?: string;
 };
 
+const experimentParts = ['start', 'failover', 'byzantine', 'idle'] as const;
+const electingProtocols = ['raft', 'zab', 'multi-paxos'] as const;
+export type ExperimentOptions = Options<'experiments'> & {
+  readonly only: readonly (typeof experimentParts)[number][];
+  readonly protocols: readonly (typeof electingProtocols)[number][];
+  readonly runs: number;
+  readonly save: boolean;
+  readonly baseline?: string;
+  readonly baselineRuns?: number;
+};
+
 export type BenchOptions =
+  | ExperimentOptions
   | WifiOptions
   | TargetCommandOptions
   | (ClusterOptions<'server-cluster'> & { readonly rooms: number; readonly minutes: number })
@@ -104,6 +116,19 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     .option('--baseline <dir>', 'another built checkout with which to compare the waits')
     .option('--save', 'save the results in docs/results.json', false)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
+  add('experiments', 'Measures the waits of a free cluster at the default speed, and its CPU time when idle.')
+    .addOption(
+      new Option('--only <parts...>', 'what to measure').choices(experimentParts).default(experimentParts),
+    )
+    .addOption(
+      new Option('--protocols <names...>', 'the protocols of start and failover')
+        .choices(electingProtocols)
+        .default(electingProtocols),
+    )
+    .option('--runs <n>', 'number of runs', integerFrom(1, 100), 20)
+    .option('--baseline <dir>', 'another built checkout with which to alternate')
+    .option('--baseline-runs <n>', 'number of runs of the baseline, if fewer', integerFrom(1, 100))
+    .option('--save', 'save the results in docs/results.json', false);
   add('wifi', 'Compares four tabs with etcd on an emulated Wi-Fi. Needs Linux, root and etcd.')
     .addOption(
       new Option('--only <parts...>', 'what to measure, except on wired')

@@ -1,0 +1,136 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser } from '@playwright/test';
+import { getActionBar } from '../../support/screens/cluster-view.js';
+import { getHostTab, getItemOrThrow, waitForJoin } from '../../support/tabs.js';
+import type { ExperimentOptions } from '../options.js';
+import { log } from '../report-parts.js';
+import { openPhone, openTable, polling, protocolNames, switchProtocol, waitForNewLeader } from './phones.js';
+
+/** `run` counts from 0. */
+type Trial = Pick<ExperimentOptions, 'protocols'> & {
+  readonly browser: Browser;
+  readonly url: string;
+  readonly run: number;
+};
+type Samples = AsyncGenerator<readonly [row: string, value: number]>;
+
+/** How long a visitor looks at the home page before the click. */
+const readingMs = 3_000;
+/** The longest heartbeat interval at the default speed. */
+const heartbeatMs = 2_400;
+/** A command without an outcome counts as this long. */
+const maxOutcomeMs = 45_000;
+const idleMs = { settling: 15_000, measured: 8_000 };
+
+/** Runs in a page. Resolves to the times of the click, of the third direct link, and of a run with those links. */
+async function startCluster(button: HTMLElement) {
+  const waitUntil = async (holds: () => boolean): Promise<number> => {
+    while (!holds()) await new Promise((resolve) => setTimeout(resolve, 25));
+    return Date.now();
+  };
+  const clickedMs = Date.now();
+  button.click();
+  await waitUntil(() => location.search.includes('room='));
+  const linkedMs = await waitUntil(
+    () => window.quorate.room().tabs.filter(({ link }) => link === 'direct').length === 3,
+  );
+  return { clickedMs, linkedMs, runningMs: await waitUntil(() => window.quorate.status().run !== null) };
+}
+
+async function* measureStart({ browser, url, protocols }: Trial): Samples {
+  const page = await openPhone(browser, url);
+  await sleep(readingMs);
+  const times = await page.getByRole('button', { name: 'Start a cluster' }).evaluate(startCluster);
+  yield ['From the click to four linked nodes (ms)', times.runningMs - times.clickedMs];
+  for (const protocol of protocols) {
+    const fromMs = protocol === 'raft' ? times.linkedMs : await switchProtocol(page, protocol);
+    yield [`First leader, ${protocolNames[protocol]} (ms)`, (await waitForNewLeader(page)).atMs - fromMs];
+  }
+}
+
+async function* measureFailover({ browser, url, protocols }: Trial): Samples {
+  const tabs = await openTable(browser, url, 4);
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  for (const protocol of protocols) {
+    const host = getHostTab(tabs).page;
+    if (protocol !== 'raft') await switchProtocol(host, protocol);
+    const { leader } = await waitForNewLeader(host);
+    await sleep(heartbeatMs * (1 + Math.random()));
+    const index = ids.indexOf(leader);
+    const { page } = getItemOrThrow(tabs, index);
+    const [address, closedMs] = [page.url(), Date.now()];
+    await page.close();
+    const { atMs } = await waitForNewLeader(getItemOrThrow(tabs, (index + 2) % tabs.length).page, leader);
+    yield [`New leader, ${protocolNames[protocol]} (ms)`, atMs - closedMs];
+    if (protocol === protocols.at(-1)) return;
+    const reopened = await page.context().newPage();
+    await reopened.goto(address);
+    tabs[index] = await waitForJoin(reopened);
+    await reopened.waitForFunction(() => window.quorate.status().leader !== null, undefined, polling);
+  }
+}
+
+/** Each run takes the next case. Replica 0 is the primary, and replica 3 submits the command. */
+const byzantineCases = (['silent', 'equivocating', 'forge-votes', 'colluding'] as const).flatMap((strategy) =>
+  [[0], [1, 2], [1], [0, 1]].map((replicas) => ({ strategy, replicas })),
+);
+
+/** Runs in a page. Submits a button's value, and resolves to the first headline with its outcome. */
+async function submitAndRead(button: HTMLElement, { value, limitMs }: { value: string; limitMs: number }) {
+  const read = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+  const startMs = Date.now();
+  button.click();
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    const [sentence, tookMs] = [read('.headline h1'), Date.now() - startMs];
+    const isOutcome = /(?<!un|not |yet |be )committed|Too many faults|violated/.test(sentence);
+    if (tookMs >= limitMs || (isOutcome && read('.headline').includes(value))) return { sentence, tookMs };
+  }
+}
+
+async function* measureByzantineOutcome({ browser, url, run }: Trial): Samples {
+  const { strategy, replicas } = getItemOrThrow(byzantineCases, run % byzantineCases.length);
+  const tabs = await openTable(browser, url, 4);
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  await switchProtocol(getHostTab(tabs).page, 'pbft');
+  for (const { page } of tabs) await page.getByLabel('Protocol: PBFT').waitFor();
+  const { voters } = await getHostTab(tabs).status();
+  const getPage = (replica: number) =>
+    getItemOrThrow(tabs, ids.indexOf(getItemOrThrow(voters, replica))).page;
+  for (const replica of replicas)
+    await getPage(replica).evaluate(
+      (name) => window.quorate.byzantine.add(window.quorate.nodeId(), name),
+      strategy,
+    );
+  await sleep(1_000);
+  const value = 'pizza';
+  const { sentence, tookMs } = await getActionBar(getPage(3))
+    .getByRole('button', { name: value })
+    .evaluate(submitAndRead, { value, limitMs: maxOutcomeMs });
+  log(`${strategy} at replicas ${replicas.join(' and ')}: ${sentence}`);
+  yield [`Outcome with ${replicas.length} of 4 replicas Byzantine (ms)`, tookMs];
+}
+
+async function* measureIdleTabs({ browser, url }: Trial): Samples {
+  const { page } = getHostTab(await openTable(browser, url, 5));
+  await page.evaluate(() => window.quorate.speed.set(1));
+  await waitForNewLeader(page);
+  await sleep(idleMs.settling);
+  const session = await browser.newBrowserCDPSession();
+  const listProcesses = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
+  const before = new Map((await listProcesses()).map(({ id, cpuTime }) => [id, cpuTime]));
+  const startMs = performance.now();
+  await sleep(idleMs.measured);
+  const cpuMs = (await listProcesses()).reduce(
+    (sum, { id, cpuTime }) => sum + 1_000 * (cpuTime - (before.get(id) ?? 0)),
+    0,
+  );
+  yield ['CPU time of five idle tabs (ms per second)', (1_000 * cpuMs) / (performance.now() - startMs)];
+}
+
+export const scenarios = {
+  start: measureStart,
+  failover: measureFailover,
+  byzantine: measureByzantineOutcome,
+  idle: measureIdleTabs,
+};
