@@ -147,14 +147,14 @@ const byzantineClaims: Claims = {
   '@ follows? the protocol again': ({ a }) => a.wasByzantine && a.strategies.length === 0,
   'The attack starts once @ collude, .*': ({ real, n }) => n === real.voters.length - real.quorum + 1,
   '@ sends? no votes': (parts) => areAll(parts, (node) => !listVoting(parts.real).includes(node)),
-  '@ sent ((a vote |, and )?(for )?(V|a no-op) to @)+': hasSent,
+  '@ sent ((a vote |, and )?(for )?(V|an empty no-op) to @)+': hasSent,
   'Too many faults: nothing is guaranteed|# replicas tolerate # faulty nodes?, not #': ({ real }) =>
     real.running.filter(({ strategies }) => strategies.length === 0).length < real.quorum,
   'Signatures prove that .* Byzantine|.* reportedly sent conflicting messages': ({ real }) =>
     real.nodes.some(({ wasByzantine }) => wasByzantine),
   'Agreement violated.*|Two logs match in .*|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
     ({ real }) => real.hasDiverged,
-  '@ has (V|a no-op)': ({ a, values: [value = 'no-op'] }) =>
+  '@ has (V|an empty no-op)': ({ a, values: [value = 'no-op'] }) =>
     a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),
   '@ (was|were) Byzantine, and .*': (parts) => areAll(parts, ({ wasByzantine }) => wasByzantine),
 };

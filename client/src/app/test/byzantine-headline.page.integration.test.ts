@@ -10,8 +10,8 @@ import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 beforeEach(() => stubBrowser());
 
 test.each([
-  ['leader', 'equivocating', /sent (?=.*a no-op to).*“tea” to /],
-  ['student', 'equivocating', /sent a vote (?=.*for a no-op to).*for “tea” to /],
+  ['leader', 'equivocating', /sent (?=.*an empty no-op to).*“tea” to /],
+  ['student', 'equivocating', /sent a vote (?=.*for an empty no-op to).*for “tea” to /],
   ['student', 'forge-votes', /fail the signature check/],
   ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
   ['leader', 'silent', /no votes\. A new primary took over/],
@@ -81,7 +81,7 @@ test('says what collusion still needs, and keeps the violation on each screen un
 });
 
 test.each([
-  ['raft', 'leader', 'equivocating', /(?=.*has “tea”).*has a no-op/],
+  ['raft', 'leader', 'equivocating', /(?=.*has “tea”).*has an empty no-op/],
   ['raft', 'student', 'silent', /silent, but .+ “tea” is committed/],
   ['paxos', 'leader', 'equivocating', /(?=.*has “tea”).*has “te`”/],
   ['reliable', 'leader', 'equivocating', /(?=.*has “tea”).*has “te`”/],

@@ -112,3 +112,28 @@ test('calls a closed tab crashed, but one that vanishes not responding', async (
   );
   expect(labels.join()).toMatch(/^[^,]+ crashed,[^,]+ not responding$/);
 });
+
+test('a leader that wakes up never claims to lead, and reads that its own node is back', async () => {
+  const { leader, student, pass } = await openPhones('raft', 1 / 40);
+  leader.tab.freeze();
+  await student.shows(/the new leader/, 40_000);
+  await pass(10_000);
+  leader.tab.thaw();
+  await pass(100);
+  expect(leader.read()).toMatch(/^Connecting/);
+  await leader.shows(/^Your node is back\. .* saw (a|the) higher term/, 10_000);
+});
+
+test('both sides of a 2–2 partition read what has become of their own commands', async () => {
+  const { sim, quorate, phones, leader, student, other, pass } = await openPhones('raft');
+  const side = [student.id, other.id];
+  const rest = phones.flatMap(({ id }) => (side.includes(id) ? [] : id));
+  await sim.waitFor(quorate.faults.set(createPartitionFaults(side, rest, [])));
+  leader.stores.commands.sendMessage('soup');
+  student.stores.commands.sendMessage('tea');
+  await pass(5_000);
+  expect(leader.read()).toBe('The network has 2 partitions. No quorum: “soup” must wait.');
+  expect(student.read()).toBe('The network has 2 partitions. No quorum: “tea” must wait.');
+  await sim.waitFor(quorate.faults.clear());
+  await leader.shows(/“soup” is committed|So is .+ “soup”/, 40_000);
+});

@@ -61,7 +61,7 @@ test('the on-screen headline keeps reporting an agreement violation after later 
   );
   const shown = headline(stores);
   expect(shown).toMatch(
-    /^Agreement violated at entry 1\. (?=.* has “pizza”).* has a no-op.* were Byzantine, and 4 replicas tolerate only 1 fault/,
+    /^Agreement violated at entry 1\. (?=.* has “pizza”).* has an empty no-op.* were Byzantine, and 4 replicas tolerate only 1 fault/,
   );
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');
@@ -85,13 +85,11 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   );
 });
 
-test('the headline for a PBFT commit states the quorum size and how many Byzantine nodes are tolerated', async () => {
+test('the headline for a PBFT commit states the quorum size', async () => {
   const { stores } = await start('pbft', 4);
   stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound('it is committed', () => headline(stores).includes('is committed'));
-  expect(headline(stores)).toContain(
-    'A quorum (3 of 4) committed it. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = 1.',
-  );
+  expect(headline(stores)).toContain('A quorum (3 of 4) voted for it twice');
 });
 
 test('a command that commits after its first log entry was overwritten is described on screen as a retry', async () => {

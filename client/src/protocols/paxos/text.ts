@@ -82,6 +82,6 @@ export const ballotsText = defineText('paxosBallots', {
     accepted: (value: string) => `“${value}” has been accepted.`,
     acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
     chosenWhy: (votes: number, of: number) =>
-      `A quorum (${votes} of ${of}) accepted it. Later proposals can’t change it.`,
+      `${votes} of ${of} accepted it, and a majority is enough. Later proposals can’t change it.`,
   },
 });

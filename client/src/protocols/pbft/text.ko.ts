@@ -71,11 +71,11 @@ export const pbft: typeof pbftText.value = {
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     pauseAtLead: '새 뷰가 시작될 때',
     committedWhy: (_holders, of, needed) =>
-      `정족수(${of}개 중 ${needed}개)를 채워 커밋되었습니다. 3f + 1개 중 비잔틴 노드 f개까지 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`,
+      `정족수(${of}개 중 ${needed}개)가 PREPARE와 COMMIT으로 두 번 찬성했습니다.`,
   },
   electedWhy: (node, epoch, _, of) =>
     epoch === 0
-      ? `뷰 0의 프라이머리입니다. 레플리카 3f + 1개는 비잔틴 노드 f개를 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`
+      ? `명령의 순서를 정합니다. 레플리카 ${of}개는 규칙을 어기는 비잔틴 노드 ${Math.floor((of - 1) / 3)}개를 견딥니다(n ≥ 3f + 1).`
       : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
   noLeaderWhy: '요청이 타임아웃되어야 뷰 변경(view change)으로 프라이머리를 바꿉니다. 명령을 보내 보세요.',
   countdown: (seconds) => `${seconds}초 뒤 백업이 뷰 변경을 요청합니다.`,

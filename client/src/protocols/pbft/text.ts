@@ -80,11 +80,11 @@ export const pbftText = defineText('pbft', {
     groupNoLeader: (view) => `No primary, ${view}`,
     pauseAtLead: 'a new view starts',
     committedWhy: (_holders, of, needed) =>
-      `A quorum (${needed} of ${of}) committed it. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`,
+      `A quorum (${needed} of ${of}) voted for it twice, with PREPARE and then COMMIT.`,
   },
   electedWhy: (node: string, epoch: number, _: number, of: number) =>
     epoch === 0
-      ? `This is view 0. Tolerating f Byzantine nodes takes 3f + 1 replicas; here f = ${Math.floor((of - 1) / 3)}.`
+      ? `It orders the commands. ${of} replicas tolerate ${formatCount(Math.floor((of - 1) / 3), 'Byzantine node')}, which may send anything (n ≥ 3f + 1).`
       : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
   noLeaderWhy: 'The backups replace a primary only when a request times out. Submit a command.',
   countdown: (seconds: number) => `In ${seconds}\u00a0s, a backup asks for a new primary.`,

@@ -9,19 +9,24 @@ import type { TraceEventBuffer } from './trace-event-buffer.js';
 /** How long a page waits for a voter that does not respond, and for any voter, in real ms. */
 const maxWaitMs = { silent: 2_000, any: 10_000 } as const;
 const pollMs = 200;
+/** A timer that is this many ms late shows that the page was suspended, and has missed the others' messages. */
+const suspensionMs = 3_000;
 
 const monitors = new WeakMap<Room, CatchUpMonitor>();
 
-/** Returns whether a page has just opened or woken up, and still lacks the voters' current states. It reads a signal. */
-export function isCatchingUp(room: Room): boolean {
+/** Returns the monitor of a room's page, and starts it on first use. */
+export function getCatchUpMonitor(room: Room): CatchUpMonitor {
   const monitor = monitors.get(room) ?? new CatchUpMonitor(room);
   monitors.set(room, monitor);
-  return monitor.isBehind.value;
+  return monitor;
 }
 
 /** Compares each voter's decoded trace with its summary, which arrives first. */
 class CatchUpMonitor {
+  /** True while the page has just opened or woken up, and still lacks the voters' current states. */
   readonly isBehind = signal(true);
+  /** When the page last resumed after a suspension, on its own clock. */
+  wokeAtMs: number | null = null;
   readonly #room: Room;
   readonly #traced: ReadonlyMap<NodeId, TraceEvent>;
   readonly #summarized: ReadonlyMap<NodeId, TraceEvent>;
@@ -33,6 +38,19 @@ class CatchUpMonitor {
     this.#summarized = followLatestEvents(room.trace.summaries);
     room.page.onVisibility(() => this.#poll(0, false));
     this.#poll(0, true);
+    this.#detectSuspension();
+  }
+
+  #detectSuspension(): void {
+    const { page } = this.#room;
+    const dueMs = page.scheduler.now() + suspensionMs;
+    page.scheduler.after(suspensionMs, () => {
+      if (page.scheduler.now() - dueMs > suspensionMs) {
+        this.wokeAtMs = page.wallMs();
+        this.#poll(0, false);
+      }
+      this.#detectSuspension();
+    });
   }
 
   /** Polls until the page is current twice in a row, so that the views have time to apply what has arrived. */

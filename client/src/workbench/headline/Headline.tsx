@@ -7,6 +7,7 @@ import { isShowingNow } from '../actions/run-actions.js';
 import { dismissViolation } from '../safety/describe-violation.js';
 import { safetyText } from '../safety/text.js';
 import { useStores } from '../stores/index.js';
+import { isStudyGroup } from '../stores/room.js';
 import { UserText } from '../UserText.js';
 import { useHeadline } from './choose-headline.js';
 import { narrationText } from './text.js';
@@ -18,6 +19,7 @@ const fits = ['large', 'medium', 'small', 'abridged'] as const;
 /** Shows one sentence about what has just happened, and its reason. A violation and a replay take precedence over `replacement`. */
 export function Headline({ replacement }: { readonly replacement?: string | undefined }) {
   const headline = useHeadline();
+  const isAmongFriends = isStudyGroup(useStores().room);
   const isViolation = headline?.isViolation === true;
   const isReplaced = isShowingNow(useStores()) && replacement !== undefined && !isViolation;
   const { text = '', why = '' } = isReplaced ? { text: replacement } : (headline ?? {});
@@ -30,8 +32,8 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
       <div ref={ref} class="headline-text" aria-live="polite" aria-atomic="true">
         {text !== '' && (
           <h1>
-            {/* The headline is where the host most wants to hide what a user wrote. */}
-            <Sentence text={text} quote={(word) => <UserText text={word} />} />
+            {/* A teacher hides an offensive word here. Friends would do so only by accident. */}
+            <Sentence text={text} quote={(word) => (isAmongFriends ? word : <UserText text={word} />)} />
           </h1>
         )}
         {/* The reason may contain a countdown, so it is announced only together with a new sentence. */}

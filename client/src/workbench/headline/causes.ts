@@ -4,6 +4,7 @@ import { isNodeUp } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
+import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Stores } from '../stores/index.js';
 import { describePartition } from './describe-partition.js';
@@ -92,7 +93,15 @@ function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | un
 }
 
 function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
-  const changes = stores.roster.nodes.value.flatMap((node) => findOutage(stores, run, node) ?? []);
+  const { room, roster } = stores;
+  const wokeAtMs = (room?.followed && getCatchUpMonitor(room.followed).wokeAtMs) ?? Number.NEGATIVE_INFINITY;
+  const changes = roster.nodes.value
+    .flatMap((node) => findOutage(stores, run, node) ?? [])
+    // To a phone that has just woken up, it is the others who seem to return.
+    .filter(({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * returnMs);
+  const isInRun = wokeAtMs > (run.state.clock.segments[0]?.localMs ?? 0) && wokeAtMs <= run.nowMs;
+  if (run.self !== null && isInRun && run.state.narration.members.get(run.self)?.isUp)
+    changes.push({ node: run.self, kind: 'back', seenMs: wokeAtMs });
   return changes.map(({ node, kind, seenMs }) => {
     const isFault = kind !== 'restarted' && kind !== 'back';
     const nodes = isFault ? changes.flatMap((each) => (each.kind === kind ? each.node : [])) : [node];

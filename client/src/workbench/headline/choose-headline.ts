@@ -4,7 +4,7 @@ import { findLatestSubmission } from '../../cluster/state/narration/current-stat
 import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
 import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
-import { isCatchingUp } from '../../room/trace/catch-up.js';
+import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
@@ -12,7 +12,7 @@ import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { listFaultCauses } from './causes.js';
-import { describeOwnCommand, findOwnCommand } from './own-command.js';
+import { describeOwnCommand, findOwnCommand, findWaitingCommand } from './own-command.js';
 import { narrationText } from './text.js';
 
 /** How long after a node has stopped its page may still learn of the next run, in ms. */
@@ -53,7 +53,9 @@ function isOutOfDate({ cluster, room, viewStore }: Stores): boolean {
     );
   };
   return (
-    (room?.followed != null && isCatchingUp(room.followed)) || view.run !== run || voters.some(hasJustStopped)
+    (room?.followed != null && getCatchUpMonitor(room.followed).isBehind.value) ||
+    view.run !== run ||
+    voters.some(hasJustStopped)
   );
 }
 
@@ -75,7 +77,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
     sinceMs,
     returned: cause?.returned ?? [],
     withholding: causes.flatMap(({ withholding = [] }) => withholding),
-    ownCommand: own?.outcome.type === 'waiting' ? own.text : null,
+    ownCommand: findWaitingCommand(stores),
   };
   const reported = getRunProtocol(stores.cluster).describeRun(run, episode);
   const progress = (own && describeOwnCommand(stores, run, own, reported)) ?? reported;

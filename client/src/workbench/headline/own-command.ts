@@ -1,6 +1,6 @@
 import { formatValueText } from '@quorate/shared/store';
 import type { CommandResult } from '../../api/types.js';
-import { needsQuorum } from '../../cluster/cluster.js';
+import { getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import type { Submission } from '../../cluster/state/narration/current-state.js';
 import { describeMinority } from '../../protocols/common/quorum.js';
@@ -18,26 +18,38 @@ const noticeableTimeoutScale = 2;
 /** The error with which a page dates a node's events, in ms. */
 const clockErrorMs = 250;
 
+function findLatest({ commands, viewStore }: Stores): Sent | undefined {
+  const all = [commands.visibleLastMessage ?? [], commands.sent.value].flat();
+  return viewStore.past.shown.value === null ? all.sort((a, b) => b.changedMs - a.changedMs)[0] : undefined;
+}
+
+/** Returns the text of this tab's latest command if it has no result yet. */
+export function findWaitingCommand(stores: Stores): string | null {
+  const sent = findLatest(stores);
+  return sent?.outcome.type === 'waiting' ? sent.text : null;
+}
+
 /**
  * Returns this tab's latest command if only this tab can describe it: it has not reached a log yet, or it has failed or
  * returned a value since `sinceMs`. `latest` is the newest submission in the trace.
  */
 export function findOwnCommand(
-  { commands, viewStore }: Stores,
+  stores: Stores,
   { self, state }: NarratedRun,
   latest: Submission | undefined,
   sinceMs: number,
 ): Sent | null {
-  const [sent] = [commands.visibleLastMessage ?? [], commands.sent.value]
-    .flat()
-    .sort((a, b) => b.changedMs - a.changedMs);
-  if (sent === undefined || viewStore.past.shown.value !== null) return null;
+  const sent = findLatest(stores);
+  if (sent === undefined) return null;
   const { outcome, changedMs } = sent;
   const latestMs = latest?.seenMs ?? Number.NEGATIVE_INFINITY;
   if (outcome.type === 'waiting') {
     const isSame = latest?.author === self && [undefined, summarizeCommand(sent.text)].includes(latest.text);
     return changedMs > latestMs + (isSame ? clockErrorMs : 0) ? sent : null;
   }
+  // Another author's command has taken the headline just as this one committed.
+  if (outcome.type === 'sent' && getProtocolKind(stores.cluster) === 'log' && latest?.author !== self)
+    return changedMs >= Math.max(latestMs, sinceMs) ? sent : null;
   const isPlainWrite =
     outcome.type === 'sent' || (outcome.type === 'result' && describeResult('', outcome.result) === null);
   const electedMs = state.narration.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? 0;
@@ -58,7 +70,9 @@ export function describeOwnCommand(
     case 'waiting':
       return describeWait(stores, run, command, progress);
     case 'sent':
-      return null;
+      return progress?.stage === 'decided' && !`${progress.text}${progress.why}`.includes(command)
+        ? { ...progress, why: `${progress.why} ${run.text.wording.ownCommitted(command)}` }
+        : null;
     case 'error':
       return {
         stage: 'blocked',

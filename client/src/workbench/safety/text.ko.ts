@@ -3,7 +3,7 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import type { safetyText } from './text.js';
 
 const listCommands = (commands: readonly string[]): string =>
-  commands.length === 0 ? 'no-op' : commands.map((command) => `“${command}”`).join(', ');
+  commands.length === 0 ? '빈 값(no-op)' : commands.map((command) => `“${command}”`).join(', ');
 
 export const safety: typeof safetyText.value = {
   title: '안전성',

@@ -3,7 +3,7 @@ import { joinNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 
 const listCommands = (commands: readonly string[]): string =>
-  commands.length === 0 ? 'a no-op' : commands.map((command) => `“${command}”`).join(', ');
+  commands.length === 0 ? 'an empty no-op' : commands.map((command) => `“${command}”`).join(', ');
 
 const reportsOf = (who: readonly string[]): string =>
   `${joinNames(

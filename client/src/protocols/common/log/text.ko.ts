@@ -64,7 +64,7 @@ export const log: typeof logText.value = {
   allDown: '모든 노드가 다운되었습니다.',
   retried: '클라이언트가 재시도했습니다.',
   deduplicatedWhy: (original, duplicate) =>
-    `인덱스 ${formatNumber(original)}, ${formatNumber(duplicate)}에 두 번 있지만 세션이 중복을 걸러 한 번만 실행됩니다.`,
+    `응답이 없어 클라이언트가 다시 보냈습니다. ${formatNumber(original)}번과 ${formatNumber(duplicate)}번에 커밋되었지만 한 번만 실행됩니다.`,
   voting: (missing) =>
     missing > 0
       ? `백업의 일치하는 PREPARE가 ${missing}개 더 필요합니다.`

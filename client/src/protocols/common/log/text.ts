@@ -67,7 +67,7 @@ export const logText = defineText('log', {
   allDown: 'All nodes are down.',
   retried: 'The client has retried it.',
   deduplicatedWhy: (original: number, duplicate: number) =>
-    `It is in the log at indexes ${formatNumber(original)} and ${formatNumber(duplicate)}, but its session ensures that it is executed once.`,
+    `A client resends a command that gets no reply. It is committed as ${formatNumber(original)} and ${formatNumber(duplicate)}, but executed once.`,
   voting: (missing: number) =>
     missing > 0
       ? `It needs ${formatCount(missing, 'more matching PREPARE')} from the backups.`
