@@ -144,8 +144,8 @@ async function pbft(seed: number) {
   return { sim, leader, others: tabsExcept(voters, leader), clients, submitFromClients };
 }
 
-test('PBFT exposes an equivocating primary and shows which request each backup received', async () => {
-  const { sim, leader, clients, submitFromClients } = await pbft(9);
+test('PBFT exposes an equivocating primary', async () => {
+  const { sim, leader, submitFromClients } = await pbft(9);
   expect(currentNarration(sim).events.map(({ kind }) => kind)).not.toContain('equivocation');
   await sim.waitFor(sim.host.quorate.byzantine.add(leader.id, 'equivocating'));
   const submitted = submitFromClients('pizza');
@@ -158,11 +158,6 @@ test('PBFT exposes an equivocating primary and shows which request each backup r
   const reported = currentNarration(sim).events.find(({ kind }) => kind === 'equivocation');
   if (reported?.kind !== 'equivocation') throw new Error('expected an equivocation event');
   expect(reported.node).toBe(leader.id);
-  const [first, second] = reported.proposals;
-  expect(first.command?.text).toBe('pizza');
-  expect(clients.map(({ id }) => id)).toContain(first.command?.author);
-  expect(second.command?.author).not.toBe(first.command?.author);
-  expect([first.to, second.to]).not.toContain(leader.id);
 });
 
 test('Raft cannot identify an equivocating leader, because its messages are unsigned', async () => {

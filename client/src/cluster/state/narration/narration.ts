@@ -6,7 +6,7 @@ import type { TraceRules } from '../trace-rules.js';
 import { createTimelineEventForCutLinks, findCutLinksReportedByMajority } from './cuts.js';
 import { applyWrittenEntries, detectCommits, detectOverwrites } from './log-entries.js';
 import type { Narration, NodeStateForNarration } from './narration-state.js';
-import { addProposal, findEquivocation } from './proposals.js';
+import { addProposal, hasEquivocated } from './proposals.js';
 import { withTimelineEvent } from './with-timeline-event.js';
 
 const maxNotes = 256;
@@ -210,11 +210,9 @@ function applyProposal(
   const led = narration.events.findLast(
     (timelineEvent) => timelineEvent.kind === 'elected' && timelineEvent.epoch === epoch,
   );
-  if (led?.kind !== 'elected') return next;
-  const conflict = findEquivocation(proposals, epoch, led.node);
-  return conflict === null
-    ? next
-    : withTimelineEvent(next, { ...when, kind: 'equivocation', node: led.node, epoch, proposals: conflict });
+  return led?.kind === 'elected' && hasEquivocated(proposals, epoch, led.node)
+    ? withTimelineEvent(next, { ...when, kind: 'equivocation', node: led.node, epoch })
+    : next;
 }
 
 /** Returns the narration with a note added to `notes`, from which a protocol can explain later states. */

@@ -10,7 +10,7 @@ import { protocolViews } from '../../../protocols/registry.js';
 import { applyTraceEvent } from './narration.js';
 import type { Narration } from './narration-state.js';
 import { emptyNarration } from './narration-state.js';
-import { addProposal, findEquivocation } from './proposals.js';
+import { addProposal, hasEquivocated } from './proposals.js';
 
 type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;
 
@@ -31,15 +31,12 @@ const proposed = (node: string, sequence: number, digest: string, ...values: rea
   wallMs: 0,
 });
 
-function describeEquivocation(events: readonly Event[]): string | null {
+function showsEquivocation(events: readonly Event[]): boolean {
   const proposals = events.reduce(
     (before, event) => addProposal(before, event.node, event, 0),
     emptyNarration.proposals,
   );
-  const conflict = findEquivocation(proposals, 0, 'ada');
-  return conflict === null
-    ? null
-    : conflict.map(({ to, command }) => `${to} ${command?.text ?? '-'}`).join(', ');
+  return hasEquivocated(proposals, 0, 'ada');
 }
 
 test('detects equivocation by finding two replicas that received different proposals for one sequence number', () => {
@@ -48,30 +45,18 @@ test('detects equivocation by finding two replicas that received different propo
     proposed('jun', 1, 'a', 'tea'),
     proposed('lea', 1, 'a', 'tea'),
   ];
-  expect(describeEquivocation(same)).toBeNull();
+  expect(showsEquivocation(same)).toBe(false);
   const first = [
     ...same,
     proposed('ada', 2, 'b', 'tea'),
     proposed('lea', 2, 'n'),
     proposed('jun', 2, 'b', 'tea'),
   ];
-  expect(describeEquivocation(first)).toBe('jun tea, lea -');
-  const later = [proposed('jun', 3, 'c', 'pizza'), proposed('lea', 3, 'd', 'pizza', 'tea')];
-  expect(describeEquivocation([...first, ...later])).toBe('jun tea, lea pizza');
-});
-
-test('describes an equivocation with the same two replicas, regardless of the order of their reports', () => {
-  const reports = [
-    proposed('ben', 1, 'a', 'pizza'),
-    proposed('cho', 1, 'b', 'tea'),
-    proposed('dev', 1, 'a', 'pizza'),
-  ];
-  expect(describeEquivocation(reports)).toBe('ben pizza, cho tea');
-  expect(describeEquivocation(reports.toReversed())).toBe('ben pizza, cho tea');
+  expect(showsEquivocation(first)).toBe(true);
 });
 
 test('does not treat the primary’s own copy of a proposal as evidence of equivocation', () => {
-  expect(describeEquivocation([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBeNull();
+  expect(showsEquivocation([proposed('ada', 1, 'a', 'tea'), proposed('jun', 1, 'b', 'pizza')])).toBe(false);
 });
 
 test('the PREPARE count shown for a pending command is the lowest that any replica has collected', () => {

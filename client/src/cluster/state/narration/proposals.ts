@@ -1,6 +1,6 @@
 import type { Epoch, NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { isSameRequest, type SubmittedCommand, summarizeCommand } from './command-entry.js';
+import { type SubmittedCommand, summarizeCommand } from './command-entry.js';
 
 /**
  * A proposal for one sequence number, with the replicas that accepted it. A correct primary sends the
@@ -77,40 +77,10 @@ function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly
   return [...slots.values()].filter(({ length }) => length > 1);
 }
 
-/**
- * What one replica (`to`) received from a primary that sent conflicting proposals. `command` is the first
- * command at or after the conflicting sequence number, or null if there is none.
- */
-export type ReceivedProposal = { readonly to: NodeId; readonly command: SubmittedCommand | null };
-
-/**
- * Finds two nodes to which the leader of this epoch sent different proposals for the same sequence number.
- * Uses the earliest such conflict, and returns null if there is none.
- */
-export function findEquivocation(
-  proposals: AcceptedProposals,
-  epoch: Epoch,
-  leader: NodeId,
-): readonly [ReceivedProposal, ReceivedProposal] | null {
-  const ofEpoch = [...proposals.values()].filter((proposal) => proposal.epoch === epoch);
-  const bySequence = ofEpoch.sort((a, b) => a.sequence - b.sequence);
-  for (const conflict of conflictsIn(bySequence)) {
-    const sequence = conflict[0]?.sequence ?? 0;
-    // Sort the nodes, because each page receives their reports in a different order.
-    const [one, two] = conflict
-      .flatMap(({ acceptedBy }) => [...acceptedBy].sort().find((node) => node !== leader) ?? [])
-      .sort();
-    if (one === undefined || two === undefined) continue;
-    const firstReceivedBy = (to: NodeId): ReceivedProposal => {
-      const received = bySequence.filter((each) => each.sequence >= sequence && each.acceptedBy.has(to));
-      return { to, command: received.flatMap(({ commands }) => commands)[0] ?? null };
-    };
-    const [first, second] = [firstReceivedBy(one), firstReceivedBy(two)];
-    if (first.command === null && second.command === null) continue;
-    if (first.command !== null && second.command !== null && isSameRequest(first.command, second.command))
-      continue;
-    // List the node that received a command first.
-    return first.command === null ? [second, first] : [first, second];
-  }
-  return null;
+/** Returns whether two backups have accepted different proposals for one sequence number of this view. */
+export function hasEquivocated(proposals: AcceptedProposals, epoch: Epoch, primary: NodeId): boolean {
+  const received = [...proposals.values()].filter(
+    (each) => each.epoch === epoch && [...each.acceptedBy].some((node) => node !== primary),
+  );
+  return conflictsIn(received).length > 0;
 }

@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { CommandLogEntry } from '../narration/command-entry.js';
-import type { ReceivedProposal } from '../narration/proposals.js';
 
 /** A list of directed links that are cut. */
 export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
@@ -52,12 +51,7 @@ export type TimelineEvent = EventTime &
     /** The value that `node` originally proposed was chosen. */
     | { readonly kind: 'chosen'; readonly node: NodeId; readonly epoch: number; readonly value: string }
     /** The leader of this epoch equivocated: it sent conflicting proposals to two nodes. */
-    | {
-        readonly kind: 'equivocation';
-        readonly node: NodeId;
-        readonly epoch: number;
-        readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
-      }
+    | { readonly kind: 'equivocation'; readonly node: NodeId; readonly epoch: number }
     /** `count` consecutive messages were broadcast. The last one is `text`, sent by `node`. */
     | { readonly kind: 'broadcast'; readonly node: NodeId; readonly text: string; readonly count: number }
     /** Every running node has delivered the broadcast. */
@@ -124,14 +118,11 @@ export function appendTimelineEvent(
     const { atMs, seenMs } = outcome;
     return events.toSpliced(chosenIndex, 0, { ...event, atMs, seenMs }).slice(-maxTimelineEvents);
   }
-  const known =
-    event.kind === 'equivocation'
-      ? events.findLast((each) => each.kind === 'equivocation' && each.epoch === event.epoch)
-      : undefined;
-  if (known !== undefined)
-    return events.map((each) =>
-      each === known ? { ...event, atMs: known.atMs, seenMs: known.seenMs } : each,
-    );
+  if (
+    event.kind === 'equivocation' &&
+    events.some((each) => each.kind === 'equivocation' && each.epoch === event.epoch)
+  )
+    return events;
   return [...events, event].slice(-maxTimelineEvents);
 }
 
