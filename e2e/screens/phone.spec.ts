@@ -126,7 +126,7 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
     await window.dev.sim.host.quorate.faults.set([...cuts, ...back]);
   });
   await getActionBar(page).getByRole('button', { name: 'soup' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('can’t reach a quorum');
+  await expect(page.locator('.headline-text')).toContainText(/“soup” must wait.*This side has 1/);
   await page.evaluate(() => window.dev.sim.host.quorate.stop());
   await expect(getActionBar(page)).toBeHidden();
 });

@@ -31,7 +31,11 @@ function findUnreachableControls(): readonly string[] {
     if (!control.checkVisibility()) return [];
     const { left, right, top, bottom } = control.getBoundingClientRect();
     const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
-    const isOnTop = control.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+    const tapped = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+    // A link's button lets a tap through to the link itself, or to a message that is passing over it.
+    const isOnTop = control.closest('[data-keyboard-only="true"]')
+      ? tapped?.closest('.figure-link-area, .figure-target') != null
+      : control.contains(tapped);
     return isInside && isOnTop ? [] : `"${control.ariaLabel ?? control.textContent}" cannot be pressed`;
   });
 }

@@ -1,8 +1,9 @@
+import { affectsLink } from '@quorate/shared/faults';
 import { formatValueText } from '@quorate/shared/store';
 import type { CommandResult } from '../../api/types.js';
-import { getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
+import { type Cluster, getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
-import type { Submission } from '../../cluster/state/narration/current-state.js';
+import { findLatestSubmission, type Submission } from '../../cluster/state/narration/current-state.js';
 import { describeMinority } from '../../protocols/common/quorum.js';
 import { eventText } from '../../protocols/common/text.js';
 import type { NarratedRun, Progress } from '../../protocols/protocol-view.js';
@@ -30,7 +31,7 @@ export function findWaitingCommand(stores: Stores): string | null {
 }
 
 /**
- * Returns this tab's latest command if only this tab can describe it: it has not reached a log yet, or it has failed or
+ * Returns this tab's latest command if nothing newer has happened: it is waiting, or it has failed or
  * returned a value since `sinceMs`. `latest` is the newest submission in the trace.
  */
 export function findOwnCommand(
@@ -43,10 +44,7 @@ export function findOwnCommand(
   if (sent === undefined) return null;
   const { outcome, changedMs } = sent;
   const latestMs = latest?.seenMs ?? Number.NEGATIVE_INFINITY;
-  if (outcome.type === 'waiting') {
-    const isSame = latest?.author === self && [undefined, summarizeCommand(sent.text)].includes(latest.text);
-    return changedMs > latestMs + (isSame ? clockErrorMs : 0) ? sent : null;
-  }
+  if (outcome.type === 'waiting') return changedMs > latestMs || isTraced(sent, latest, self) ? sent : null;
   // Another author's command has taken the headline just as this one committed.
   if (outcome.type === 'sent' && getProtocolKind(stores.cluster) === 'log' && latest?.author !== self)
     return changedMs >= Math.max(latestMs, sinceMs) ? sent : null;
@@ -54,6 +52,12 @@ export function findOwnCommand(
     outcome.type === 'sent' || (outcome.type === 'result' && describeResult('', outcome.result) === null);
   const electedMs = state.narration.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? 0;
   return !isPlainWrite && changedMs >= Math.max(latestMs, sinceMs, electedMs) ? sent : null;
+}
+
+/** Returns whether the newest submission in the trace is this command. */
+function isTraced({ text, changedMs }: Sent, latest: Submission | undefined, self: string | null): boolean {
+  const isSame = latest?.author === self && [undefined, summarizeCommand(text)].includes(latest.text);
+  return isSame && latest.seenMs > changedMs - clockErrorMs;
 }
 
 /** Describes a command from `findOwnCommand`. Returns null if the protocol's `progress` says enough. */
@@ -67,8 +71,14 @@ export function describeOwnCommand(
   const { outcome } = sent;
   const command = quoteUserText(sent.text);
   switch (outcome.type) {
-    case 'waiting':
-      return describeWait(stores, run, command, progress);
+    case 'waiting': {
+      const isNamed =
+        getProtocolKind(stores.cluster) !== 'log' ||
+        progress?.text.includes(command) ||
+        progress?.stage === 'electing';
+      const isNarrated = isNamed && isTraced(sent, findLatestSubmission(run.state.narration), run.self);
+      return isNarrated ? null : describeWait(stores, run, command, progress);
+    }
     case 'sent':
       return progress?.stage === 'decided' && !`${progress.text}${progress.why}`.includes(command)
         ? { ...progress, why: `${progress.why} ${run.text.wording.ownCommitted(command)}` }
@@ -100,7 +110,10 @@ function describeWait(
   const { paused, nodes, leader } = cluster.status.value;
   if (paused) return { stage: 'blocked', text: text.waits(command), why: text.paused };
   if (progress?.stage === 'blocked' && progress.text.includes(command)) return progress;
-  const minority = needsQuorum(cluster) && run.self !== null ? describeMinority(run, run.self) : null;
+  const minority =
+    needsQuorum(cluster) && run.self !== null
+      ? describeMinority(withOwnCuts(cluster, run, run.self), run.self)
+      : null;
   if (minority !== null) return { ...minority, text: text.waits(command) };
   if (progress?.stage === 'electing')
     return { ...progress, text: text.awaitsLeader(command, run.text.wording.leader) };
@@ -108,6 +121,17 @@ function describeWait(
   const scale = (nodes[run.self ?? ''] ?? nodes[leader ?? ''])?.timeoutScale ?? 1;
   const why = scale >= noticeableTimeoutScale ? text.slowNetwork(Math.round(scale)) : text.onItsWay;
   return { stage: 'working', text: eventText.value.submitted(null, command), why };
+}
+
+/** Adds the cut links of the user's node, because the trace reports only those between servers. */
+function withOwnCuts({ faults }: Cluster, run: NarratedRun, self: string): NarratedRun {
+  const { narration } = run.state;
+  const own = run.quorum.voters
+    .filter((voter) =>
+      faults.value.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, self, voter)),
+    )
+    .map((voter) => [self, voter] as const);
+  return { ...run, state: { ...run.state, narration: { ...narration, cut: [...narration.cut, ...own] } } };
 }
 
 function describeResult(command: string, result: CommandResult): string | null {
