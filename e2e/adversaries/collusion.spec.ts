@@ -12,7 +12,7 @@ const phone = { width: 390, height: 664 };
 async function expectReadableEvidence(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
-  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText('a null request');
+  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText('an empty no-op');
   const cells = await dialog.locator('tr.differs td').all();
   expect(cells).toHaveLength(2);
   for (const cell of cells) {

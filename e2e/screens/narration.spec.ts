@@ -64,7 +64,7 @@ test('the projector view shows the status headline without controls, and the hos
   page,
 }) => {
   await open(page, 'watch=1');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the (new )?leader\.$/);
   await expect(page.getByText('maple otter 42')).toBeVisible();
   const focused = () => page.evaluate(() => document.activeElement?.tagName);
   await page.keyboard.press('Tab');

@@ -17,6 +17,8 @@ type Facts = NonNullable<ReturnType<typeof readFacts>>;
 export const broadcastClaims: Record<string, Claim> = {
   'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
   'Any node can broadcast a word': ({ real }) => findManifest(real.protocol)?.kind === 'broadcast',
+  'Only @ could send it, .*': ({ nodes }) => nodes.every(({ strategies }) => strategies.includes('silent')),
+  'V can’t reach @': about(({ lists, waiting }) => lists(waiting)),
   '@ V has yet to reach @': about(({ lists, sender, waiting }) => lists([sender], waiting)),
   'Links are cut, so V can’t reach @': about(
     ({ real, lists, sender, holders, waiting }) =>

@@ -93,14 +93,17 @@ export class RoomTruth {
       wrong = check(real, snapshot).filter((clause) => before.includes(clause));
     }
     if (wrong.some((clause) => denial.test(clause))) return wrong;
-    for (const { real, snapshot } of window)
-      for (let mask = 0; mask < 2 ** real.nodes.length && wrong.length > 0; mask += 1) {
-        const [before, nodes] = [
-          wrong,
-          real.nodes.map((node, i) => ((mask >> i) & 1 ? (snapshot.nodes[i] ?? node) : node)),
-        ];
-        wrong = check(real, { ...real.snapshot, nodes }).filter((clause) => before.includes(clause));
-      }
+    for (const { real, snapshot: base } of window.filter((_, i) => i % 5 === 0)) {
+      const earlier = window.flatMap((each) => (each.real === real ? [each.snapshot.nodes] : []));
+      // The nodes of a new run start at different times, which may fall between two snapshots.
+      if (earlier.length < window.length) earlier.push(base.nodes.map((node) => ({ ...node, isUp: false })));
+      for (const other of earlier)
+        for (let mask = 0; mask < 2 ** other.length && wrong.length > 0; mask += 1) {
+          const before = wrong;
+          const nodes = base.nodes.map((node, i) => ((mask >> i) & 1 ? (other[i] ?? node) : node));
+          wrong = check(real, { ...base, nodes }).filter((clause) => before.includes(clause));
+        }
+    }
     return wrong;
   }
 

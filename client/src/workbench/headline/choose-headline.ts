@@ -43,7 +43,7 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
 }
 
 /** Returns whether this page has just opened or woken up, or still shows a run that is being replaced. */
-function isOutOfDate({ cluster, room, viewStore }: Stores): boolean {
+function isOutOfDate({ cluster, room, roster, viewStore }: Stores): boolean {
   const [{ run, voters }, view] = [cluster.status.value, viewStore.now.value];
   const hasJustStopped = (voter: string): boolean => {
     const node = view.nodes.get(voter);
@@ -52,11 +52,12 @@ function isOutOfDate({ cluster, room, viewStore }: Stores): boolean {
       cluster.nowMs() - clusterToLocalTime(view.clock, node.sinceMs) < nextRunMs
     );
   };
-  return (
-    (room?.followed != null && getCatchUpMonitor(room.followed).isBehind.value) ||
-    view.run !== run ||
-    voters.some(hasJustStopped)
-  );
+  const live = room?.followed ?? null;
+  const others = voters.filter((node) => node !== roster.self?.id);
+  // The roster is throttled, so it can still lack every link when the room already has them.
+  const isRosterBehind = !others.some((node) => roster.isUp(node)) && others.some((node) => live?.isUp(node));
+  const isBehind = live !== null && (getCatchUpMonitor(live).isBehind.value || isRosterBehind);
+  return isBehind || view.run !== run || voters.some(hasJustStopped);
 }
 
 /**
@@ -107,8 +108,11 @@ function getObservedRun(stores: Stores): NarratedRun {
   let { narration } = run.state;
   for (const tab of stores.roster.tabs) {
     const member = narration.members.get(tab.id);
-    // A page that has just opened gets a locked phone's trace from another tab, long before its own link fails.
-    const isUnlinked = ['connecting', 'backoff'].includes(tab.link) && !(tab.id in run.status.nodes);
+    // A page that has just opened or woken gets a locked phone's trace from another tab, long before its own link fails.
+    const isOverdue =
+      member?.isUp && !member.isReturning && stores.room?.followed?.trace.isSummaryOverdue(tab.id);
+    const isUnlinked =
+      ['connecting', 'backoff'].includes(tab.link) && (!(tab.id in run.status.nodes) || isOverdue);
     const isUp = isNodeUp(tab) && !(isUnlinked && member !== undefined);
     if (!isUp && !isKnownToBeDown(tab) && !member?.hasReportedCrash) silent.add(tab.id);
     if (isUp && run.state.down.has(tab.id)) narration = markNodeReachableAgain(narration, tab.id, when);

@@ -3,7 +3,7 @@ import type { Narration, TrackedBroadcast } from '../../../cluster/state/narrati
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
-import type { NarratedRun, Progress } from '../../protocol-view.js';
+import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { type BroadcastText, broadcastText } from './text.js';
 
 /** How long the last messages of a crashed sender may take to appear in the trace, in ms on this tab's clock. */
@@ -12,6 +12,7 @@ const crashSettleMs = 1_000;
 /** Describes what has become of the latest broadcast, and why. Returns null while this page lacks the nodes' traces. */
 export function describeBroadcast(
   run: NarratedRun,
+  episode: Episode,
   own: BroadcastText,
   isNeverRelayed: boolean,
 ): Progress | null {
@@ -23,7 +24,7 @@ export function describeBroadcast(
   const latest = [...narration.broadcasts].at(-1);
   return latest === undefined
     ? describeIdle(run)
-    : new BroadcastOutcome(run, latest, own, isNeverRelayed).describe();
+    : new BroadcastOutcome(run, latest, own, isNeverRelayed).describe(episode);
 }
 
 function describeIdle({ state }: NarratedRun): Progress {
@@ -92,7 +93,7 @@ class BroadcastOutcome {
     this.#lastDeliveryMs = Math.max(...times);
   }
 
-  describe(): Progress {
+  describe({ withholding }: Episode): Progress {
     const { state } = this.#run;
     if (this.#running.length === 0)
       return {
@@ -104,7 +105,11 @@ class BroadcastOutcome {
     const missing = this.#missing.filter((node) => hasAllDeliveries(state, node));
     const waiting = missing.filter((node) => this.#running.includes(node));
     if (waiting.length > 0)
-      return this.#describeAltered(waiting) ?? this.#describeLoss(missing) ?? this.#describeWait(waiting);
+      return (
+        this.#describeAltered(waiting) ??
+        this.#describeLoss(missing) ??
+        this.#describeWait(waiting, withholding)
+      );
     return (
       this.#describeRescue() ??
       this.#describeLoss(missing) ??
@@ -153,14 +158,15 @@ class BroadcastOutcome {
   }
 
   /** Describes a broadcast that some running nodes may still deliver. */
-  #describeWait(waiting: readonly NodeId[]): Progress {
+  #describeWait(waiting: readonly NodeId[], withholding: readonly NodeId[]): Progress {
     const { cut, events } = this.#run.state.narration;
     const { origin } = this.#broadcast;
     const [text, names] = [this.#text, this.#names(waiting)];
     const holders = this.#running.filter((node) => !this.#missing.includes(node));
     const sources = holders.filter((node) => !this.#isNeverRelayed || node === origin);
-    const isCutFrom = (source: NodeId): boolean =>
-      waiting.every((node) => cut.some(([from, to]) => from === source && to === node));
+    const isCut = (source: NodeId, node: NodeId): boolean =>
+      cut.some(([from, to]) => from === source && to === node);
+    const isCutFrom = (source: NodeId): boolean => waiting.every((node) => isCut(source, node));
     const change = events.findLast(
       (event) => event.kind === 'cut' || (event.kind === 'restarted' && waiting.includes(event.node)),
     );
@@ -170,6 +176,20 @@ class BroadcastOutcome {
         why: this.#own.partitionedWhy,
         stage: 'blocked',
         mentions: ['network'],
+      };
+    const linked = sources.filter((node) => !isCutFrom(node));
+    if (linked.length > 0 && linked.every((node) => withholding.includes(node)))
+      return {
+        text: text.withheld(this.#value, names),
+        why: text.withheldWhy(this.#names(linked)),
+        stage: 'blocked',
+      };
+    const reachable = waiting.filter((node) => !sources.every((source) => isCut(source, node)));
+    if (reachable.length > 0 && reachable.every((node) => withholding.includes(node)))
+      return {
+        text: text.spreads(this.#sender, this.#value, names),
+        why: text.neverAsksWhy,
+        stage: 'working',
       };
     if (this.#isSenderDown)
       return this.#afterCrash(
@@ -204,7 +224,7 @@ class BroadcastOutcome {
       text: this.#text[isSilent ? 'unconfirmed' : 'missed'](this.#names(missing), this.#sender, this.#value),
       why: this.#isSenderDown ? this.#own.senderCrashedWhy : this.#own.catchUpWhy,
       stage: 'blocked',
-      mentions: missing,
+      mentions: missing.filter((node) => this.#run.wasSilent(node) === isSilent),
     };
   }
 

@@ -25,7 +25,7 @@ export function createBroadcastView(
     trace: { narrate: trackDeliveries, ...trace },
     figure: broadcastFigure,
     isNeverRelayed,
-    describeRun: (run) => describeBroadcast(run, text.value, isNeverRelayed),
+    describeRun: (run, episode) => describeBroadcast(run, episode, text.value, isNeverRelayed),
     listStored,
   };
 }

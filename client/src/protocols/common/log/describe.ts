@@ -184,7 +184,11 @@ function describeVoting<Step extends string>(
 /** Names the command of another author that was committed together with this one. Returns null if there is none. */
 function explainOrder({ state, text, nameOf }: NarratedRun, entry: CommandLogEntry): string | null {
   const before = state.narration.committed.get(entry.index - 1);
-  if (before === undefined || before.author === entry.author || entry.seenMs - before.seenMs > concurrentMs)
+  if (
+    before?.epoch !== entry.epoch ||
+    before.author === entry.author ||
+    entry.seenMs - before.seenMs > concurrentMs
+  )
     return null;
   return logText.value.orderWhy(
     markUpNodeName(nameOf(before.author)),
