@@ -10,7 +10,7 @@ beforeEach(() => stubBrowser());
 
 const fixedSeeds = Array.from({ length: isFull ? 40 : 8 }, (_, i) => i);
 
-test.each(listSeeds(fixedSeeds, 20))(
+test.each(listSeeds([...fixedSeeds, 463201060, 57223514], 20))(
   'seed %i: every sentence is true, and every action has an outcome',
   fuzzNarration,
 );

@@ -73,7 +73,7 @@ export function describeOwnCommand(
   switch (outcome.type) {
     case 'waiting': {
       const isNamed =
-        getProtocolKind(stores.cluster) !== 'log' ||
+        (getProtocolKind(stores.cluster) !== 'log' && progress?.stage !== 'decided') ||
         progress?.text.includes(command) ||
         progress?.stage === 'electing';
       const isNarrated = isNamed && isTraced(sent, findLatestSubmission(run.state.narration), run.self);

@@ -291,8 +291,8 @@ function explainReturn(
   const { epoch = 0, commitIndex = 0 } = narration.members.get(leader)?.observation ?? {};
   const returned = listReachable(narration, leader, episode.returned).filter((node) => node !== leader);
   const behind = returned.filter((node) => {
-    const observation = narration.members.get(node)?.observation;
-    return observation?.leader !== leader || observation.commitIndex < commitIndex;
+    const { observation, isReturning } = narration.members.get(node) ?? {};
+    return isReturning || observation?.leader !== leader || observation.commitIndex < commitIndex;
   });
   if (behind.length > 0) return text.catchingUp(behind.map(name));
   if (previous !== undefined && returned.includes(previous.node))
