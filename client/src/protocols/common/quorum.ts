@@ -47,7 +47,7 @@ export function describeMissingQuorum(
   const isAlone = voters
     .filter(isElsewhere)
     .every((node) => isFaulty(node) && !episode.withholding.includes(node));
-  // This page cannot tell whether the others have failed or its own network has.
+  // This page cannot determine whether the others have failed or its own network has.
   if (isAlone && faulty.some((node) => run.wasSilent(node)))
     return { stage: 'blocked', text: text.unreachable(null), why: text.aloneWhy };
   const names = faulty.map((node) => markUpNodeName(run.nameOf(node)));
