@@ -160,10 +160,8 @@ export class Run {
   setFaults(entries: readonly FaultWithId[]): void {
     const { links, tracer } = this.services;
     const before = new Map([...this.peersUp].map((peer) => [peer, links.isPartitionedFrom(peer)]));
-    const { voters } = this.spec;
-    const cutBefore = links.cutsAmong(voters);
     links.replace(entries);
-    if (this.instancesByName.has(serverInstanceName)) tracer.traceCuts(cutBefore, links.cutsAmong(voters));
+    if (this.instancesByName.has(serverInstanceName)) tracer.traceCuts(links);
     this.clockFaults.replace(entries);
     this.inbound.dropCutMessages();
     this.snapshots.dropCutFrames();

@@ -1,6 +1,6 @@
 export * from './events.js';
 export * from './kinds.js';
-export { type TraceLimits, unlimitedTraceLimits } from './limits.js';
+export { maxTracedServers, type TraceLimits, unlimitedTraceLimits } from './limits.js';
 export * from './recorder.js';
 export * from './schema.js';
 export {

@@ -52,3 +52,6 @@ function estimateBytes(value: unknown): number {
   for (const [key, field] of Object.entries(value)) bytes += key.length + 1 + estimateBytes(field);
   return bytes;
 }
+
+/** Maximum number of servers between which a `cuts` event lists the links. */
+export const maxTracedServers = 16;

@@ -23,6 +23,7 @@ import {
   type TraceEvent,
   type TraceEventBody,
 } from './events.js';
+import { maxTracedServers } from './limits.js';
 import { measureTraceEvent } from './weight.js';
 
 /** Maximum length of ids, names, codes and digests. */
@@ -253,7 +254,9 @@ const schemas = {
   }),
   peer: event('peer', { peer: name, up: v.boolean() }),
   speed: event('speed', { speed, paused: v.boolean() }),
-  cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxQuorum * maxQuorum)) }),
+  cuts: event('cuts', {
+    links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxTracedServers * maxTracedServers)),
+  }),
   note: event('note', { code: name, data: plain, isReport: v.exactOptional(v.literal(true)) }),
   evidence: event('evidence', {
     signer: name,

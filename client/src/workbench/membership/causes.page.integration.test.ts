@@ -4,6 +4,7 @@ import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { raftActivity } from '../../../testing/simulated-room/groups.js';
+import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { joinSentences, stripMarkup } from '../../ui/text/sentence.js';
 import { performAction } from '../actions/action.js';
 import { switchProtocol } from '../actions/switch-protocol.js';
@@ -86,4 +87,16 @@ test('a value that waits for the first leader survives two arrivals in a row', a
   await room.waitFor(quorate.speed.set(1 / 4));
   await pass(8_000);
   expect(await room.waitFor(quorate.submit({ op: 'get', path: '/lunch' }))).toMatchObject({ value: 'tea' });
+});
+
+test('narrates a partition between friends who have replaced the spares', async () => {
+  const { room, find, read, pass } = await openTable(2, true, 2);
+  for (const tab of room.latecomers) tab.open();
+  await pass(20_000);
+  const toIds = (...names: string[]) => names.map((name) => find(name).id);
+  await room.waitFor(
+    find('Bo').quorate.faults.set(createLinkCutFaults(toIds('Ada', 'Cy'), toIds('Bo', 'Di'))),
+  );
+  await pass(2_000);
+  expect(read()).toMatch(/^The network has 2 partitions\. No side has a quorum/);
 });

@@ -20,10 +20,11 @@ import {
   maxCommandTextLength,
   maxLogEntriesPerEvent,
   maxPayloadPreviewLength,
+  maxTracedServers,
   type TraceEventBody,
 } from '../../trace/index.js';
 import { formatPayloadPreview } from '../../wire/index.js';
-import type { AppliedFault } from '../links/faulty-links.js';
+import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
 import { formatMessageId } from '../messages/message-id.js';
 import type { NodeServices } from '../node-services.js';
 import type { ProcessLoop } from '../process-loop.js';
@@ -33,7 +34,6 @@ import { toDeliveryEvent } from './delivery-event.js';
 import { ProposalReporter } from './proposal-reporter.js';
 import { RecentCommands } from './recent-commands.js';
 
-type CutLinks = Extract<TraceEventBody, { type: 'cuts' }>['links'];
 type CommittedEntry = Extract<Effect<unknown>, { type: 'commit' }>['entries'][number];
 
 /** Maximum number of received broadcasts whose sender is remembered for their delivery events. */
@@ -46,6 +46,7 @@ export class RunTracer {
   private readonly proposalReporter = new ProposalReporter();
   /** The node from which each recent broadcast first arrived. A protocol may deliver it in a later step. */
   private readonly firstSenders = new Map<string, NodeId>();
+  private tracedCuts = '';
   private readonly spec: RunSpec;
   private readonly node: NodeServices;
 
@@ -131,9 +132,14 @@ export class RunTracer {
       this.commandReporter.add(entries.filter(isCommand));
   }
 
-  /** Traces the cut links if they have changed. */
-  traceCuts(before: CutLinks, links: CutLinks): void {
-    if (links.join() !== before.join()) this.trace(serverInstanceName, { type: 'cuts', links });
+  /** Traces the cut links between the current servers, if they have changed. */
+  traceCuts(faulty: FaultyLinks): void {
+    const { run, protocol, voters } = this.spec;
+    const membership = protocol.voters.canChange ? this.node.options.membershipOf?.(run) : null;
+    const servers = membership?.servers.filter((node) => !membership.retired?.includes(node)) ?? voters;
+    const links = faulty.cutsAmong(servers.slice(0, maxTracedServers));
+    if (links.join() !== this.tracedCuts) this.trace(serverInstanceName, { type: 'cuts', links });
+    this.tracedCuts = links.join();
   }
 
   /** Traces that a process is about to handle a message. */

@@ -18,7 +18,7 @@ export function findCutLinksReportedByMajority({
   });
   return (
     reported.find(
-      (one) => reported.filter((other) => areSameLinks(one, other)).length * 2 > reported.length,
+      (one) => reported.filter((other) => one.join() === other.join()).length * 2 > reported.length,
     ) ?? null
   );
 }
@@ -41,10 +41,6 @@ export function createTimelineEventForCutLinks(
   return hasNewCut || hasHealedLink ? { ...when, kind: 'cut', links } : null;
 }
 
-export function areSameLinks(one: CutLinks, other: CutLinks): boolean {
-  return one.join() === other.join();
-}
-
 /** Describes how the cut links divide the voters. */
 export type PartitionShape =
   | { readonly kind: 'none' }
@@ -57,7 +53,8 @@ export type PartitionShape =
   /** Several links are cut, but all voters are still connected by some path. */
   | { readonly kind: 'links' };
 
-export function classifyPartition(links: CutLinks, voters: readonly NodeId[]): PartitionShape {
+export function classifyPartition(all: CutLinks, voters: readonly NodeId[]): PartitionShape {
+  const links = all.filter((link) => link.every((node) => voters.includes(node)));
   const isCut = (from: NodeId, to: NodeId): boolean => links.some(([a, b]) => a === from && b === to);
   const groups = findConnectedComponents(voters, (from, to) => !isCut(from, to)).toSorted(
     (a, b) => a.length - b.length,
