@@ -4,7 +4,7 @@ export const byHand: typeof byHandText.value = {
   figure: '노드와 메시지',
   settingUp: '노드를 시작하는 중…',
   sending: '메시지를 전달하는 중…',
-  replaying: '실행이 끊겨 새 실행에서 지금까지의 결정을 재현하는 중…',
+  replaying: '새 실행에서 지금까지의 결정을 재현하는 중…',
   correct: '맞습니다.',
   incorrect: '다시 고르세요.',
   confirm: '확정',

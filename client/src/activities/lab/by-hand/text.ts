@@ -4,7 +4,7 @@ export const byHandText = defineText('byHand', {
   figure: 'Nodes and messages',
   settingUp: 'Starting the nodes…',
   sending: 'The messages are on their way…',
-  replaying: 'The run was interrupted, so a new one repeats your decisions so far…',
+  replaying: 'A new run is repeating your decisions so far…',
   correct: 'Correct.',
   incorrect: 'Try again.',
   confirm: 'Confirm',
