@@ -31,8 +31,8 @@ async function readLog(page: Page, name: string): Promise<string[]> {
 }
 
 for (const [protocol, outcome, label] of [
-  ['Best-effort broadcast', /^sora crashed, and “pizza” never reached \w+ and \w+\.$/, 'lacks pizza'],
-  ['Reliable broadcast', /^sora crashed, but \w+ relayed “pizza” to \w+ and \w+\.$/, 'pizza via '],
+  ['Best-effort broadcast', /^sora has crashed\. “pizza” never reached \w+ and \w+\.$/, 'lacks pizza'],
+  ['Reliable broadcast', /^sora has crashed, but \w+ relayed “pizza” to \w+ and \w+\.$/, 'pizza via '],
 ] as const)
   test(`${protocol}: the screen shows the outcome of closing the sender’s tab after its first copy`, async () => {
     const page = await startFromLobby(protocol);

@@ -4,7 +4,6 @@ import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { TraceRules } from '../cluster/state/trace-rules.js';
 import type { ViewState } from '../cluster/state/view-state/state.js';
-import type { HeadlineRules } from './common/log/headline.js';
 import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';
 
@@ -21,11 +20,6 @@ export type ProtocolView = {
   /** Returns the tables of the Store panel. */
   readonly listStored: (run: NarratedRun) => readonly StoredTable[];
 
-  /**
-   * The rules for computing the one-sentence summary of the cluster's state. Only log-based protocols have
-   * them.
-   */
-  readonly headline?: HeadlineRules;
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
   /** Returns whether the inspector omits a field of `Observation.detail`, given whether its node is running. */
@@ -64,10 +58,8 @@ export type Progress = ExplainedSentence & {
    * - `decided`: the latest command is committed, chosen or delivered.
    */
   readonly stage: 'idle' | 'electing' | 'working' | 'blocked' | 'changed' | 'decided';
-  /** The countdown to a timeout that may end the stage `blocked`. */
+  /** The countdown to a timeout that may end the wait. */
   readonly countdown?: string;
-  /** The faults that the sentence itself names: the ids of failed nodes, or `network` for cut links. */
-  readonly mentions?: readonly string[];
 };
 
 /** The information about the displayed run from which a protocol builds its explanatory sentences. */
@@ -81,6 +73,8 @@ export type NarratedRun = {
   /** The voters and the nodes' latest summaries. They describe the present, whichever time is displayed. */
   readonly status: Pick<ClusterStatus, 'voters' | 'nodes'>;
   readonly nameOf: (node: NodeId) => string;
+  /** Returns a node's name with the markup that a sentence needs. */
+  readonly name: (node: NodeId) => string;
   /** The node that sentences address as "you". */
   readonly self: NodeId | null;
   /** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */

@@ -7,6 +7,7 @@ import { idleView } from '../protocols/idle-view.js';
 import type { ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
+import { markUpNodeName } from '../ui/text/sentence.js';
 import type { Stores } from './stores/index.js';
 
 const lastRuns = new WeakMap<Cluster, RunIdentity>();
@@ -42,6 +43,7 @@ export function getNarratedRun(stores: Stores<'cluster' | 'viewStore' | 'roster'
     quorum: getQuorumConfig(stores),
     status: cluster.status.value,
     nameOf: (node) => roster.nameOf(node),
+    name: (node) => markUpNodeName(roster.nameOf(node)),
     self: roster.self?.id ?? null,
     tabOf: (node) => roster.tab(node),
     wasSilent: (node, atMs) => wasSilent(stores, node, atMs),

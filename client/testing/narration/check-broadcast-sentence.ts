@@ -15,42 +15,29 @@ type Facts = NonNullable<ReturnType<typeof readFacts>>;
 
 /** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
 export const broadcastClaims: Record<string, Claim> = {
-  'Nothing has been broadcast yet': ({ real }) => real.findLatestBroadcast() === undefined,
+  'Nothing has been broadcast yet': ({ real }) =>
+    findManifest(real.protocol)?.kind === 'broadcast' && real.findLatestBroadcast() === undefined,
   'Any node can broadcast a word': ({ real }) => findManifest(real.protocol)?.kind === 'broadcast',
   'Only @ could send it, .*': ({ nodes }) => nodes.every(({ strategies }) => strategies.includes('silent')),
   'V can’t reach @': about(({ lists, waiting }) => lists(waiting)),
   '@ V has yet to reach @': about(({ lists, sender, waiting }) => lists([sender], waiting)),
-  'Links are cut, so V can’t reach @': about(
-    ({ real, lists, sender, holders, waiting }) =>
-      lists(waiting) &&
+  'No node relays it|Every node that has it keeps it on disk, .*|Once the links are restored, .*': about(
+    ({ real, sender, holders, waiting }) =>
       (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every((from) =>
         waiting.every((to) => real.isCut(from.id, to.id)),
       ),
   ),
-  '@ (crashed|left|stopped responding) before V reached @': about(
-    ({ lists, sender, waiting }) => !sender.isUp && lists([sender], waiting),
+  'V never reached @': about(
+    ({ real, lists, hasCrashed, waiting }) => real.protocol === 'best-effort' && hasCrashed && lists(waiting),
   ),
-  '@ (crashed|left), and V never reached @': about(
-    ({ real, lists, sender, hasCrashed, missing }) =>
-      real.protocol === 'best-effort' && hasCrashed && lists([sender], missing),
+  '@ crashed before every copy was sent, .*': about(
+    ({ lists, sender, hasCrashed }) => hasCrashed && lists([sender]),
   ),
-  '@ (crashed|left), and no other running node has V': about(
-    ({ lists, sender, hasCrashed, holders }) =>
-      hasCrashed && lists([sender]) && holders.every((node) => node === sender || !node.isUp),
-  ),
-  '@ (crashed|left|stopped responding), but @ relayed V( to @)?': about(
-    ({ real, lists, sender, hasCrashed, relays, waiting }) => {
-      const relayers = [...new Set(relays.values())].map((id) => real.node(id));
-      const receivers = relayers.length === 1 ? [...relays.keys()].map((id) => real.node(id)) : [];
-      return hasCrashed && waiting.length === 0 && lists([sender], relayers, receivers);
-    },
-  ),
-  '@ (crashed|left|stopped responding), but V reached everyone': about(
-    ({ lists, sender, missing }) => !sender.isUp && lists([sender]) && missing.length === 0,
-  ),
-  '@ (crashed, and missed|stopped responding, and may lack) @ V': about(
-    ({ lists, sender, missing, waiting }) => waiting.length === 0 && lists(missing, [sender]),
-  ),
+  'No running node has received it, .*': about(({ holders }) => holders.every(({ isUp }) => !isUp)),
+  '@ relayed V( to @)?': about(({ real, lists, relays }) => {
+    const relayers = [...new Set(relays.values())].map((id) => real.node(id));
+    return lists(relayers, relayers.length === 1 ? [...relays.keys()].map((id) => real.node(id)) : []);
+  }),
   '@ delivered an altered copy of V': about(({ lists, author, request, waiting }) =>
     lists(
       waiting.filter(({ log }) => log.some((each) => each?.author === author && each.request === request)),
@@ -60,7 +47,7 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ relayed it to @': about(({ real, lists, relays }) =>
     lists(...[relays.values(), relays.keys()].map((ids) => [...new Set(ids)].map((id) => real.node(id)))),
   ),
-  'Every node got its copy directly from @|@ had already sent a copy to every node': about(
+  'Every node got its copy directly from @': about(
     ({ lists, sender, relays }) => lists([sender]) && relays.size === 0,
   ),
   '@ sends (a copy to each node in turn|it to a few neighbours, which relay it)': about(({ lists, sender }) =>
@@ -69,8 +56,8 @@ export const broadcastClaims: Record<string, Claim> = {
   'The direct link from @ is cut, so .*': about(({ real, sender, waiting }) =>
     waiting.every(({ id }) => real.isCut(sender.id, id)),
   ),
-  'At least # delivered @ V': about(
-    ({ nodes, sender, holders, n }) => nodes[0] === sender && holders.length >= n,
+  '@ V reached # of # nodes': about(
+    ({ nodes, sender, holders, n }) => nodes[0] === sender && new Set([sender, ...holders]).size >= n,
   ),
   'All delivered V and V, but in different orders': ({ real, values }) => {
     const orders = real.nodes.map(({ log }) =>

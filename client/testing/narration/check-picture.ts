@@ -109,7 +109,7 @@ function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean
   const [, count, noun = '', needed = count] = /^(\d+) (\w+)(?:, needs (\d+))?$/.exec(label) ?? [];
   const what = count !== '1' || noun === 'accepted' ? noun : `${noun.replace(/y$/, 'ie')}s`;
   // The PRE-PREPARE stands for the primary's vote.
-  const implied = Number(what === 'PREPAREs');
+  const implied = Number(what.toLowerCase() === 'prepares');
   if (count !== undefined)
     return (
       Number(needed) + implied === real.quorum &&

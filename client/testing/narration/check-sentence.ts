@@ -36,6 +36,8 @@ const causeClaims: Claims = {
   '(The link @–@ is|@ links are) slow': (parts) => hasFault(parts, 'delay'),
   '@ links are lossy': (parts) => hasFault(parts, 'drop'),
   '@ clock is skewed': (parts) => hasFault(parts, 'clock'),
+  '@ (is|are) now (a voter|voters)(, in place of .*)?': ({ real, nodes }) =>
+    nodes.every(({ id }) => real.voters.includes(id)),
   'A fault is cleared': ({ real }) => real.faults.every(({ kind }) => kind === 'cut'),
 };
 
@@ -63,10 +65,13 @@ const quorumClaims: Claims = {
 const leaderClaims: Claims = {
   '@ (is|are) (still )?the (new )?(leader|primary)': ({ real, a }) => a.isLeader && !real.isStale(a),
   '@ is a stale (leader|primary): it is still in \\w+ #, and has not learned of \\w+ #': ({ real, a, n }) =>
-    real.isStale(a) && a.epoch === n,
+    real.isStale({ ...a, isLeader: a.isLeader || (a.absence === 'asleep' && a.leader === a.id) }) &&
+    a.epoch === n,
   'There is no (leader|primary)': ({ real }) =>
     real.nodes.every((node) => !node.isLeader || real.isStale(node)),
-  '@ won term #.*|A view change made @ the primary of view #': ({ a, n }) => a.isLeader && a.epoch === n,
+  '@ (asked for votes, and )?won term #.*|@ asked with ballot #, .*|A view change made @ the primary of view #':
+    ({ a, n }) => a.isLeader && a.epoch === n,
+  'A quorum chose @: .*': ({ a }) => a.isLeader,
   '@ saw a higher term in a message from @ and stepped down, .*': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),
   '@ led \\w+ #, but saw the higher \\w+ #, gave way and caught up': ({ real, a, n }) =>
@@ -85,7 +90,7 @@ const leaderClaims: Claims = {
         parts.real.quorum,
     ),
   'Without one, @ keeps? timing out and (is|are) now in term #': ({ real, a, n }) =>
-    real.countReachable(a.id) < real.quorum && a.role === 'candidate' && a.epoch === n,
+    countSupporters(real, a) < real.quorum && a.role === 'candidate' && a.epoch === n,
   'Discovery: @ is the prospective leader': (parts) =>
     haveRole(parts, 'prospective-leader') && parts.a.detail['phase'] === 'discovery',
   'Synchronization: @ sends its history': (parts) =>
@@ -100,7 +105,11 @@ const leaderClaims: Claims = {
 };
 
 const commandClaims: Claims = {
-  '@ submitted V|@ V got no result|@ V must wait': wasSubmitted,
+  // A Byzantine primary can propose a request again after it has committed.
+  '@ submitted V': (parts) =>
+    wasSubmitted(parts) &&
+    parts.real.nodes.some(({ log }) => !log.some((entry) => entry?.isCommitted && isNamed(parts, entry))),
+  '@ V got no result|@ V must wait': wasSubmitted,
   '@ V waits for a new (leader|primary)': (parts) =>
     wasSubmitted(parts) &&
     !parts.real.running.some(
@@ -120,11 +129,12 @@ const commandClaims: Claims = {
     countPrepares(parts).some((count) => count >= parts.real.quorum),
   '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
     listEntries(parts).some(({ isCommitted }) => isCommitted),
-  '@ retry of V is deduplicated': (parts) =>
-    parts.real.nodes.some(({ log }) => log.filter((entry) => isNamed(parts, entry)).length > 1),
+  'The client retried, and the duplicate is not executed': ({ real, value }) =>
+    real.nodes.some(({ log }) => log.filter((entry) => entry?.value === value).length > 1),
   'V is (overwritten in @ log|truncated from @ history)': ({ real, a, value }) =>
     real
-      .listEvents('entryText', a.id)
+      // A Raft follower does not trace its entries.
+      .listEvents('entryText', real.held.has(`${a.id} ${value}`) ? undefined : a.id)
       .flatMap(({ entries }) => entries)
       .some(
         ([index, epoch, , text]) =>
@@ -134,6 +144,12 @@ const commandClaims: Claims = {
   'Phase #: @ (proposes|must propose) V': ({ real, a, value }) =>
     a.role === 'proposing' &&
     real.listEvents('note', a.id).findLast(({ code }) => code.startsWith('value-'))?.data['value'] === value,
+  'A silent node sends nothing, .*': ({ real }) =>
+    real.running.some(({ role, strategies }) => role !== 'acceptor' && strategies.includes('silent')),
+  '@ had a higher ballot \\(proposal number\\) than @, .*': ({ real, a, b }) =>
+    Math.max(...listBallots(real, a)) > Math.min(...listBallots(real, b)),
+  '@ had a higher ballot, but had to propose this value too, .*': ({ real, a, value }) =>
+    real.listEvents('note', a.id).some(({ code, data }) => code === 'value-bound' && data['value'] === value),
   'V has been accepted': ({ real, value }) => real.nodes.some(({ log }) => log[1]?.value === value),
   'V is chosen': ({ real, value }) => real.nodes.some(({ log }) => log[2]?.value === value),
 };
@@ -218,6 +234,10 @@ function parse(sentence: string, real: RealCluster, selfId: string): { shape: st
 /** A sentence about many nodes gives only their number. */
 function areAll({ real, nodes, n }: Parts, matches: (node: RealNode) => boolean): boolean {
   return nodes.length > 0 ? nodes.every(matches) : real.nodes.filter(matches).length >= n;
+}
+
+function listBallots(real: RealCluster, { id }: RealNode): readonly number[] {
+  return real.listEvents('role', id).flatMap(({ role, epoch }) => (role === 'preparing' ? epoch : []));
 }
 
 function haveRole(parts: Parts, role: string): boolean {

@@ -1,6 +1,6 @@
 import { pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import { getSupportedStrategies } from '@quorate/shared/faults';
-import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
+import { findManifest, getFreeClusterOptions } from '@quorate/shared/manifest';
 import { expect, vi } from 'vitest';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
@@ -13,6 +13,7 @@ import { features } from '../../src/workbench/feature.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
 import { membership } from '../../src/workbench/membership/feature.js';
 import type { Stores } from '../../src/workbench/stores/index.js';
+import { findRunStarter } from '../../src/workbench/stores/room.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
 import { createTabStores } from '../live/stores.js';
@@ -44,10 +45,10 @@ const outcomeMs = 90_000;
 const endings = new RegExp(
   [
     '(is|are) (still )?the (new )?(leader|primary)\\.(?!.*yet to catch up)',
-    'is (committed|chosen|overwritten|truncated|deduplicated|stuck)|violated|Two logs|two values|has been accepted|got no result',
+    'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
     'Submit a command|Send a value|Only a leader',
-    'Nothing has been|Any node can|suspects? |delivered|never reached|reached everyone|relayed|missed|may lack|no other running',
+    'Nothing has been|Any node can|suspects? |delivered|never reached|reached \\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
 
@@ -71,7 +72,7 @@ type Expectation = { readonly mention: RegExp; readonly on?: Phone };
  */
 export async function fuzzNarration(seed: number): Promise<void> {
   features.value = [byzantine, membership];
-  const table = new NarratedTable(seed);
+  const table = new NarratedTable(seed, seed % protocols.length === protocols.lastIndexOf('raft'));
   await table.start(protocols[seed % protocols.length] ?? 'raft');
   for (let step = 0; step < stepCount; step += 1) await table.experiment();
   await table.leave();
@@ -81,22 +82,21 @@ class NarratedTable {
   readonly #room: PhoneRoom;
   readonly #truth: RoomTruth;
   readonly #random: RandomState;
-  readonly #phones: readonly Phone[];
+  readonly #phones: Phone[] = [];
   readonly #delays: Delay[] = [];
   readonly #dueChecks: (() => void)[] = [];
   readonly #transcript: string[] = [];
   #isQuiet = true;
+  /** The last person to choose a protocol. */
+  #starter: VirtualTab | undefined;
 
-  constructor(seed: number) {
+  constructor(seed: number, playsAloneFirst: boolean) {
     this.#random = seedRandom(seed, 'narration');
-    this.#room = new PhoneRoom(this.#pick([4, 4, 5]), seed, this.#pick([5, 80]), { isStudyGroup: true });
+    const size = this.#pick([4, 4, 5]);
+    const attendance = { isStudyGroup: true, latecomerCount: playsAloneFirst ? size - 1 : 0 };
+    this.#room = new PhoneRoom(size, seed, this.#pick([5, 80]), attendance);
     this.#truth = new RoomTruth(this.#room);
-    this.#phones = this.#room.students.map((tab) => ({
-      tab,
-      stores: this.#openPage(tab),
-      awakeSinceMs: 0,
-      sentence: '',
-    }));
+    for (const tab of this.#room.students) this.#addPhone(tab);
   }
 
   async start(protocol: string): Promise<void> {
@@ -104,9 +104,37 @@ class NarratedTable {
     const { groups, speed } = room.host.quorate;
     await room.waitFor(speed.set(1 / 40));
     await room.waitFor(groups.split(9, { includesHost: true }));
-    await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getTextbookOptions(protocol) }));
+    await room.waitFor(
+      groups.start({ kind: 'protocol', protocol, options: getFreeClusterOptions(protocol) }),
+    );
     this.#note(`${protocol} starts`);
+    this.#starter = room.host;
+    if (room.latecomers.length > 0) await this.#playAndInvite();
     await this.#awaitOutcome({ mention: /./ });
+  }
+
+  /** Lets the founder commit a value, so that the friends replace the spares in the running cluster. */
+  async #playAndInvite(): Promise<void> {
+    const { host, latecomers, students } = this.#room;
+    while (host.quorate.status().leader === null) await this.#advance();
+    await this.#room.waitFor(host.quorate.broadcast('starter'));
+    for (const tab of latecomers.splice(0)) {
+      tab.open();
+      students.push(tab);
+      this.#addPhone(tab);
+    }
+    const people = students
+      .map(({ id }) => id)
+      .sort()
+      .join();
+    while (students.some(({ quorate }) => quorate.status().voters.toSorted().join() !== people))
+      await this.#advance();
+    for (let ms = 0; ms < noticeMs; ms += turnMs) await this.#advance();
+    this.#truth.submitted.push({ author: host.id, value: 'starter' });
+  }
+
+  #addPhone(tab: VirtualTab): void {
+    this.#phones.push({ tab, stores: this.#openPage(tab), awakeSinceMs: 0, sentence: '' });
   }
 
   /** Performs one action. It usually waits for the outcome, but sometimes the next action interrupts it. */
@@ -122,18 +150,19 @@ class NarratedTable {
     else await this.#pass(this.#pick([600, 1_500, 3_000]));
   }
 
-  /** The membership change that follows is checked by the table fuzzer. */
+  /** Checks that no phone calls a departure a crash. The table fuzzer checks the membership change that follows. */
   async leave(): Promise<void> {
-    const [witness, ...others] = this.#awake;
-    const { tab } = others.find((phone) => !phone.sentence.includes('crashed')) ?? {};
-    if (witness === undefined || tab === undefined || !this.#isQuiet) return;
+    const { tab } = this.#awake.findLast((phone) => this.#truth.real.node(phone.tab.id).isUp) ?? {};
+    if (tab === undefined || !this.#isQuiet) return;
     this.#note(`${tab.name} leaves`);
     tab.room.leave();
+    const isCalledCrashed = new RegExp(`${tab.name}[^.]* crashed`);
     for (let ms = 0; ms < 3_000; ms += turnMs) {
       await this.#advance();
-      const text = stripMarkup(chooseHeadline(witness.stores)?.text ?? '');
-      if (new RegExp(`${tab.name},? (has )?crashed`).test(text))
-        this.#fail(`${witness.tab.name} reads “${text}”`);
+      for (const phone of this.#awake.filter((each) => each.tab !== tab)) {
+        const text = stripMarkup(chooseHeadline(phone.stores)?.text ?? '');
+        if (isCalledCrashed.test(text)) this.#fail(`${phone.tab.name} reads “${text}”`);
+      }
     }
   }
 
@@ -208,6 +237,7 @@ class NarratedTable {
       case 'switch': {
         const protocol = this.#pick(protocols);
         this.#note(protocol);
+        this.#starter = tab;
         performAction(switchProtocol(protocol), stores);
         return { mention: /./ };
       }
@@ -260,11 +290,20 @@ class NarratedTable {
       for (const phone of unaware)
         if (mention.test(phone.sentence) || this.#truth.real.hasDiverged) unaware.delete(phone);
       const isSettled = ms > 3_000 && this.#delays.every(({ toMs }) => toMs < this.#nowMs);
-      if (isSettled && unaware.size === 0 && this.#awake.every(isOver)) return;
+      if (isSettled && unaware.size === 0 && this.#awake.every(isOver)) return this.#checkStarter();
     }
     const { tab, sentence } =
       [...unaware][0] ?? this.#awake.find((phone) => !isOver(phone)) ?? expect.fail('no phone');
     this.#fail(`${tab.name} sees no ${unaware.size > 0 ? mention : 'outcome'}, but “${sentence}”`);
+  }
+
+  /** Checks the name in the notice of a new run. */
+  #checkStarter(): void {
+    for (const { tab, stores } of this.#awake) {
+      const named = findRunStarter(stores.room);
+      if (named !== null && named !== this.#starter?.id)
+        this.#fail(`${tab.name} reads that ${stores.roster.nameOf(named)} started the run`);
+    }
   }
 
   async #pass(durationMs: number): Promise<void> {

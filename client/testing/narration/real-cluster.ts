@@ -98,6 +98,8 @@ export class RealCluster {
   /** True once two nodes have had different contents for the same entry, ballot or broadcast. */
   hasDiverged = false;
   readonly submitted: ClusterSource['submitted'];
+  /** Each node's id with every value that has been read in its log. */
+  readonly held = new Set<string>();
   readonly #contents = new Map<string, string>();
   readonly protocol: string;
   readonly voters: readonly string[];
@@ -145,7 +147,8 @@ export class RealCluster {
       return { ...own, ...known, state, isUp: true, isLeader: leaderRoles.includes(own.role), log };
     });
     this.snapshot = { ...this.snapshot, nodes };
-    for (const { log, slots } of this.nodes) {
+    for (const { id, log, slots } of this.nodes) {
+      for (const entry of log) this.held.add(`${id} ${entry?.value}`);
       for (const [i, entry] of log.entries()) if (entry !== undefined) this.#remember(i, entry);
       for (const { sequence, epoch, digest, prepares } of slots?.shown ?? [])
         if (prepares >= this.quorum) this.#compare(`prepared ${epoch} ${sequence}`, digest);

@@ -60,12 +60,13 @@ export class RoomTruth {
   read(witness: VirtualTab): void {
     const entry = witness.room.runInView;
     if (entry === null) return;
-    const { id: run, protocol, voters, faults } = entry;
+    const { id: run, protocol, faults } = entry;
     this.#faults.set(
       run,
       faults.map(({ fault }) => fault),
     );
-    if (!this.#runs.has(run)) this.#runs.set(run, this.#follow(run, protocol, voters));
+    if (!this.#runs.has(run))
+      this.#runs.set(run, this.#follow(run, protocol, witness.quorate.status().voters));
     const { real } = this;
     real.read();
     this.#history.push({ atMs: this.room.clock.now(), real, snapshot: real.snapshot });

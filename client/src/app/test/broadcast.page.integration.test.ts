@@ -31,7 +31,7 @@ test('best-effort: closing the sender between two copies loses the message, even
   student.stores.commands.sendMessage('pizza');
   await pass(3_500);
   student.tab.close();
-  await host.shows(/^[^,]+ crashed, and “pizza” never reached [^,]+\.$/, 5_000);
+  await host.shows(/^[^,]+ crashed\. “pizza” never reached [^,]+\.$/, 5_000);
   student.tab.open();
   await pass(15_000);
   expect(countDeliveries(host.stores)).toEqual([0, 1, 1, 1]);
@@ -63,7 +63,7 @@ test.each(protocols)('%s: names a receiver that is down, until it has caught up'
   student.tab.close();
   await pass(1_000);
   host.stores.commands.sendMessage('pizza');
-  await host.shows(/^[^,]+ crashed, and missed Ada’s “pizza”/, 10_000);
+  await host.shows(/^[^,]+ crashed, but Ada’s “pizza” reached 3 of 4 nodes/, 10_000);
   student.tab.open();
   await host.shows(/^[^,]+ has restarted\. All delivered Ada’s “pizza”/, 10_000);
 });
@@ -73,7 +73,7 @@ test.each(protocols)('%s: a broadcast crosses a 2–2 partition soon after it he
   const ids = phones.map(({ id }) => id);
   await sim.waitFor(quorate.faults.set(createPartitionFaults(ids.slice(0, 2), ids.slice(2), [])));
   host.stores.commands.sendMessage('pizza');
-  await host.shows(/^Links are cut, so “pizza” can’t reach [^,]+ and [^,]+\.$/, 10_000);
+  await host.shows(/^The network has 2 partitions\. “pizza” can’t reach [^,]+ and [^,]+\.$/, 10_000);
   await sim.waitFor(quorate.faults.clear());
   await host.shows(/^The network has healed. All delivered .+ “pizza”/, 12_000);
 });

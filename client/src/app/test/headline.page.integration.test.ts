@@ -137,3 +137,23 @@ test('both sides of a 2–2 partition read what has become of their own commands
   await sim.waitFor(quorate.faults.clear());
   await leader.shows(/“soup” is committed|So is .+ “soup”/, 40_000);
 });
+
+test('says why one of two Paxos proposals has won, and why a later one cannot', async () => {
+  const { host, student, other } = await openPhones('paxos');
+  student.stores.commands.sendMessage('tea');
+  other.stores.commands.sendMessage('soup');
+  await host.shows(/is chosen\. .+ had a higher ballot/, 20_000);
+  host.stores.commands.sendMessage('pizza');
+  await host.shows(/not your “pizza”\. A chosen value never changes/, 5_000);
+});
+
+test('dates the crash of a node that has been idle by when the page saw it', async () => {
+  const { sim, quorate, host, student, other, pass } = await openPhones('best-effort');
+  await sim.waitFor(quorate.crash(student.id));
+  await pass(3_000);
+  await sim.waitFor(quorate.restart(student.id));
+  await pass(3_000);
+  other.tab.close();
+  await pass(5_000);
+  expect(host.read()).toMatch(/ has crashed/);
+});

@@ -94,7 +94,7 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
   await app.sim.waitFor(app.quorate.faults.set(unreached.map((to) => ({ kind: 'cut', from, to }))));
   await waitForHeadline(/^Some links are cut\./);
   stores.commands.sendMessage('pizza');
-  await waitForHeadline(/^Links are cut, so “pizza” can’t reach [^,]+ and [^,]+\./);
+  await waitForHeadline(/^Some links are cut\. “pizza” can’t reach [^,]+ and [^,]+\./);
   const labels = getPicture(stores).actors.map(({ role }) => role?.text);
   expect(labels.sort()).toEqual(['delivered pizza', 'lacks pizza', 'lacks pizza', 'sent pizza']);
   expect(getLobbyText(stores).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');

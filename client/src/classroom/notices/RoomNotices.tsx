@@ -16,7 +16,13 @@ import { actionText } from '../../workbench/actions/action.text.js';
 import { PausedByNotice } from '../../workbench/frame/PausedByNotice.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useConnection, useRoom, useStores } from '../../workbench/stores/index.js';
-import { getAssignment, getRoomInfo, getTabs, showsLessonOrLab } from '../../workbench/stores/room.js';
+import {
+  findRunStarter,
+  getAssignment,
+  getRoomInfo,
+  getTabs,
+  showsLessonOrLab,
+} from '../../workbench/stores/room.js';
 import { offlineText } from '../../workbench/text.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
 import { LostChangeNotice } from './LostChangeNotice.js';
@@ -213,8 +219,7 @@ function NewRunNotice() {
     const timer = setTimeout(() => setShown(false), noticeMs);
     return () => clearTimeout(timer);
   }, [run]);
-  // The headline explains a run that has started by itself.
-  const by = getRoomInfo(room)?.turnover ? null : (getRoomInfo(room)?.lastStartedBy ?? null);
+  const by = findRunStarter(room);
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;
   return (

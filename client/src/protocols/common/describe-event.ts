@@ -1,6 +1,5 @@
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { NarratedRun } from '../protocol-view.js';
 import { eventText } from './text.js';
 
@@ -49,8 +48,5 @@ export function describeSubmission(
   run: NarratedRun,
   { author, text }: { readonly author: string; readonly text: string },
 ): string {
-  return eventText.value.submitted(
-    author === run.self ? null : markUpNodeName(run.nameOf(author)),
-    quoteUserText(text),
-  );
+  return eventText.value.submitted(author === run.self ? null : run.name(author), quoteUserText(text));
 }

@@ -2,7 +2,6 @@ import type { NodeId } from '@quorate/shared/core';
 import { isNodeUp } from '../../api/availability.js';
 import { listReachable } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Episode, NarratedRun, Progress } from '../protocol-view.js';
 import { quorumText } from './text.js';
 
@@ -21,28 +20,40 @@ export function countSupporters(
   node: NodeId,
 ): number {
   const voting = quorum.voters.filter((voter) => !withholding.includes(voter));
-  return withholding.includes(node) ? 0 : listReachable(state.narration, node, voting).length;
+  const reachable = listReachable(state.narration, node, voting);
+  return reachable.includes(node) ? reachable.length : 0;
 }
 
-/** Says why no node can collect a quorum, and that `command` must wait. Returns null if one can. */
+/** Returns whether a node is running, and can collect a quorum. */
+export function hasQuorum(run: NarratedRun, episode: Episode, node: NodeId): boolean {
+  return countSupporters(run, episode, node) >= run.quorum.needed;
+}
+
+/**
+ * Says why no node can collect a quorum, and that `command` must wait. Returns null if one can. With `isAllToAll`, a whole
+ * quorum of nodes must each collect one, as in PBFT.
+ */
 export function describeMissingQuorum(
   run: NarratedRun,
   episode: Episode,
   command: string | null,
+  isAllToAll = false,
 ): Progress | null {
   const text = quorumText.value;
   const { voters, needed } = run.quorum;
   const isFaulty = (node: NodeId): boolean =>
     run.state.narration.members.get(node)?.isUp !== true || episode.withholding.includes(node);
-  const most = Math.max(
-    0,
-    ...voters.map((node) => (isFaulty(node) ? 0 : countSupporters(run, episode, node))),
-  );
-  if (most >= needed || isAwaitingReports(run)) return null;
+  const most = Math.max(0, ...voters.map((node) => countSupporters(run, episode, node)));
+  const able = voters.filter((node) => hasQuorum(run, episode, node)).length;
+  if (able >= (isAllToAll ? needed : 1) || isAwaitingReports(run)) return null;
   const faulty = voters.filter(isFaulty);
   const waiting = command === null ? null : quoteUserText(command);
   if (voters.length - faulty.length >= needed)
-    return { stage: 'blocked', text: text.noSide(waiting), why: text.noSideWhy(needed, voters.length, most) };
+    return {
+      stage: 'blocked',
+      text: text.noSide(waiting),
+      why: able > 0 ? text.sparseWhy(needed) : text.noSideWhy(needed, voters.length, most),
+    };
   const isElsewhere = (node: NodeId): boolean => (run.tabOf(node)?.holder ?? node) !== run.self;
   const isAlone = voters
     .filter(isElsewhere)
@@ -50,11 +61,10 @@ export function describeMissingQuorum(
   // This page cannot determine whether the others have failed or its own network has.
   if (isAlone && faulty.some((node) => run.wasSilent(node)))
     return { stage: 'blocked', text: text.unreachable(null), why: text.aloneWhy };
-  const names = faulty.map((node) => markUpNodeName(run.nameOf(node)));
   return {
     stage: 'blocked',
     text: text.tooMany(waiting),
-    why: text.tooManyWhy(needed, voters.length, names),
+    why: text.tooManyWhy(needed, voters.length, faulty.map(run.name)),
   };
 }
 
@@ -65,7 +75,7 @@ export function describeMinority(run: NarratedRun, node: NodeId): Progress | nul
   if (reached >= needed || isAwaitingReports(run)) return null;
   return {
     stage: 'blocked',
-    text: quorumText.value.unreachable(node === run.self ? null : markUpNodeName(run.nameOf(node))),
+    text: quorumText.value.unreachable(node === run.self ? null : run.name(node)),
     why: quorumText.value.unreachableWhy(needed, voters.length, reached),
   };
 }

@@ -27,7 +27,7 @@ export const wording: typeof wordingText.value = {
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
   committedWhy: (holders, of, needed) =>
     `로그 ${of}개 중 ${holders}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
-  committedOnRetry: '처음 엔트리는 커밋되지 못했지만, 클라이언트가 재시도한 새 엔트리가 커밋되었습니다.',
+  committedOnRetry: '처음 엔트리가 커밋되지 못해 클라이언트가 재시도했습니다.',
   overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
@@ -59,7 +59,6 @@ export const timelineEvents: typeof eventText.value = {
   },
   submitted: (author, word) =>
     `${author === null ? '내가' : appendKoreanParticle(author, '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 보냈습니다.`,
-  deduplicated: (author, word) => `${author}의 “${word}” 재시도는 중복 제거되었습니다.`,
   prepares: (node) => `1단계: ${appendKoreanParticle(node, '이/가')} Prepare를 보냅니다.`,
   proposes: (node, value) =>
     `2단계: ${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안합니다.`,
@@ -81,6 +80,8 @@ export const quorum: typeof quorumText.value = {
   noSide: (command) =>
     command === null ? '어느 쪽도 정족수가 안 됩니다.' : `정족수 미달로 ${waits(command)}`,
   noSideWhy: (needed, of, most) => `${rule(needed, of)} 가장 큰 쪽도 ${most}개뿐입니다.`,
+  sparseWhy: (needed) =>
+    `도착하는 표가 너무 적습니다. 레플리카 ${needed}개가 저마다 ${needed}표를 모아야 합니다.`,
   unreachable: (node) =>
     `${node === null ? '' : `${appendKoreanParticle(node, '은/는')} `}정족수에 닿지 못합니다.`,
   unreachableWhy: (needed, of, reached) => `${rule(needed, of)} 이쪽은 ${reached}개뿐입니다.`,

@@ -31,7 +31,7 @@ export const wordingText = defineText('wording', {
   committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
   committedWhy: (holders: number, of: number, needed: number) =>
     `It is in ${holders} of ${of} logs. A quorum of ${needed} is enough, so it survives crashes.`,
-  committedOnRetry: 'Its first entry was not committed. The client retried, and this is the new entry.',
+  committedOnRetry: 'The client retried, because its first entry was not committed.',
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
@@ -64,7 +64,6 @@ export const eventText = defineText('timelineEvents', {
   },
   /** `author` is null for the user. */
   submitted: (author: string | null, word: string) => `${author ?? 'You'} submitted “${word}”.`,
-  deduplicated: (author: string, word: string) => `${author}’s retry of “${word}” is deduplicated.`,
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,
   proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
   bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
@@ -85,6 +84,7 @@ export const quorumText = defineText('quorum', {
     command === null ? 'No side has a quorum.' : `No quorum: ${outcome(command)}.`,
   noSideWhy: (needed: number, of: number, most: number) =>
     `Every decision needs a quorum: ${needed} of ${of} nodes. The largest side has ${most}.`,
+  sparseWhy: (needed: number) => `Too few votes get through: ${needed} replicas must each collect ${needed}.`,
   unreachable: (node: string | null) => `${node ?? 'You'} can’t reach a quorum.`,
   unreachableWhy: (needed: number, of: number, reached: number) =>
     `Every decision needs a quorum: ${needed} of ${of} nodes. This side has ${reached}.`,

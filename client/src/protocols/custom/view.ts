@@ -3,7 +3,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
-import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
+import { stripMarkup } from '../../ui/text/sentence.js';
 import { describeSubmission } from '../common/describe-event.js';
 import { logText } from '../common/log/text.js';
 import { combineText } from '../protocol-text.js';
@@ -67,7 +67,7 @@ function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
   const progress = narration.events.findLast(({ kind }) => kind === 'elected' || kind === 'restarted');
   const isLatest = note !== undefined && (progress === undefined || note.seenMs >= progress.seenMs);
   const failure = isLatest ? describeFailure(run, note.node) : null;
-  if (failure !== null) return { ...failure, stage: 'blocked', mentions: run.quorum.voters };
+  if (failure !== null) return { ...failure, stage: 'blocked' };
   const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
   const running = text.running(up, run.quorum.voters.length);
   const request = narration.notes.findLast(({ code }) => code === 'request');
@@ -77,7 +77,7 @@ function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
   }
   const [leader] = findLeaders(narration);
   if (leader === undefined) return { stage: 'changed', text: running, why: '' };
-  const elected = logText.value.leader.is(markUpNodeName(run.nameOf(leader)), run.text.wording.leader);
+  const elected = logText.value.leader.is(run.name(leader), run.text.wording.leader);
   return { stage: 'changed', text: elected, why: running };
 }
 

@@ -32,8 +32,8 @@ export const multiPaxos: typeof multiPaxosText.value = {
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     pauseAtCommit: '명령이 선택될 때',
   },
-  electedWhy: (_, epoch) =>
-    `1단계 완료: 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+  electedWhy: (node, epoch) =>
+    `${node}의 요청에 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
   noLeaderWhy: '먼저 타임아웃된 노드가 더 큰 제안 번호로 1단계(준비)를 시작합니다.',
   countdown: (seconds) => `${seconds}초 뒤 먼저 타임아웃되는 노드가 더 큰 제안 번호로 1단계를 시작합니다.`,
   leaderChanges: {

@@ -36,8 +36,8 @@ export const multiPaxosText = defineText('multiPaxos', {
     ownCommitted: (command) => `Your “${command}” is chosen.`,
     pauseAtCommit: 'a command is chosen',
   },
-  electedWhy: (_: string, epoch: number) =>
-    `Phase 1 is complete: a quorum promised to reject ballots below ${formatNumber(epoch)}.`,
+  electedWhy: (node: string, epoch: number) =>
+    `${node} asked with ballot ${formatNumber(epoch)}, and a quorum promised to reject any lower ballot.`,
   noLeaderWhy: 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
   countdown: (seconds: number) =>
     `The first node times out in ${seconds}\u00a0s, and starts phase 1 with a higher ballot.`,

@@ -1,6 +1,6 @@
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { multiPaxosFigure } from './figure.js';
@@ -9,7 +9,7 @@ import { multiPaxosText } from './text.js';
 function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null {
   const found = findNodesInRole(narration, 'preparing');
   // A ballot has one proposer.
-  return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: 'never' };
+  return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: false };
 }
 
 export const multiPaxosView: ProtocolView = createLogView({

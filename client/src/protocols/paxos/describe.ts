@@ -1,57 +1,95 @@
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import { describeMinority, describeMissingQuorum, isAwaitingReports } from '../common/quorum.js';
 import { eventText } from '../common/text.js';
 import type { Episode, ExplainedSentence, NarratedRun, Progress } from '../protocol-view.js';
-import { acceptorsOf, computePaxosHeadline, type PaxosHeadline } from './headline.js';
+import { getPaxosNodeState, isSamePaxosValue, type PaxosNodeState } from './ballots.js';
 import { ballotsText } from './text.js';
 
 /** Describes the chosen value, or the progress towards one. Returns null if that depends on a missing report. */
-export function describePaxos(run: NarratedRun, episode: Episode): Progress | null {
-  const headline = computePaxosHeadline(run.state.narration, run.quorum);
-  const sentence = describeHeadline(run, headline);
-  if (headline.kind === 'chosen') return { ...sentence, stage: 'decided' };
-  if (isAwaitingReports(run)) return null;
-  const voters = acceptorsOf(run.state.narration, run.quorum).map(({ node }) => node);
-  const acceptors = { ...run, quorum: { voters, needed: headline.needed } };
-  const blocked = describeMissingQuorum(acceptors, episode, episode.ownCommand);
+export function describePaxos(given: NarratedRun, episode: Episode): Progress | null {
+  const text = ballotsText.value.headline;
+  const { members } = given.state.narration;
+  const states = new Map(
+    [...members].flatMap(([node, { observation }]) =>
+      observation ? [[node, getPaxosNodeState(observation)]] : [],
+    ),
+  );
+  // A node that only proposes does not count towards a quorum.
+  const voters = given.quorum.voters.filter((node) => states.get(node)?.isAcceptor !== false);
+  const [needed = given.quorum.needed] = voters.flatMap((node) => states.get(node)?.quorum ?? []);
+  const run = { ...given, quorum: { voters, needed } };
+  const acceptors = voters.flatMap((node) => (members.get(node)?.isUp && states.get(node)) || []);
+  const accepted = acceptors.flatMap((each) => each.accepted ?? []).sort((a, b) => b.ballot - a.ballot);
+  const [chosen] = [...states.values()].flatMap((each) => each.chosen ?? []);
+  if (chosen !== undefined) {
+    // A majority accepted the value, even if some of those acceptors are down now.
+    const votes = Math.max(needed, accepted.filter(({ value }) => isSamePaxosValue(value, chosen)).length);
+    const outcome = eventText.value.chosen(run.name(chosen.by), quoteUserText(chosen.text));
+    return {
+      stage: 'decided',
+      text: outcome,
+      why: explainContest(run, chosen.by) ?? text.chosenWhy(votes, voters.length),
+    };
+  }
+  if (isAwaitingReports(given)) return null;
+  const blocked = describeMissingQuorum(run, episode, episode.ownCommand);
   if (blocked !== null) return blocked;
-  return 'node' in headline
-    ? (describeMinority(acceptors, headline.node) ?? { ...sentence, stage: 'working' })
-    : { ...sentence, stage: 'idle' };
+  const proposers = [...members]
+    .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))
+    .sort(([, a], [, b]) => b.epoch - a.epoch)
+    .map(([node]) => node);
+  const [proposer, preempted] = proposers.filter((node) => !episode.withholding.includes(node));
+  if (proposer !== undefined)
+    return (
+      describeMinority(run, proposer) ?? {
+        stage: 'working',
+        ...describeBallot(run, acceptors, proposer, preempted),
+      }
+    );
+  if (proposers.length > 0) return { stage: 'blocked', text: text.nothing, why: text.silentWhy };
+  return accepted[0] === undefined
+    ? { stage: 'idle', text: text.nothing, why: text.nothingWhy }
+    : { stage: 'idle', text: text.accepted(quoteUserText(accepted[0].value.text)), why: text.acceptedWhy };
 }
 
-function describeHeadline(run: NarratedRun, headline: PaxosHeadline): ExplainedSentence {
-  const [events, text] = [eventText.value, ballotsText.value.headline];
-  const { of, needed } = headline;
-  const name = (node: string): string => markUpNodeName(run.nameOf(node));
-  switch (headline.kind) {
-    case 'idle':
-      return { text: text.nothing, why: text.nothingWhy };
-    case 'prepare': {
-      const { node, ballot, promises, preempted } = headline;
-      return {
-        text:
-          preempted === null ? events.prepares(name(node)) : text.preparesHigher(name(node), name(preempted)),
-        why: text.preparesWhy(promises, of, ballot),
-      };
-    }
-    case 'proposes': {
-      const { node, isBound, votes } = headline;
-      const value = quoteUserText(headline.value);
-      return isBound
-        ? { text: events.bound(name(node), value), why: text.boundWhy(votes, of) }
-        : { text: events.proposes(name(node), value), why: text.proposesWhy(votes, of, needed) };
-    }
-    case 'accepted':
-      return {
-        text: text.accepted(quoteUserText(headline.value)),
-        why: text.acceptedWhy,
-      };
-    case 'chosen':
-      return {
-        text: events.chosen(name(headline.by), quoteUserText(headline.value)),
-        why: text.chosenWhy(headline.votes, of),
-      };
-  }
+/** Says why the `winner`'s value was chosen although another node has started a ballot. Returns null if none has. */
+function explainContest({ state, name }: NarratedRun, winner: string): string | null {
+  const text = ballotsText.value.headline;
+  const proposals = state.narration.events.filter((event) => event.kind === 'proposes');
+  const own = proposals.findLast(({ node, isBound }) => node === winner && !isBound);
+  if (own === undefined) return null;
+  const adopted = proposals.findLast(
+    (each) => each.isBound && each.node !== winner && each.epoch > own.epoch,
+  );
+  if (adopted !== undefined) return text.adoptedWhy(name(adopted.node));
+  const rival = state.narration.events.findLast((each) => each.kind === 'prepare' && each.node !== winner);
+  return rival?.kind === 'prepare' && rival.epoch < own.epoch
+    ? text.outbidWhy(name(winner), name(rival.node))
+    : null;
+}
+
+/** Describes the ballot of a `proposer`. The running `acceptors` reject the lower ballot of the `preempted` one. */
+function describeBallot(
+  { state: { narration }, quorum, name }: NarratedRun,
+  acceptors: readonly PaxosNodeState[],
+  proposer: string,
+  preempted: string | undefined,
+): ExplainedSentence {
+  const [events, text, of] = [eventText.value, ballotsText.value.headline, quorum.voters.length];
+  const { role, epoch: ballot = 0 } = narration.members.get(proposer) ?? {};
+  const proposal = narration.events.findLast(
+    (event) => event.kind === 'proposes' && event.node === proposer && event.epoch === ballot,
+  );
+  if (role !== 'proposing' || proposal?.kind !== 'proposes')
+    return {
+      text: preempted
+        ? text.preparesHigher(name(proposer), name(preempted))
+        : events.prepares(name(proposer)),
+      why: text.preparesWhy(acceptors.filter(({ promised }) => promised === ballot).length, of, ballot),
+    };
+  const value = quoteUserText(proposal.value);
+  const votes = acceptors.filter(({ accepted }) => accepted?.ballot === ballot).length;
+  return proposal.isBound
+    ? { text: events.bound(name(proposer), value), why: text.boundWhy(votes, of) }
+    : { text: events.proposes(name(proposer), value), why: text.proposesWhy(votes, of, quorum.needed) };
 }

@@ -64,6 +64,7 @@ export const paxosBallots: typeof ballotsText.value = {
   headline: {
     nothing: '아직 선택된 값이 없습니다.',
     nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
+    silentWhy: '침묵하는 노드는 자신의 제안조차 보내지 않습니다.',
     preparesHigher: (node, older) =>
       `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
     preparesWhy: (promises, of, ballot) =>
@@ -76,6 +77,10 @@ export const paxosBallots: typeof ballotsText.value = {
       `약속에 담겨 온 값이라 이미 선택되었을 수 있습니다. 지금 ${of}개 중 ${votes}개가 수락했습니다.`,
     accepted: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 노드가 있습니다.`,
     acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
+    outbidWhy: (winner, rival) =>
+      `${winner}의 제안 번호(ballot)가 ${rival}보다 컸고, 수락자는 더 작은 번호를 거절합니다.`,
+    adoptedWhy: (rival) =>
+      `${rival}의 제안 번호가 더 컸지만, 이미 수락된 값이 있어 그 값을 그대로 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>
       `${of}개 중 ${votes}개가 수락해 정족수를 채웠습니다. 이후 어떤 제안도 이 값을 바꾸지 못합니다.`,
   },

@@ -69,6 +69,7 @@ export const ballotsText = defineText('paxosBallots', {
   headline: {
     nothing: 'No value is chosen yet.',
     nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',
+    silentWhy: 'A silent node sends nothing, not even its own proposal.',
     preparesHigher: (node: string, older: string) =>
       `Phase 1: ${node} prepares a higher ballot than ${older}.`,
     preparesWhy: (promises: number, of: number, ballot: number) =>
@@ -81,6 +82,10 @@ export const ballotsText = defineText('paxosBallots', {
       `A promise reported it as accepted, so it may already be chosen. Accepted now by ${votes} of ${of}.`,
     accepted: (value: string) => `“${value}” has been accepted.`,
     acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
+    outbidWhy: (winner: string, rival: string) =>
+      `${winner} had a higher ballot (proposal number) than ${rival}, and acceptors reject lower ballots.`,
+    adoptedWhy: (rival: string) =>
+      `${rival} had a higher ballot, but had to propose this value too, because a node had already accepted it.`,
     chosenWhy: (votes: number, of: number) =>
       `${votes} of ${of} accepted it, and a majority is enough. Later proposals can’t change it.`,
   },

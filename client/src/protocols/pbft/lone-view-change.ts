@@ -1,5 +1,4 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { NarratedRun } from '../protocol-view.js';
 import { sequencesText } from './text.js';
 
@@ -8,13 +7,13 @@ export function describeLoneViewChange({
   state,
   quorum: { voters },
   self,
-  nameOf,
+  name,
 }: NarratedRun): string | null {
   const running = Object.fromEntries([...state.narration.members].filter(([, { isUp }]) => isUp));
   const alone = voters.filter((id) => findPrimaryDuringLoneViewChange(voters, running, id) !== null);
   if (alone.length === 0) return null;
   const text = sequencesText.value;
-  const names = alone.some((id) => id === self) ? null : alone.map((id) => markUpNodeName(nameOf(id)));
+  const names = alone.some((id) => id === self) ? null : alone.map(name);
   return text.loneViewChange(names);
 }
 

@@ -1,5 +1,5 @@
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
-import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { pbftFigure } from './figure.js';
@@ -14,9 +14,12 @@ function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | n
   const running = [...narration.members.values()].flatMap(({ isUp, observation }) =>
     isUp ? (observation ?? []) : [],
   );
+  const nodes = [...narration.members].flatMap(([node, { isUp, role }]) =>
+    isUp && role === 'view-change' ? node : [],
+  );
   // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
   return (
-    found && { ...found, step: 'view-change', overridesLeader: isViewChanging(running) ? 'always' : 'never' }
+    found && { epoch: found.epoch, nodes, step: 'view-change', overridesLeader: isViewChanging(running) }
   );
 }
 
@@ -38,6 +41,10 @@ export const pbftView: ProtocolView = createLogView({
     logStateChange: logPhaseChange,
   },
   figure: pbftFigure,
-  headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress, timer: 'view' },
-  explainHeadline: (run, { kind }) => (kind === 'elected' ? describeLoneViewChange(run) : null),
+  headline: {
+    findLeaderChange,
+    findCommandsInVoting: computePbftPrepareProgress,
+    timer: 'view',
+    explainLeadership: (run, _, step) => (step === undefined ? describeLoneViewChange(run) : null),
+  },
 });

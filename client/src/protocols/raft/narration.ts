@@ -5,13 +5,8 @@ import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
-import {
-  findNodesInRole,
-  type Headline,
-  type HeadlineRules,
-  type LeaderChange,
-} from '../common/log/headline.js';
+import { findNodesInRole, type HeadlineRules, type LeaderChange } from '../common/log/headline-rules.js';
+import { hasQuorum } from '../common/quorum.js';
 import type { Episode, NarratedRun } from '../protocol-view.js';
 import { type RaftElectionStep, raftText } from './text.js';
 
@@ -30,12 +25,11 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
     const election = findNodesInRole(narration, 'candidate');
     if (election === null) {
       const preVote = findNodesInRole(narration, 'pre-candidate');
-      return preVote && { ...preVote, step: 'pre-vote', overridesLeader: 'never' };
+      return preVote && { ...preVote, step: 'pre-vote', overridesLeader: false };
     }
     // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
-    // Partitioned candidates do not, because they would hide the leader's commits until the network heals.
-    const isHarmless = election.nodes.every((node) => isCutOffFromLeader(narration, node));
-    const change = { ...election, overridesLeader: isHarmless ? 'never' : 'newer-epoch' } as const;
+    const leaderTerm = narration.members.get(findLeaders(narration)[0] ?? '')?.epoch ?? 0;
+    const change = { ...election, overridesLeader: election.epoch > leaderTerm };
     const transfer = narration.notes.findLast(({ code }) => code === 'timeout-now');
     if (transfer?.data['term'] === election.epoch - 1 && election.nodes.includes(transfer.node))
       return { ...change, step: 'transfer', nodes: [transfer.node] };
@@ -48,14 +42,12 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
     // The trace does not record the leader's vote for itself.
     return new Set([leader, ...votes.map(({ node }) => node)]).size;
   },
+  explainLeadership: (run, episode, step = 'pre-vote') =>
+    explainRemovedCandidate(run) ??
+    (step === 'pre-vote'
+      ? (explainStepDown(run, episode.sinceMs) ?? explainPartitionedCandidates(run, episode))
+      : null),
 };
-
-/** Returns whether `node` is in a minority that is partitioned from the newest leader. */
-function isCutOffFromLeader(narration: Narration, node: NodeId): boolean {
-  const [leader] = findLeaders(narration);
-  const cutOff = narration.cut.flatMap(([from, to]) => (to === leader ? from : []));
-  return cutOff.includes(node) && 2 * cutOff.length < narration.members.size;
-}
 
 /**
  * Returns whether several candidates have divided the votes of a term so that none can reach a quorum. It is
@@ -77,16 +69,8 @@ function isSplitVote(
   return candidates.length > 1 && candidates.every((node) => countVotes(node) + undecided.length < needed);
 }
 
-/** Explains a change of leader or term that no crash accounts for. Returns null if there is none. */
-export function explainHeadline(run: NarratedRun, headline: Headline, { sinceMs }: Episode): string | null {
-  if (headline.kind === 'leader-change' && headline.step !== 'pre-vote') return explainRemovedCandidate(run);
-  if (headline.kind !== 'leader-change' && headline.kind !== 'elected' && headline.kind !== 'leaderless')
-    return null;
-  return explainRemovedCandidate(run) ?? explainStepDown(run, sinceMs) ?? explainPartitionedCandidates(run);
-}
-
 /** Explains the disruption by a server that has not learned of its removal (dissertation 4.2.3). */
-function explainRemovedCandidate({ state: { narration }, status, nameOf }: NarratedRun): string | null {
+function explainRemovedCandidate({ state: { narration }, status, name }: NarratedRun): string | null {
   // In a room, the voters ignore a removed server, so check that it has had an effect.
   const hasDeposed = (node: NodeId): boolean =>
     narration.notes.some(({ code, data }) => code === 'stepped-down' && data['from'] === node);
@@ -95,26 +79,23 @@ function explainRemovedCandidate({ state: { narration }, status, nameOf }: Narra
       ([node, { isUp, role }]) =>
         isUp && role === 'candidate' && !status.voters.includes(node) && hasDeposed(node),
     ) ?? [];
-  return removed === undefined ? null : raftText.value.removedCandidate(markUpNodeName(nameOf(removed)));
+  return removed === undefined ? null : raftText.value.removedCandidate(name(removed));
 }
 
-function explainStepDown({ state, nameOf }: NarratedRun, sinceMs: number): string | null {
+function explainStepDown({ state, name }: NarratedRun, sinceMs: number): string | null {
   const stepDown = state.narration.notes.findLast(
     ({ code, data, seenMs }) => code === 'stepped-down' && data['was'] === 'leader' && seenMs >= sinceMs,
   );
   if (stepDown === undefined) return null;
   const { reason, from } = stepDown.data;
-  const name = (node: unknown): string => markUpNodeName(nameOf(String(node)));
   return reason === 'no-quorum' || reason === 'higher-term'
-    ? raftText.value.steppedDown[reason](name(stepDown.node), name(from))
+    ? raftText.value.steppedDown[reason](name(stepDown.node), name(String(from)))
     : null;
 }
 
-/** Describes the candidates that a partition separates from the leader and its majority. */
-function explainPartitionedCandidates({ state, nameOf }: NarratedRun): string | null {
-  const { nodes = [], epoch = 0 } = findNodesInRole(state.narration, 'candidate') ?? {};
-  const names = nodes.flatMap((node) =>
-    isCutOffFromLeader(state.narration, node) ? markUpNodeName(nameOf(node)) : [],
-  );
+/** Describes the candidates that cannot collect a quorum. */
+function explainPartitionedCandidates(run: NarratedRun, episode: Episode): string | null {
+  const { nodes = [], epoch = 0 } = findNodesInRole(run.state.narration, 'candidate') ?? {};
+  const names = nodes.filter((node) => !hasQuorum(run, episode, node)).map(run.name);
   return names.length > 0 ? raftText.value.partitionedCandidates(names, epoch) : null;
 }

@@ -63,7 +63,7 @@ export const raftText = defineText('raft', {
     epochLabel: (epoch) => `term ${epoch}`,
   },
   electedWhy: (node: string, epoch: number, votes: number, of: number) =>
-    `${node} won term ${formatNumber(epoch)}${2 * votes > of ? ` with ${votes} of ${of} votes` : ''} and now sends heartbeats.`,
+    `${node} asked for votes, and won term ${formatNumber(epoch)} with ${2 * votes > of ? `${votes} of ${of}` : 'a majority'}.`,
   noOpWhy: (node: string, epoch: number) =>
     `${node} won term ${formatNumber(epoch)}, and appended a no-op: an empty entry that commits the earlier ones.`,
   noLeaderWhy: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',

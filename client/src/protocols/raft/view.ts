@@ -1,7 +1,7 @@
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { raftFigure } from './figure.js';
-import { explainHeadline, keepElectionNotes, raftHeadlineRules } from './narration.js';
+import { keepElectionNotes, raftHeadlineRules } from './narration.js';
 import { raftText } from './text.js';
 
 export const raftView: ProtocolView = {
@@ -25,7 +25,6 @@ export const raftView: ProtocolView = {
     figure: raftFigure,
     hasElectionTimeout: true,
     headline: raftHeadlineRules,
-    explainHeadline,
   }),
   paperInvariants: {
     figure: 3,

@@ -1,5 +1,4 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
 import type { NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
@@ -28,10 +27,10 @@ export function getSuspects(observation: Observation | null | undefined): readon
 }
 
 /** Says who suspects whom. Returns null if no node is suspected, or if there is a broadcast to describe instead. */
-function describeSuspicions({ state, nameOf }: NarratedRun): Progress | null {
+function describeSuspicions({ state, name }: NarratedRun): Progress | null {
   if (state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
-  const toNames = (nodes: readonly NodeId[]) => nodes.map(nameOf).sort().map(markUpNodeName);
+  const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
   for (const { id, nodeState, observation } of state.nodes.values()) {
     // A node's report is untrusted, and could put any text in the headline.

@@ -46,8 +46,8 @@ export const zab: typeof zabText.value = {
       `${node}의 히스토리에서 ${appendKoreanParticle(`“${word}”`, '을/를')} 잘라 냈습니다.`,
     overwrittenWhy: '커밋되지 않았고 새 리더의 히스토리에도 없는 트랜잭션입니다.',
   },
-  electedWhy: (_, epoch) =>
-    `정족수 이상이 동기화를 마쳐 에포크(epoch) ${formatNumber(epoch)}의 브로드캐스트 단계가 시작되었습니다.`,
+  electedWhy: (node) =>
+    `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 히스토리가 가장 최신인 노드가, 같으면 ID가 큰 노드가 이깁니다.`,
   noLeaderWhy: '타임아웃된 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
   leaderChanges: {
     discovery: {

@@ -49,8 +49,8 @@ export const zabText = defineText('zab', {
     overwritten: (node, word) => `“${word}” is truncated from ${node}’s history.`,
     overwrittenWhy: 'That transaction was uncommitted, and the new leader’s history does not contain it.',
   },
-  electedWhy: (_: string, epoch: number) =>
-    `A quorum has synchronized with it. Epoch ${formatNumber(epoch)} is in the broadcast phase.`,
+  electedWhy: (node: string) =>
+    `A quorum chose ${node}: the latest history wins, and the highest node id breaks a tie.`,
   noLeaderWhy: 'Once the nodes time out, they vote for the one with the most up-to-date history.',
   leaderChanges: {
     discovery: {

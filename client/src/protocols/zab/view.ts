@@ -1,6 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
-import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { zabFigure } from './figure.js';
@@ -23,7 +23,7 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
   );
   const leaders = running.filter(({ role }) => role === 'leading');
   const isReplacing = leaders.length > 0 && leaders.every((leader) => isAbandonedLeader(leader, running));
-  return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing ? 'always' : 'never' };
+  return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing };
 }
 
 export const zabView: ProtocolView = createLogView({

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
+import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
 import { maxTabs } from '../tabs/roster.js';
 import type { TraceEventBuffer } from './trace-event-buffer.js';
@@ -9,8 +10,10 @@ import type { TraceEventBuffer } from './trace-event-buffer.js';
 /** How long a page waits for a voter that does not respond, and for any voter, in real ms. */
 const maxWaitMs = { silent: 2_000, any: 10_000 } as const;
 const pollMs = 200;
-/** A timer that is this many ms late shows that the page was suspended, and has missed the others' messages. */
-const suspensionMs = 3_000;
+/** The interval of the timer whose lateness shows that the page was suspended, in ms. */
+const tickMs = 1_000;
+/** The lateness in ms after which the page has missed the others' messages, and after which they have missed its own. */
+const suspensionMs = { behind: 1_000, silent: 3_000 } as const;
 
 const monitors = new WeakMap<Room, CatchUpMonitor>();
 
@@ -43,12 +46,11 @@ class CatchUpMonitor {
 
   #detectSuspension(): void {
     const { page } = this.#room;
-    const dueMs = page.scheduler.now() + suspensionMs;
-    page.scheduler.after(suspensionMs, () => {
-      if (page.scheduler.now() - dueMs > suspensionMs) {
-        this.wokeAtMs = page.wallMs();
-        this.#poll(0, false);
-      }
+    const dueMs = page.scheduler.now() + tickMs;
+    page.scheduler.after(tickMs, () => {
+      const lateMs = page.scheduler.now() - dueMs;
+      if (lateMs > suspensionMs.silent) this.wokeAtMs = page.wallMs();
+      if (lateMs > suspensionMs.behind) this.#poll(0, false);
       this.#detectSuspension();
     });
   }
@@ -68,7 +70,7 @@ class CatchUpMonitor {
     const { runInView, reachability, trace } = this.#room;
     const { tabs, server } = this.#room.info();
     const hasWaited = waitedMs >= maxWaitMs.silent && server === 'online';
-    return (runInView?.voters ?? []).every((node) => {
+    return getRunMembership(runInView, null).voters.every((node) => {
       const [tab, summary] = [tabs.find(({ id }) => id === node), this.#summarized.get(node)];
       // A large room repeats its summaries too rarely to wait for one.
       const isFresh = reachability.isLargeRoom || (summary !== undefined && !trace.isSummaryOverdue(node));

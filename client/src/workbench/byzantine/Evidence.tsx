@@ -13,7 +13,7 @@ import { stripMarkup } from '../../ui/text/sentence.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { describeDigest } from './sent-messages.js';
-import { evidenceText } from './text.js';
+import { behaviourText, evidenceText } from './text.js';
 import './evidence.css';
 
 /** Matches a value that contains a digest, which would mean nothing to a reader. */
@@ -151,7 +151,8 @@ function Row({ row, isProposal }: { readonly row: EvidenceRow; readonly isPropos
   const { name, values, differs } = row;
   const describe = (value: string): string => {
     if (roster.nodes.value.includes(value)) return roster.nameOf(value);
-    if (isProposal && name === 'digest') return stripMarkup(describeDigest(proposals, value));
+    if (isProposal && name === 'digest')
+      return stripMarkup(describeDigest(proposals, value) ?? behaviourText.value.unknown);
     return digestPattern.test(value)
       ? evidenceText.value.version(values.indexOf(value) + 1)
       : clipText(redact(value), maxValueLength);

@@ -2,9 +2,9 @@ import type { NodeId } from '@quorate/shared/core';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { findLatestSubmission, findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
-import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
+import { joinSentences } from '../../ui/text/sentence.js';
 import { type Announcement, listAnnouncements } from '../announcements.js';
-import type { Cause } from '../headline/causes.js';
+import { type Cause, listNames } from '../headline/causes.js';
 import { describeAccusedNodes, findLatestAccusationMs } from '../safety/displayed-safety.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
@@ -112,7 +112,7 @@ function explainAttack(
   const isDecided = progress.stage === 'decided';
   if (!toleratesByzantine(stores.cluster)) {
     if (isDecided && isHarmlessFollower(stores, run, attack)) return { why: text.needsLeader };
-    if (conflict !== null) return { why: conflict };
+    if (conflict !== null && progress.stage !== 'electing') return { why: conflict };
   }
   const effect =
     conflict ??
@@ -139,10 +139,13 @@ function explainAttack(
     return limit !== null && withholding.includes(node)
       ? { why: joinSentences(effect, limit, progress.countdown ?? '') }
       : {};
-  if (limit !== null && conflict !== null)
+  if (limit !== null && (conflict !== null || progress.countdown || progress.stage === 'electing'))
     return {
       text: text.tooMany,
-      why: joinSentences(limit, progress.stage === 'working' ? conflict : progress.text),
+      why: joinSentences(
+        limit,
+        progress.countdown || (progress.stage === 'working' && conflict) || progress.text,
+      ),
     };
   return progress.stage === 'working' && conflict !== null ? { why: conflict } : {};
 }
@@ -164,8 +167,4 @@ function listAccusations(stores: Stores): readonly Cause[] {
 
 function isLeading({ state }: NarratedRun, node: NodeId): boolean {
   return findLeaders(state.narration)[0] === node;
-}
-
-function listNames({ self, nameOf }: NarratedRun, nodes: readonly NodeId[]): readonly string[] | null {
-  return nodes.every((node) => node === self) ? null : nodes.map((node) => markUpNodeName(nameOf(node)));
 }

@@ -7,7 +7,6 @@ import { findSentContent } from '../../cluster/state/view-state/log-entries.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { NarratedRun } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import { safetyText } from '../safety/text.js';
 import { behaviourText } from './text.js';
 
@@ -29,7 +28,7 @@ export function describeConflictingMessages(run: NarratedRun, node: NodeId): str
       return value === null ? [] : { ...message, value };
     })
     .slice(0, maxCompared);
-  const name = (id: NodeId): string | null => (id === run.self ? null : markUpNodeName(run.nameOf(id)));
+  const name = (id: NodeId): string | null => (id === run.self ? null : run.name(id));
   const identifyStep = ({ info }: TrackedMessage): string =>
     [info.kind, info.epoch, info.summary['sequence'], info.summary['prevLogIndex']].join();
   const first = sent.find((one) =>
@@ -59,9 +58,9 @@ function describeContent(proposals: AcceptedProposals, message: TrackedMessage):
     : commands(content.text === undefined ? [] : [quoteUserText(content.text)]);
 }
 
-/** Names the commands that a digest stands for, as far as any replica has reported them. */
-export function describeDigest(proposals: AcceptedProposals, digest: string): string {
+/** Names the commands that a digest stands for. Returns null if no replica has reported them. */
+export function describeDigest(proposals: AcceptedProposals, digest: string): string | null {
   const proposal = [...proposals.values()].find((each) => digest.startsWith(each.digest));
   const commands = proposal?.commands.map(({ text }) => quoteUserText(text));
-  return commands === undefined ? behaviourText.value.unknown : safetyText.value.commands(commands);
+  return commands === undefined ? null : safetyText.value.commands(commands);
 }

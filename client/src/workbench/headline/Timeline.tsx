@@ -1,18 +1,18 @@
+import { classifyPartition } from '../../cluster/state/narration/cuts.js';
 import {
   computeLeadershipSpans,
   type LeadershipSpan,
 } from '../../cluster/state/timeline/leadership-spans.js';
-import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import type { CutLinks, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import {
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
 } from '../../cluster/state/timeline/timeline-position.js';
 import { getEventLabel } from '../../protocols/common/describe-event.js';
 import { rootFontPx } from '../../ui/font.js';
-import { getNarratedRun } from '../run-protocol.js';
+import { getNarratedRun, getQuorumConfig } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
-import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
 import './timeline.css';
 
@@ -96,6 +96,25 @@ export function getTimelineEventLabel(
   if (timelineEvent === undefined) return '';
   if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
   return getEventLabel(getNarratedRun(stores), timelineEvent);
+}
+
+/** Returns a label of two or three words for a set of cut links. */
+function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
+  const { roster } = stores;
+  const text = narrationText.value.timeline;
+  const shape = classifyPartition(links, getQuorumConfig(stores).voters);
+  switch (shape.kind) {
+    case 'none':
+      return text.connected;
+    case 'minority':
+      return text.partitioned(shape.nodes.map((node) => roster.nameOf(node)));
+    case 'split':
+      return text.parts(shape.count);
+    case 'link':
+      return text.link(roster.nameOf(shape.from), roster.nameOf(shape.to), shape.isBidirectional);
+    case 'links':
+      return text.links;
+  }
 }
 
 /** Returns the CSS gradient of the timeline's track, which is darker while there is a leader. */

@@ -3,23 +3,23 @@ import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/shared/faults';
 import { isNodeUp } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
+import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
+import { maxTabs } from '../../room/tabs/roster.js';
 import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Stores } from '../stores/index.js';
-import { describePartition } from './describe-partition.js';
 import { causeText } from './text.js';
 
 /** An action that starts an episode. */
 export type Cause = {
   /** A short sentence, which the protocol's progress follows. */
   readonly text: string;
-  /** When it happened, on this tab's clock. */
+  /** When this page learned of it, on its own clock. */
   readonly seenMs: number;
+  /** When it happened, if that was earlier. The protocol may have responded in between. */
+  readonly sinceMs?: number;
   /** True for a fault that persists, and is therefore also the cause of what happens to later commands. */
   readonly isFault?: boolean;
-  /** The fault's name in `Progress.mentions`. */
-  readonly subject?: string;
   /** See `Episode`. */
   readonly returned?: readonly NodeId[];
   readonly withholding?: readonly NodeId[];
@@ -27,38 +27,49 @@ export type Cause = {
   readonly explain?: (progress: Progress | null) => Partial<ExplainedSentence>;
 };
 
-type Outage = {
+type Outage = Pick<Cause, 'seenMs'> & {
   readonly node: NodeId;
   readonly kind: 'crashed' | 'silent' | 'left' | 'restarted' | 'back';
-  readonly seenMs: number;
+  readonly sinceMs: number;
 };
 
-/** The longest time between a node's restart and the end of its silence on another page, in ms. */
-const returnMs = 5_000;
+/** How long a page may take to notice that another tab has fallen silent or returned, in ms. */
+const noticeMs = 5_000;
 
-/** Whether a condition holds, and when this page saw that change. */
-type Observed = { readonly isActive: boolean; readonly seenMs: number };
+/** The status of a node or a fault. If this page has seen it change, `seenMs` says when. */
+type Observed = { readonly status: string; readonly before?: string; readonly seenMs?: number };
 
-/** The trace dates neither silent tabs nor slow links, so each page notes when they change. */
+/** The trace dates neither silent tabs nor slow links, and a crash only roughly, so each page notes when they change. */
 const observations = new WeakMap<
   Cluster,
-  { readonly run: string | null; readonly changes: Map<string, Observed> }
+  { readonly run: string | null; readonly all: Map<string, Observed> }
 >();
 
 /** Returns the crashes, restarts and changes to the network that still describe the displayed cluster. */
 export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
-  return [...listOutages(stores, run), ...listCuts(stores, run), ...listOtherFaults(stores, run)];
+  return [...listOutages(stores, run), ...listCuts(run), ...listOtherFaults(stores, run)];
 }
 
-/** Records whether a condition holds. Returns its latest change, or undefined if it has never held or the past is shown. */
-function observe({ cluster, viewStore }: Stores, condition: string, isActive: boolean): Observed | undefined {
-  if (viewStore.past.shown.value !== null) return undefined;
+/** Returns the nodes' names for a sentence, or null if it is about the user's own node. */
+export function listNames({ self, name }: NarratedRun, nodes: readonly NodeId[]): readonly string[] | null {
+  return nodes.every((node) => node === self) ? null : nodes.map(name);
+}
+
+/** Records a status, which was `initial` before it was first observed. While the past is shown, nothing is known to have changed. */
+function observe(
+  { cluster, viewStore }: Stores,
+  subject: string,
+  status: string,
+  initial = status,
+): Observed {
+  if (viewStore.past.shown.value !== null) return { status };
   const [known, { run }] = [observations.get(cluster), cluster.status.value];
-  const changes = known?.run === run ? known.changes : new Map<string, Observed>();
-  observations.set(cluster, { run, changes });
-  if (isActive !== (changes.get(condition)?.isActive ?? false))
-    evictOldest(changes.set(condition, { isActive, seenMs: cluster.nowMs() }), maxFaults);
-  return changes.get(condition);
+  const all = known?.run === run ? known.all : new Map<string, Observed>();
+  const last = all.get(subject) ?? { status: initial };
+  const now = last.status === status ? last : { status, before: last.status, seenMs: cluster.nowMs() };
+  evictOldest(all.set(subject, now), maxFaults + maxTabs);
+  observations.set(cluster, { run, all });
+  return now;
 }
 
 /** Returns a node's current outage or else its latest return, if it has had any. */
@@ -66,29 +77,36 @@ function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | un
   const { members, events } = run.state.narration;
   const [member, tab] = [members.get(node), run.tabOf(node)];
   const isDown = member === undefined ? tab !== undefined && !isNodeUp(tab) : !member.isUp;
-  const silence = observe(stores, `${node} is silent`, isDown && run.wasSilent(node));
-  const crash = observe(stores, `${node} has crashed`, isDown && !run.wasSilent(node));
+  const status =
+    tab?.presence === 'left' || member?.hasLeft ? 'left' : run.wasSilent(node) ? 'silent' : 'crashed';
+  // A simulated cluster's events are exact, and its clock can go back.
+  const change = stores.connection === null ? undefined : observe(stores, node, isDown ? status : 'up');
   const event = events.findLast(
     (each) =>
       (each.kind === 'crashed' && each.nodes.includes(node)) ||
       (each.kind === 'restarted' && each.node === node),
   );
   if (isDown) {
-    const kind =
-      tab?.presence === 'left' || member?.hasLeft ? 'left' : run.wasSilent(node) ? 'silent' : 'crashed';
-    // The room reports a crash shortly before the timeline has its event.
-    const dated = silence?.isActive ? silence : event?.kind === 'crashed' ? event : member && crash;
-    return { node, kind, seenMs: dated?.seenMs ?? 0 };
+    const crashMs = event?.kind === 'crashed' ? event.seenMs : undefined;
+    const seenMs = change?.seenMs ?? crashMs ?? 0;
+    return {
+      node,
+      kind: status,
+      seenMs,
+      sinceMs: Math.min(crashMs ?? seenMs, seenMs - (status === 'silent' ? noticeMs : 0)),
+    };
   }
-  const silenceMs = silence?.seenMs ?? 0;
-  if (event?.kind !== 'restarted' || event.seenMs < silenceMs - returnMs)
-    return silence && { node, kind: 'back', seenMs: silenceMs };
-  if (crash !== undefined && crash.seenMs > silenceMs)
-    return { node, kind: 'restarted', seenMs: Math.min(crash.seenMs, event.seenMs) };
+  const { before, seenMs = 0 } = change ?? {};
+  if (event?.kind !== 'restarted' || event.seenMs < seenMs - noticeMs)
+    return before === undefined
+      ? undefined
+      : { node, kind: before === 'silent' ? 'back' : 'restarted', seenMs, sinceMs: seenMs };
+  const isBack = before !== 'crashed' && (event.isReconnection || member?.isReturning);
   return {
     node,
-    kind: event.isReconnection || member?.isReturning ? 'back' : 'restarted',
-    seenMs: event.seenMs,
+    kind: isBack ? 'back' : 'restarted',
+    seenMs: event.seenMs > seenMs + noticeMs ? event.seenMs : seenMs,
+    sinceMs: event.seenMs,
   };
 }
 
@@ -98,26 +116,23 @@ function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
   const changes = roster.nodes.value
     .flatMap((node) => findOutage(stores, run, node) ?? [])
     // To a phone that has just woken up, it is the others who seem to return.
-    .filter(({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * returnMs);
+    .filter(({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * noticeMs);
   const isInRun = wokeAtMs > (run.state.clock.segments[0]?.localMs ?? 0) && wokeAtMs <= run.nowMs;
   if (run.self !== null && isInRun && run.state.narration.members.get(run.self)?.isUp)
-    changes.push({ node: run.self, kind: 'back', seenMs: wokeAtMs });
-  return changes.map(({ node, kind, seenMs }) => {
+    changes.push({ node: run.self, kind: 'back', seenMs: wokeAtMs, sinceMs: wokeAtMs });
+  return changes.map(({ node, kind, ...times }) => {
     const isFault = kind !== 'restarted' && kind !== 'back';
     const nodes = isFault ? changes.flatMap((each) => (each.kind === kind ? each.node : [])) : [node];
-    const names = nodes.every((each) => each === run.self)
-      ? null
-      : nodes.map((each) => markUpNodeName(run.nameOf(each)));
     return {
-      text: causeText.value[kind](names),
-      seenMs,
+      text: causeText.value[kind](listNames(run, nodes)),
+      ...times,
       isFault,
-      ...(isFault ? { subject: node } : { returned: nodes }),
+      returned: isFault ? [] : nodes,
     };
   });
 }
 
-function listCuts(stores: Stores, run: NarratedRun): readonly Cause[] {
+function listCuts(run: NarratedRun): readonly Cause[] {
   const { events, cut } = run.state.narration;
   const [latest, before] = events.filter((event) => event.kind === 'cut').reverse();
   if (latest === undefined) return [];
@@ -125,13 +140,17 @@ function listCuts(stores: Stores, run: NarratedRun): readonly Cause[] {
   const isFault = cut.length > 0;
   const returned = earlier.kind === 'minority' ? earlier.nodes : run.quorum.voters;
   return [
-    {
-      text: describePartition(stores, cut, run.self),
-      seenMs: latest.seenMs,
-      isFault,
-      ...(isFault ? { subject: 'network' } : { returned }),
-    },
+    { text: describePartition(run, cut), seenMs: latest.seenMs, isFault, returned: isFault ? [] : returned },
   ];
+}
+
+function describePartition(run: NarratedRun, links: CutLinks): string {
+  const text = causeText.value;
+  const shape = classifyPartition(links, run.quorum.voters);
+  if (shape.kind === 'minority') return text.partitioned(listNames(run, shape.nodes));
+  if (shape.kind === 'split') return text.parts(shape.count);
+  if (shape.kind !== 'link') return shape.kind === 'none' ? text.healed : text.links;
+  return text[shape.isBidirectional ? 'link' : 'oneWay'](run.name(shape.from), run.name(shape.to));
 }
 
 function listOtherFaults(stores: Stores, run: NarratedRun): readonly Cause[] {
@@ -140,16 +159,16 @@ function listOtherFaults(stores: Stores, run: NarratedRun): readonly Cause[] {
     fault.kind === 'cut'
       ? []
       : {
-          text: text.faults[fault.kind](listEnds(fault).map((node) => markUpNodeName(run.nameOf(node)))),
-          seenMs: observe(stores, `fault ${id}`, true)?.seenMs ?? 0,
+          text: text.faults[fault.kind](listEnds(fault).map(run.name)),
+          seenMs: observe(stores, `fault ${id}`, 'active', 'cleared').seenMs ?? 0,
           isFault: true,
         },
   );
   const keys = stores.viewStore.faults.value.map(({ id }) => `fault ${id}`);
-  const cleared = [...(observations.get(stores.cluster)?.changes.keys() ?? [])]
+  const cleared = [...(observations.get(stores.cluster)?.all.keys() ?? [])]
     .filter((key) => key.startsWith('fault ') && !keys.includes(key))
-    .flatMap((key) => observe(stores, key, false) ?? []);
-  return [...active, ...cleared.map(({ seenMs }) => ({ text: text.cleared, seenMs }))];
+    .flatMap((key) => observe(stores, key, 'cleared').seenMs ?? []);
+  return [...active, ...cleared.map((seenMs) => ({ text: text.cleared, seenMs }))];
 }
 
 function listEnds(fault: Fault): readonly NodeId[] {

@@ -65,14 +65,20 @@ function isOutOfDate({ cluster, room, roster, viewStore }: Stores): boolean {
  * an episode of its own, whose cause is the newest fault that persists.
  */
 function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
+  const { members, committed } = run.state.narration;
+  if (run.quorum.voters.length > 0 && run.quorum.voters.every((node) => members.get(node)?.isUp === false))
+    return { text: narrationText.value.allDown, why: run.text.wording.allDownWhy(committed.size) };
   const causes = [
     ...features.value.flatMap((feature) => feature.causes?.(stores, run) ?? []),
     ...listFaultCauses(stores, run),
   ].sort((a, b) => b.seenMs - a.seenMs);
-  const sinceMs = causes[0]?.seenMs ?? Number.NEGATIVE_INFINITY;
+  const sinceMs = causes[0]?.sinceMs ?? causes[0]?.seenMs ?? Number.NEGATIVE_INFINITY;
   const submission = findLatestSubmission(run.state.narration);
   const own = findOwnCommand(stores, run, submission, sinceMs);
-  const commandMs = own?.changedMs ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
+  // A repair that has let a command succeed remains its cause.
+  const hasSucceeded = own?.outcome.type === 'sent' || own?.outcome.type === 'chosen';
+  const commandMs =
+    (hasSucceeded ? undefined : own?.changedMs) ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
   const cause = causes.find(({ isFault, seenMs }) => isFault || seenMs > commandMs);
   const episode: Episode = {
     sinceMs,
@@ -83,12 +89,11 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   const reported = getRunProtocol(stores.cluster).describeRun(run, episode);
   const progress = (own && describeOwnCommand(stores, run, own, reported)) ?? reported;
   if (cause === undefined) return progress;
-  // One sentence has room for one cause.
-  if (progress?.mentions !== undefined)
-    return cause.seenMs < commandMs || progress.mentions.includes(cause.subject ?? '')
-      ? progress
-      : { text: cause.text, why: progress.text };
-  const { text = '', why = '' } = { ...progress, ...cause.explain?.(progress) };
+  // While a command is held up, the reason may be an older fault.
+  const isHeldUp = ['working', 'blocked', 'electing'].includes(progress?.stage ?? '');
+  const { explain } =
+    (isHeldUp && !cause.explain && causes.find((each) => each.isFault && each.explain)) || cause;
+  const { text = '', why = '' } = { ...progress, ...explain?.(progress) };
   const isUnharmed = cause.isFault && progress?.stage === 'decided';
   return {
     text: isUnharmed ? narrationText.value.despite(cause.text, text) : joinSentences(cause.text, text),

@@ -8,7 +8,6 @@ import { describeMinority } from '../../protocols/common/quorum.js';
 import { eventText } from '../../protocols/common/text.js';
 import type { NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { SentCommand, SentMessage } from '../stores/commands.js';
 import type { Stores } from '../stores/index.js';
 import { ownCommandText } from './text.js';
@@ -72,6 +71,8 @@ export function describeOwnCommand(
   const command = quoteUserText(sent.text);
   switch (outcome.type) {
     case 'waiting': {
+      if (getProtocolKind(stores.cluster) === 'decision' && progress?.stage === 'decided')
+        return progress.text.includes(command) ? null : { ...progress, why: text.final(command) };
       const isNamed =
         (getProtocolKind(stores.cluster) !== 'log' && progress?.stage !== 'decided') ||
         progress?.text.includes(command) ||
@@ -93,9 +94,15 @@ export function describeOwnCommand(
       return { stage: 'changed', text: describeResult(command, outcome.result) ?? '', why: '' };
     case 'chosen': {
       const value = formatValueText(outcome.choice.value);
-      const by = markUpNodeName(run.nameOf(outcome.choice.by));
       if (value === sent.text || progress?.stage !== 'decided') return null;
-      return { ...progress, text: text.notChosen(command, by, quoteUserText(value)) };
+      const hasCompeted = run.state.narration.events.some(
+        (each) => each.kind === 'prepare' && each.node === run.self,
+      );
+      return {
+        stage: 'decided',
+        why: hasCompeted ? progress.why : text.final(command),
+        text: text.notChosen(command, run.name(outcome.choice.by), quoteUserText(value)),
+      };
     }
   }
 }

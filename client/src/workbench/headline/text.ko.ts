@@ -33,6 +33,7 @@ export const narration: typeof narrationText.value = {
       .replace(/습니다\.$/, '지만')
       .replace(/합니다\.$/, '하지만')
       .replace(/입니다\.$/, '이지만')} ${outcome}`,
+  allDown: '모든 노드가 다운되었습니다.',
   connecting: { text: '다른 노드에 연결하는 중…', why: '' },
   stopped: { text: '실행이 중지되었습니다.', why: '다음 실행을 시작할 때까지 이벤트는 타임라인에 남습니다.' },
   toEnd: '끝으로',
@@ -74,6 +75,8 @@ export const ownCommand: typeof ownCommandText.value = {
   failed: (command) => `“${command}”의 결과를 받지 못했습니다.`,
   notChosen: (own, by, value) =>
     `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+  final: (own) =>
+    `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '이/가')} 대신할 수 없습니다.`,
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,
   notFound: (command) => `“${command}”에 해당하는 값이 없습니다.`,
   upToDate: '다음 읽기에는 이전 쓰기가 모두 반영됩니다.',

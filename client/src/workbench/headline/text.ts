@@ -35,6 +35,7 @@ export const narrationText = defineText('narration', {
   /** Joins a fault with the sentence that shows that it has done no harm. A marked-up name keeps its capital. */
   despite: (cause: string, outcome: string) =>
     `${cause.slice(0, -1)}, but ${outcome.charAt(0).toLowerCase()}${outcome.slice(1)}`,
+  allDown: 'All nodes are down.',
   connecting: { text: 'Connecting to the other nodes…', why: '' },
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
   toEnd: 'Skip to end',
@@ -82,6 +83,7 @@ export const ownCommandText = defineText('ownCommand', {
   awaitsLeader: (command: string, leader: string) => `Your “${command}” waits for a new ${leader}.`,
   failed: (command: string) => `Your “${command}” got no result.`,
   notChosen: (own: string, by: string, value: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
+  final: (own: string) => `A chosen value never changes, so “${own}” can’t replace it.`,
   returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
   notFound: (command: string) => `Your “${command}” found nothing.`,
   upToDate: 'Your next read will see all earlier writes.',

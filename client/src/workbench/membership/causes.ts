@@ -5,7 +5,7 @@ import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import type { Cause } from '../headline/causes.js';
+import { type Cause, listNames } from '../headline/causes.js';
 import type { Stores } from '../stores/index.js';
 import { getCurrentGroup, getRoomInfo, showsTable } from '../stores/room.js';
 import { membershipText } from './text.js';
@@ -96,7 +96,7 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
     const absent = roster.tabs.filter(
       (tab) => stalled.includes(tab.id) && isSeated(tab.id) && !isTabResponding(tab),
     );
-    const names = absent.map(({ id }) => markUpNodeName(run.nameOf(id)));
+    const names = absent.map(({ id }) => run.name(id));
     if (absent.length > 0) return { ...say(text.noQuorum, text.awaitsReturn(names)), isStalled: true };
     const canRestart = roster.tabs.some(
       (tab) => stalled.includes(tab.id) && getAvailability(tab) === 'crashed',
@@ -108,7 +108,7 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
     return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : say('');
-  const name = leader === run.self ? null : markUpNodeName(run.nameOf(leader));
+  const name = leader === run.self ? null : run.name(leader);
   if (incoming.length > 0) return say(text.joint, text.jointWhy);
   const isBlocked = (node: string): boolean =>
     !roster.isUp(node) || isLinkCut(cluster.faults.value, leader, node);
@@ -150,8 +150,4 @@ function describeTurnover({ room }: Stores, run: NarratedRun, { joined, left }: 
   }
   const isReturn = joined.every((node) => replaced.some((key) => key.by === node && left.includes(key.node)));
   return text[isReturn ? 'isBack' : 'joined'](listNames(run, joined));
-}
-
-function listNames({ self, nameOf }: NarratedRun, nodes: readonly string[]): readonly string[] | null {
-  return nodes.length === 1 && nodes[0] === self ? null : nodes.map((node) => markUpNodeName(nameOf(node)));
 }

@@ -3,7 +3,6 @@ import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { eventToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
-import { countPartlyDeliveredBroadcasts } from '../../protocols/common/broadcast/headline.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { describeProblem } from '../../protocols/custom/problem.js';
 import { customText } from '../../protocols/custom/text.js';
@@ -83,7 +82,11 @@ function BroadcastAgreement() {
   const { cluster, viewStore } = stores;
   const text = safetyText.value.broadcastAgreement;
   const showsRemark = getRunProtocol(cluster).isNeverRelayed === true;
-  const pending = countPartlyDeliveredBroadcasts(viewStore.panels.value.narration);
+  const { members, broadcasts } = viewStore.panels.value.narration;
+  const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
+  const pending = [...broadcasts.values()].filter(
+    ({ deliveredBy }) => new Set(running.map((node) => deliveredBy.has(node))).size > 1,
+  ).length;
   const verdict = pending === 0 ? 'holds' : 'unchecked';
   return (
     <li>

@@ -128,3 +128,9 @@ export function isAwaitingDocument(room: OptionalRoom): boolean {
 export function canChooseActivity(room: OptionalRoom): boolean {
   return canManageRoom(room) || (isStudyGroup(room) && getCurrentGroup(room)?.own === true);
 }
+
+/** Returns the node whose user started the latest run, or null if that run has started by itself. */
+export function findRunStarter(room: RoomSignals | null): string | null {
+  const info = getRoomInfo(room);
+  return info?.turnover ? null : (info?.lastStartedBy ?? null);
+}

@@ -59,7 +59,7 @@ export function listReachable({ members, cut }: Narration, node: NodeId, among: 
   return among.filter((other) => members.get(other)?.isUp === true && !isCut(other));
 }
 
-/** A command, proposal or broadcast. `seenMs` is when it first appeared. A Paxos ballot has no `text` in phase 1. */
+/** A command, proposal or broadcast. `seenMs` is when it first appeared. A Paxos ballot has no `text`. */
 export type Submission = { readonly author: NodeId; readonly text?: string; readonly seenMs: number };
 
 /** Returns the newest submission. A request that is retried or proposed again keeps the time of its first appearance. */
@@ -75,8 +75,10 @@ export function findLatestSubmission(narration: Narration): Submission | undefin
   const all: Submission[] = [
     ...new Map(copies.map((each) => [`${each.author} ${each.request}`, each])).values(),
     ...events.flatMap((event) => {
-      if (event.kind === 'proposes') return { ...event, author: event.node, text: event.value };
-      return event.kind === 'broadcast' || event.kind === 'prepare' ? { ...event, author: event.node } : [];
+      const isFirstBallot =
+        event.kind === 'prepare' &&
+        event === events.find((each) => each.kind === 'prepare' && each.node === event.node);
+      return event.kind === 'broadcast' || isFirstBallot ? { ...event, author: event.node } : [];
     }),
     ...notes.flatMap(({ node, code, data, seenMs }) =>
       code === 'request' ? { author: node, text: String(data['value']), seenMs } : [],

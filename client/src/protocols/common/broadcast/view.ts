@@ -9,8 +9,8 @@ import { countMissingEvents } from '../../../cluster/state/view-state/trace-coun
 import { combineText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
+import { describeBroadcast } from './describe.js';
 import { broadcastFigure } from './figure.js';
-import { describeBroadcast } from './headline.js';
 import { type BroadcastText, broadcastFamilyText } from './text.js';
 
 /** Returns the view of a broadcast protocol. Spread the result to add or replace parts of it. */

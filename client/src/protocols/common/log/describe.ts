@@ -1,19 +1,26 @@
 import type { NodeId } from '@quorate/shared/core';
-import { type CommandLogEntry, isSameRequest } from '../../../cluster/state/narration/command-entry.js';
+import {
+  type CommandLogEntry,
+  hasLogEntry,
+  isSameRequest,
+} from '../../../cluster/state/narration/command-entry.js';
 import {
   findLatestLedEpoch,
   findLeaders,
   listReachable,
 } from '../../../cluster/state/narration/current-state.js';
+import { isEntryRetried, isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
+import type { Narration } from '../../../cluster/state/narration/narration-state.js';
+import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 import { localToClusterTime } from '../../../cluster/state/view-state/clock.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
-import { joinSentences, markUpNodeName } from '../../../ui/text/sentence.js';
+import { joinSentences } from '../../../ui/text/sentence.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import type { ConsensusText } from '../consensus.js';
 import { describeSubmission } from '../describe-event.js';
-import { countSupporters, describeMissingQuorum, isAwaitingReports } from '../quorum.js';
-import { eventText, quorumText } from '../text.js';
-import { computeHeadline, findPendingCommand, type Headline, type HeadlineRules } from './headline.js';
+import { countSupporters, describeMissingQuorum, hasQuorum, isAwaitingReports } from '../quorum.js';
+import { quorumText } from '../text.js';
+import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
 
 /** The text that a log-based protocol must define. `Step` is the union of its leader election steps. */
@@ -34,155 +41,172 @@ export type LogText<Step extends string> = ConsensusText & {
   };
 };
 
-export type LogContext<Step extends string> = {
+type LogContext<Step extends string> = {
   readonly run: NarratedRun;
   readonly episode: Episode;
   readonly rules: HeadlineRules<Step>;
   readonly own: LogText<Step>;
-  /** Returns an explanation that replaces the usual one for this headline, or null. */
-  readonly explain?:
-    | ((run: NarratedRun, headline: Headline<Step>, episode: Episode) => string | null)
-    | undefined;
 };
+
+/** A command that is not known to be committed. `votes` counts its copies if it is already in the log of a `leader`. */
+type Pending = CommandInVoting & { readonly leader?: NodeId };
 
 /** Two events within this many real ms count as simultaneous. */
 const concurrentMs = 2_000;
+/** A command that has collected votes for this many real ms is overdue, even in slow motion. */
+const overdueMs = 4_000;
 
-/** Describes a replicated log's progress in an episode. Returns null if that depends on a missing report. */
-export function describeLog<Step extends string>(context: LogContext<Step>): Progress | null {
-  const { run, episode, rules, explain } = context;
-  const { narration } = run.state;
-  const headline = computeHeadline(rules, narration, run.quorum, episode.sinceMs);
-  if (headline === null) return null;
-  if (isAwaitingReports(run) && headline.kind !== 'committed' && !hasQuorumOfFollowers(run)) return null;
-  if (run.quorum.voters.every((node) => narration.members.get(node)?.isUp === false)) {
-    const why = run.text.wording.allDownWhy(narration.committed.size);
-    return { stage: 'blocked', text: logText.value.allDown, why, mentions: run.quorum.voters };
-  }
-  const pending = findPendingCommand(rules, narration, findLeaders(narration))?.entry.text;
-  const blocked = describeMissingQuorum(run, episode, episode.ownCommand ?? pending ?? null);
+/**
+ * Describes a replicated log's progress in an episode: a missing quorum, else a change of leader, else a command under way,
+ * else the latest outcome, else the leader. Returns null if that depends on a missing report.
+ */
+export function describeLog<Step extends string>(given: LogContext<Step>): Progress | null {
+  const { state, quorum } = given.run;
+  const members = new Map([...state.narration.members].filter(([node]) => quorum.voters.includes(node)));
+  if (members.size === 0) return null;
+  const narration = { ...state.narration, members };
+  const context = { ...given, run: { ...given.run, state: { ...state, narration } } };
+  const { run, episode, rules, own } = context;
+  const pending = findPending(rules, narration);
+  const waiting = episode.ownCommand ?? pending?.command.text ?? null;
+  const blocked = describeMissingQuorum(run, episode, waiting, rules.findCommandsInVoting !== undefined);
   if (blocked !== null) {
     // Nodes that only withhold their votes may still take part in a change of leader.
     const countdown = describeCountdown({ ...context, episode: { ...episode, withholding: [] } });
     return { ...blocked, ...(countdown !== null && { countdown }) };
   }
-  const progress = describeHeadline(context, headline);
-  return { ...progress, why: explain?.(run, headline, episode) ?? progress.why };
+  const [leader, stale] = findLeaders(narration);
+  const change = rules.findLeaderChange(narration, quorum);
+  const explain = (progress: Progress, step?: Step): Progress => ({
+    ...progress,
+    why: rules.explainLeadership?.(given.run, episode, step) ?? progress.why,
+  });
+  const describe = (): Progress => {
+    // Candidates without a quorum would hide the leader's commits until the network heals.
+    const canWin = change?.overridesLeader && change.nodes.some((node) => hasQuorum(run, episode, node));
+    if (change !== null && (leader === undefined || canWin)) {
+      const { text, why } = own.leaderChanges[change.step];
+      const reason = why(change.epoch, quorum.needed, quorum.voters.length);
+      return explain({ stage: 'electing', text: text(change.nodes.map(run.name)), why: reason }, change.step);
+    }
+    if (leader === undefined) return explain(describeWaitForLeader(context, run.text.wording.noLeader));
+    return (
+      describeCommand(context, pending) ??
+      describeFailingLeader(context) ??
+      explainStaleLeader(run, explain(describeLeader(context, leader)), leader, stale)
+    );
+  };
+  const progress = describe();
+  const followers = [...members.values()].filter((each) => each.isUp && each.observation?.leader === leader);
+  return progress.stage === 'decided' || followers.length >= quorum.needed || !isAwaitingReports(run)
+    ? progress
+    : null;
 }
 
-function hasQuorumOfFollowers({ state: { narration }, quorum }: NarratedRun): boolean {
-  const [leader = ''] = findLeaders(narration);
-  const followers = [...narration.members.values()].filter(
-    (each) => each.isUp && each.observation?.leader === leader,
-  );
-  return followers.length >= quorum.needed;
+/** Returns the newest command that a leader is trying to commit. */
+function findPending(
+  rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
+  narration: Narration,
+): Pending | undefined {
+  const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
+    const leader = findLeaders(narration).find((node) => {
+      const observation = narration.members.get(node)?.observation;
+      return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
+    });
+    return leader === undefined
+      ? []
+      : { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
+  });
+  return rules.findCommandsInVoting?.(narration).at(-1) ?? inLogs.at(-1);
 }
 
-function describeHeadline<Step extends string>(
+/** Counts the nodes that store the entry. A snapshot counts only if the entry is the committed one. */
+function countHolders({ members, committed }: Narration, entry: CommandLogEntry): number {
+  return [...members.values()].filter(
+    ({ observation }) =>
+      observation !== null && (hasLogEntry(observation, entry) ?? committed.get(entry.index) === entry),
+  ).length;
+}
+
+/** Returns whether an event is an outcome that still holds. */
+function isOutcome({ members }: Narration, event: TimelineEvent): boolean {
+  if (event.kind === 'elected') return event.untilMs === null;
+  if (event.kind !== 'overwritten') return event.kind === 'committed' || event.kind === 'deduplicated';
+  const observation = members.get(event.node)?.observation ?? null;
+  return observation !== null && hasLogEntry(observation, event.entry) === false;
+}
+
+/** Describes the pending command, or the episode's latest outcome. Returns null if that is an election, or there is none. */
+function describeCommand<Step extends string>(
   context: LogContext<Step>,
-  headline: Headline<Step>,
-): Progress {
-  const { run, own } = context;
-  const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
-  const [needed, of] = [run.quorum.needed, run.quorum.voters.length];
-  const name = (node: string): string => markUpNodeName(run.nameOf(node));
-  switch (headline.kind) {
-    case 'elected':
-      return describeFailingLeader(context) ?? describeLeader(context, headline);
-    case 'two-leaders': {
-      const older = wording.epochLabel(narration.members.get(headline.stale)?.epoch ?? 0);
-      const why = text.staleWhy(
-        name(headline.stale),
-        wording.staleLeader,
-        older,
-        wording.epochLabel(headline.epoch),
-      );
-      return describeFailingLeader(context) ?? { ...describeLeader(context, { ...headline, votes: 0 }), why };
-    }
-    case 'leader-change': {
-      const step = own.leaderChanges[headline.step];
-      return {
-        stage: 'electing',
-        text: step.text(headline.nodes.map(name)),
-        why: step.why(headline.epoch, needed, of),
-      };
-    }
-    case 'leaderless':
-      return {
-        stage: 'electing',
-        text: wording.noLeader,
-        why: describeCountdown(context) ?? own.noLeaderWhy,
-      };
-    case 'uncommitted': {
-      const { node, entry, holders } = headline;
-      const ledEpoch = findLatestLedEpoch(narration);
-      if ((narration.members.get(node)?.epoch ?? 0) < ledEpoch)
-        return {
-          stage: 'blocked',
-          text: text.stuck(quoteUserText(entry.text)),
-          why: text.stuckWhy(name(node), wording.epochLabel(ledEpoch)),
-        };
-      const why = wording.notCommittedWhy(holders, of, needed);
-      return { stage: 'working', text: describeSubmission(run, entry), why };
-    }
-    case 'voting':
-      return describeVoting(context, headline);
-    case 'committed': {
-      const { entry, holders, isRetry } = headline;
-      const value = quoteUserText(entry.text);
-      return {
-        stage: 'decided',
-        text:
-          entry.author === run.self
-            ? wording.ownCommitted(value)
-            : wording.committed(name(entry.author), value),
-        why: isRetry
-          ? wording.committedOnRetry
-          : (explainOrder(run, entry) ??
-            explainDelay(context, entry) ??
-            wording.committedWhy(holders, of, needed)),
-      };
-    }
-    case 'overwritten':
-      return {
-        stage: 'changed',
-        text: wording.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
-        why: joinSentences(wording.overwrittenWhy, headline.isRetried ? text.retried : ''),
-      };
-    case 'deduplicated':
-      return {
-        stage: 'changed',
-        text: eventText.value.deduplicated(name(headline.entry.author), quoteUserText(headline.entry.text)),
-        why: text.deduplicatedWhy(headline.original.index, headline.entry.index),
-      };
-  }
-}
-
-function describeVoting<Step extends string>(
-  context: LogContext<Step>,
-  { entry, votes }: Extract<Headline, { readonly kind: 'voting' }>,
-): Progress {
+  pending: Pending | undefined,
+): Progress | null {
   const { run, episode } = context;
+  const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
   const { voters, needed } = run.quorum;
-  // Every replica collects votes, so it is not enough that the primary reaches a quorum.
-  const able = voters.filter(
-    (node) => run.state.narration.members.get(node)?.isUp && countSupporters(run, episode, node) >= needed,
+  const last = narration.events.findLast(
+    (event) => event.seenMs >= episode.sinceMs && isOutcome(narration, event),
   );
-  if (able.length < needed)
-    return {
-      stage: 'blocked',
-      text: quorumText.value.noSide(quoteUserText(entry.text)),
-      why: logText.value.sparse(needed),
-    };
+  // A command that is stuck at a stale leader must not hide later commits, nor a retry the overwrite that caused it.
+  const isOvertaken = ({ seenMs, command }: Pending): boolean =>
+    last?.kind === 'committed'
+      ? last.entry.seenMs > seenMs
+      : last?.kind === 'overwritten' && isSameRequest(last.entry, command);
+  if (pending !== undefined && !isOvertaken(pending)) return describePending(context, pending);
+  if (last === undefined || !('entry' in last)) return null;
+  const entry = last.kind === 'deduplicated' ? last.original : last.entry;
+  const value = quoteUserText(entry.text);
+  if (last.kind === 'overwritten') {
+    const why = joinSentences(wording.overwrittenWhy, isEntryRetried(narration, entry) ? text.retried : '');
+    return { stage: 'changed', text: wording.overwritten(run.name(last.node), value), why };
+  }
+  const isRetry = last.kind === 'deduplicated' || isReportedAsRetry(narration, entry);
+  // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
+  const holders = Math.max(needed, countHolders(narration, entry));
+  return {
+    stage: 'decided',
+    text:
+      entry.author === run.self
+        ? wording.ownCommitted(value)
+        : wording.committed(run.name(entry.author), value),
+    why: joinSentences(
+      explainOrder(run, entry) ??
+        explainDelay(context, entry) ??
+        (isRetry ? '' : wording.committedWhy(holders, voters.length, needed)),
+      last.kind === 'deduplicated' ? text.deduplicatedWhy : isRetry ? wording.committedOnRetry : '',
+    ),
+  };
+}
+
+function describePending<Step extends string>(
+  context: LogContext<Step>,
+  { command, votes, leader, seenMs }: Pending,
+): Progress {
+  const { run } = context;
+  const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
+  const { voters, needed } = run.quorum;
+  const [value, submission] = [quoteUserText(command.text), describeSubmission(run, command)];
+  if (leader !== undefined) {
+    const ledEpoch = findLatestLedEpoch(narration);
+    return (narration.members.get(leader)?.epoch ?? 0) < ledEpoch
+      ? {
+          stage: 'blocked',
+          text: text.stuck(value),
+          why: text.stuckWhy(run.name(leader), wording.epochLabel(ledEpoch)),
+        }
+      : { stage: 'working', text: submission, why: wording.notCommittedWhy(votes, voters.length, needed) };
+  }
+  const countdown = run.nowMs - seenMs > overdueMs ? (describeCountdown(context) ?? '') : '';
   const wait = describeFailingLeader(context) ?? {
     stage: 'working',
-    why: logText.value.voting(needed - votes),
+    why: joinSentences(text.voting(needed - votes), countdown),
+    countdown,
   };
-  return { ...wait, text: describeSubmission(run, entry) };
+  return { ...wait, text: submission };
 }
 
 /** Names the command of another author that was committed together with this one. Returns null if there is none. */
-function explainOrder({ state, text, nameOf }: NarratedRun, entry: CommandLogEntry): string | null {
+function explainOrder({ state, text, name }: NarratedRun, entry: CommandLogEntry): string | null {
   const before = state.narration.committed.get(entry.index - 1);
   if (
     before?.epoch !== entry.epoch ||
@@ -190,11 +214,7 @@ function explainOrder({ state, text, nameOf }: NarratedRun, entry: CommandLogEnt
     entry.seenMs - before.seenMs > concurrentMs
   )
     return null;
-  return logText.value.orderWhy(
-    markUpNodeName(nameOf(before.author)),
-    quoteUserText(before.text),
-    text.wording.leader,
-  );
+  return logText.value.orderWhy(name(before.author), quoteUserText(before.text), text.wording.leader);
 }
 
 /** Explains the change of leader for which a command had to wait. Returns null if there was none. */
@@ -213,19 +233,19 @@ function explainDelay<Step extends string>(
     (proposal ?? entry).seenMs > latest.seenMs + concurrentMs
   )
     return null;
-  return own.electedWhy(markUpNodeName(run.nameOf(latest.node)), latest.epoch, 0, run.quorum.voters.length);
+  return own.electedWhy(run.name(latest.node), latest.epoch, 0, run.quorum.voters.length);
 }
 
 /** Describes the wait for the replacement of a leader that cannot collect a quorum. Returns null if it can. */
 function describeFailingLeader<Step extends string>(context: LogContext<Step>): Progress | null {
   const { run, episode } = context;
   const [leader = ''] = findLeaders(run.state.narration);
-  if (countSupporters(run, episode, leader) >= run.quorum.needed) return null;
-  return {
-    stage: 'electing',
-    text: logText.value.unsupported(run.text.wording.leader),
-    why: describeCountdown(context) ?? context.own.noLeaderWhy,
-  };
+  if (hasQuorum(run, episode, leader)) return null;
+  return describeWaitForLeader(context, logText.value.unsupported(run.text.wording.leader));
+}
+
+function describeWaitForLeader<Step extends string>(context: LogContext<Step>, text: string): Progress {
+  return { stage: 'electing', text, why: describeCountdown(context) ?? context.own.noLeaderWhy };
 }
 
 /** Counts down to the first timeout of a node that could replace the leader. Returns null if no such timer runs. */
@@ -235,11 +255,9 @@ function describeCountdown<Step extends string>({
   rules,
   own,
 }: LogContext<Step>): string | null {
-  const { nodes, clock, narration } = run.state;
+  const { nodes, clock } = run.state;
   const dueMs = run.quorum.voters
-    .filter(
-      (node) => narration.members.get(node)?.isUp && countSupporters(run, episode, node) >= run.quorum.needed,
-    )
+    .filter((node) => hasQuorum(run, episode, node))
     .flatMap((node) => nodes.get(node)?.timers[rules.timer ?? '']?.dueMs ?? []);
   if (dueMs.length === 0 || own.countdown === undefined) return null;
   const realMs = (Math.min(...dueMs) - localToClusterTime(clock, run.nowMs)) / clock.speed;
@@ -247,61 +265,63 @@ function describeCountdown<Step extends string>({
 }
 
 function describeLeader<Step extends string>(
-  { run, episode, own }: LogContext<Step>,
-  { node, epoch, votes }: { readonly node: NodeId; readonly epoch: number; readonly votes: number },
+  { run, episode, rules, own }: LogContext<Step>,
+  leader: NodeId,
 ): Progress {
-  const { events, internalEntries } = run.state.narration;
-  const [leader, { voters, needed }] = [markUpNodeName(run.nameOf(node)), run.quorum];
-  const elections = events.filter((event) => event.kind === 'elected');
-  const isUnchanged = elections.some((each) => each.epoch === epoch && each.seenMs < episode.sinceMs);
+  const [text, { narration }, { wording }] = [logText.value, run.state, run.text];
+  const { voters, needed } = run.quorum;
+  const { epoch = 0, observation } = narration.members.get(leader) ?? {};
+  const elections = narration.events.filter((event) => event.kind === 'elected');
   const previous = elections.findLast((each) => each.epoch < epoch);
-  const who = node === run.self ? null : leader;
-  const say = (kind: 'is' | 'isNew' | 'isStill'): string =>
-    logText.value.leader[kind](who, run.text.wording.leader);
-  if (isUnchanged) {
-    const supporters = countSupporters(run, episode, node);
-    return episode.returned.length > 0
-      ? { stage: 'idle', text: say('is'), why: explainReturn(run, episode, node, previous) }
-      : {
-          stage: 'idle',
-          text: say('isStill'),
-          why: quorumText.value.enough(supporters, voters.length, needed),
-        };
+  const say = (stage: Progress['stage'], kind: keyof typeof text.leader, why: string): Progress => ({
+    stage,
+    text: text.leader[kind](leader === run.self ? null : run.name(leader), wording.leader),
+    why,
+  });
+  if (!elections.some((each) => each.epoch === epoch && each.seenMs < episode.sinceMs)) {
+    const hasNoOp = [...narration.internalEntries].some(
+      ([index, kinds]) => index > 1 && kinds.get(epoch) === 'no-op',
+    );
+    const explain = (hasNoOp && own.noOpWhy) || own.electedWhy;
+    const why = explain(
+      run.name(leader),
+      epoch,
+      rules.countVotes?.(narration, leader, epoch) ?? 0,
+      voters.length,
+    );
+    return say('changed', (previous?.node ?? leader) === leader ? 'is' : 'isNew', why);
   }
-  const hasNoOp = [...internalEntries].some(([index, kinds]) => index > 1 && kinds.get(epoch) === 'no-op');
-  return {
-    stage: 'changed',
-    text: say(previous === undefined || previous.node === node ? 'is' : 'isNew'),
-    why:
-      hasNoOp && own.noOpWhy
-        ? own.noOpWhy(leader, epoch)
-        : own.electedWhy(leader, epoch, votes, voters.length),
-  };
+  const returned = listReachable(narration, leader, episode.returned).filter(
+    (node) => node !== leader && !episode.withholding.includes(node),
+  );
+  // A node's last report from before its outage says nothing about the present.
+  const returnMs = localToClusterTime(run.state.clock, episode.sinceMs - concurrentMs);
+  const isUnreported = (node: NodeId): boolean =>
+    narration.members.get(node)?.role === '' || (run.state.tracedUntilMs.get(node) ?? 0) < returnMs;
+  if (returned.some(isUnreported)) return say('idle', 'is', '');
+  const behind = returned.filter((node) => {
+    const reported = narration.members.get(node)?.observation;
+    return reported?.leader !== leader || reported.commitIndex < (observation?.commitIndex ?? 0);
+  });
+  if (behind.length > 0) return say('idle', 'is', text.catchingUp(behind.map(run.name)));
+  if (previous !== undefined && returned.includes(previous.node))
+    return say(
+      'idle',
+      'is',
+      text.gaveWay(run.name(previous.node), wording.epochLabel(previous.epoch), wording.epochLabel(epoch)),
+    );
+  if (returned.length > 0) return say('idle', 'is', text.caughtUp(returned.map(run.name), run.name(leader)));
+  const why = quorumText.value.enough(countSupporters(run, episode, leader), voters.length, needed);
+  return say('idle', episode.returned.length > 0 ? 'is' : 'isStill', why);
 }
 
-/** Says how far the nodes that have restarted or been reconnected have caught up with the leader. */
-function explainReturn(
-  run: NarratedRun,
-  episode: Episode,
-  leader: NodeId,
-  previous: { readonly node: NodeId; readonly epoch: number } | undefined,
-): string {
-  const [text, { narration }, { epochLabel }] = [logText.value, run.state, run.text.wording];
-  const name = (node: NodeId): string => markUpNodeName(run.nameOf(node));
-  const { epoch = 0, commitIndex = 0 } = narration.members.get(leader)?.observation ?? {};
-  const returned = listReachable(narration, leader, episode.returned).filter((node) => node !== leader);
-  const behind = returned.filter((node) => {
-    const { observation, isReturning } = narration.members.get(node) ?? {};
-    return isReturning || observation?.leader !== leader || observation.commitIndex < commitIndex;
-  });
-  if (behind.length > 0) return text.catchingUp(behind.map(name));
-  if (previous !== undefined && returned.includes(previous.node))
-    return text.gaveWay(name(previous.node), epochLabel(previous.epoch), epochLabel(epoch));
-  return returned.length > 0
-    ? text.caughtUp(returned.map(name), name(leader))
-    : quorumText.value.enough(
-        countSupporters(run, episode, leader),
-        run.quorum.voters.length,
-        run.quorum.needed,
-      );
+/** Replaces the reason if a node that led an earlier epoch has not learned of the `leader`. */
+function explainStaleLeader(run: NarratedRun, progress: Progress, leader: NodeId, stale = leader): Progress {
+  const { staleLeader, epochLabel } = run.text.wording;
+  const [older = 0, newer = 0] = [stale, leader].map((node) => run.state.narration.members.get(node)?.epoch);
+  if (older >= newer) return progress;
+  return {
+    ...progress,
+    why: logText.value.staleWhy(run.name(stale), staleLeader, epochLabel(older), epochLabel(newer)),
+  };
 }

@@ -7,7 +7,6 @@ import {
 import { appendKoreanParticle } from '../../../ui/text/josa.js';
 import { summarizeNames } from '../../../ui/text/names.ko.js';
 import { formatEntryRange } from '../../../ui/text/ranges.ko.js';
-import { formatNumber } from '../../../ui/text/sentence.js';
 import type { logFamilyText, logText } from './text.js';
 
 export const logFamily: typeof logFamilyText.value = {
@@ -60,11 +59,8 @@ export const log: typeof logText.value = {
     `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
   orderWhy: (author, value, role) =>
     `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
-  sparse: (needed) => `끊긴 링크가 너무 많습니다. 레플리카 ${needed}개가 저마다 ${needed}표를 모아야 합니다.`,
-  allDown: '모든 노드가 다운되었습니다.',
   retried: '클라이언트가 재시도했습니다.',
-  deduplicatedWhy: (original, duplicate) =>
-    `응답이 없어 클라이언트가 다시 보냈습니다. ${formatNumber(original)}번과 ${formatNumber(duplicate)}번에 커밋되었지만 한 번만 실행됩니다.`,
+  deduplicatedWhy: '재시도로 생긴 중복 엔트리는 실행하지 않습니다.',
   voting: (missing) =>
     missing > 0
       ? `백업의 일치하는 PREPARE가 ${missing}개 더 필요합니다.`

@@ -8,7 +8,7 @@ import {
 import { defineText } from '../../../ui/text/language.js';
 import { summarizeNames } from '../../../ui/text/names.en.js';
 import { formatEntryRange } from '../../../ui/text/ranges.en.js';
-import { formatCount, formatNumber, pluralize } from '../../../ui/text/sentence.js';
+import { formatCount, pluralize } from '../../../ui/text/sentence.js';
 import type { SharedText } from '../../protocol-text.js';
 
 /** The names and event log sentences that all replicated logs share. */
@@ -63,11 +63,8 @@ export const logText = defineText('log', {
     `${node} led ${older}, but saw the higher ${newer}, gave way and caught up.`,
   orderWhy: (author: string, value: string, role: string) =>
     `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
-  sparse: (needed: number) => `Too many links are cut: ${needed} replicas must each collect ${needed} votes.`,
-  allDown: 'All nodes are down.',
   retried: 'The client has retried it.',
-  deduplicatedWhy: (original: number, duplicate: number) =>
-    `A client resends a command that gets no reply. It is committed as ${formatNumber(original)} and ${formatNumber(duplicate)}, but executed once.`,
+  deduplicatedWhy: 'The client retried, and the duplicate is not executed.',
   voting: (missing: number) =>
     missing > 0
       ? `It needs ${formatCount(missing, 'more matching PREPARE')} from the backups.`

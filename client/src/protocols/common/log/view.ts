@@ -4,8 +4,8 @@ import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
-import { describeLog, type LogContext, type LogText } from './describe.js';
-import type { HeadlineRules } from './headline.js';
+import { describeLog, type LogText } from './describe.js';
+import type { HeadlineRules } from './headline-rules.js';
 import { logFamilyText } from './text.js';
 
 /** The options that a log-based protocol passes to `createLogView`. */
@@ -13,14 +13,13 @@ type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'hasEle
   readonly text: ReadonlySignal<LogText<Step>>;
   readonly trace: TraceRules & { readonly leaderRole: string };
   readonly headline: HeadlineRules<Step>;
-  readonly explainHeadline?: LogContext<Step>['explain'];
   /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
   readonly sharedText?: ReadonlySignal<SharedText>;
 };
 
 /** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
 export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
-  const { text, trace, headline, explainHeadline, sharedText } = options;
+  const { text, trace, headline, sharedText } = options;
   return {
     text: computed(() => combineText(text.value, logFamilyText.value, sharedText?.value ?? {})),
     trace: {
@@ -33,9 +32,7 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     },
     figure: options.figure,
     hasElectionTimeout: options.hasElectionTimeout ?? false,
-    headline,
-    describeRun: (run, episode) =>
-      describeLog({ run, episode, rules: headline, own: text.value, explain: explainHeadline }),
+    describeRun: (run, episode) => describeLog({ run, episode, rules: headline, own: text.value }),
     listStored,
   };
 }

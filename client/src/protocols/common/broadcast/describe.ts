@@ -1,0 +1,183 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
+import type { ViewState } from '../../../cluster/state/view-state/state.js';
+import { quoteUserText } from '../../../ui/redaction/redact.js';
+import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
+import { type BroadcastText, broadcastText } from './text.js';
+
+/** The latest broadcast, at the displayed time. */
+type Spread = TrackedBroadcast & {
+  readonly run: NarratedRun;
+  readonly own: BroadcastText;
+  readonly id: string;
+  /** The nodes that are not known to have delivered it, whether or not they are running. */
+  readonly missing: readonly NodeId[];
+  /** Whether the sender is known to have crashed since. It may have restarted. */
+  readonly hasSenderCrashed: boolean;
+};
+
+/** How long the last messages of a crashed sender may take to appear in the trace, in ms on this tab's clock. */
+const crashSettleMs = 1_000;
+
+/** Describes what has become of the latest broadcast, and why. Returns null while this page lacks the nodes' traces. */
+export function describeBroadcast(
+  run: NarratedRun,
+  episode: Episode,
+  own: BroadcastText,
+  isNeverRelayed: boolean,
+): Progress | null {
+  const [text, { state }] = [broadcastText.value, run];
+  const { members, broadcasts } = state.narration;
+  const isReported = (node: NodeId) =>
+    state.nodes.get(node)?.observation || state.down.has(node) || run.wasSilent(node);
+  if (!run.quorum.voters.every(isReported)) return null;
+  const nodes = [...new Set([...run.quorum.voters, ...members.keys(), ...Object.keys(run.status.nodes)])];
+  const [id, broadcast] = [...broadcasts].at(-1) ?? [];
+  if (id === undefined || broadcast === undefined) {
+    const isKnown =
+      nodes.some((node) => hasAllDeliveries(state, node)) &&
+      !nodes.some((node) => readCount(state, node, 'delivered') > 0);
+    return { stage: 'idle', text: isKnown ? text.nothing : text.prompt, why: text.nothingWhy };
+  }
+  const { origin, originIncarnation, deliveredBy } = broadcast;
+  const missing = nodes.filter(
+    (node) => node !== origin && !deliveredBy.has(node) && run.tabOf(node)?.presence !== 'left',
+  );
+  const hasSenderCrashed =
+    (!isRunning(state, origin) && !run.wasSilent(origin)) ||
+    readCount(state, origin, 'incarnation') > originIncarnation;
+  const spread = { ...broadcast, run, own, id, missing, hasSenderCrashed };
+  const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(state, node));
+  if (waiting.length === 0) return describeDelivery(spread);
+  const holders = nodes.filter((node) => isRunning(state, node) && !waiting.includes(node));
+  const sources = isNeverRelayed
+    ? holders.filter((node) => node === origin && !hasSenderCrashed && members.get(node)?.role !== '')
+    : holders;
+  return describeWait(spread, episode, waiting, sources, isNeverRelayed);
+}
+
+/** Describes a broadcast that the running nodes in `waiting` lack, and that only the `sources` could send them. */
+function describeWait(
+  { run, own, id, origin, deliveredBy, hasSenderCrashed, text: sent }: Spread,
+  { withholding }: Episode,
+  waiting: readonly NodeId[],
+  sources: readonly NodeId[],
+  isNeverRelayed: boolean,
+): Progress {
+  const { narration, deliveries, flights } = run.state;
+  const [text, sender, value, names] = [
+    broadcastText.value,
+    run.name(origin),
+    quoteUserText(sent),
+    listNames(run, waiting),
+  ];
+  const blocked = (why: string): Progress => ({ stage: 'blocked', text: text.blocked(value, names), why });
+  const working = (why: string): Progress => ({
+    stage: 'working',
+    text: text.spreads(sender, value, names),
+    why,
+  });
+  const victims = waiting.filter((node) =>
+    deliveries.get(node)?.shown.some((each) => each.id === id && each.preview !== sent),
+  );
+  if (victims.length > 0)
+    return { stage: 'changed', text: text.altered(listNames(run, victims), value), why: text.alteredWhy };
+  if (sources.length === 0) {
+    const crash = narration.events.findLast(
+      (event) => event.kind === 'crashed' && event.nodes.includes(origin),
+    );
+    const isInFlight = [...flights.values()].some(({ to, info }) => info.entries > 0 && waiting.includes(to));
+    if (isInFlight || (crash !== undefined && run.nowMs - crash.seenMs < crashSettleMs))
+      return working(own.senderCrashedWhy);
+    if (!isNeverRelayed) return blocked(text.noHolderWhy);
+    return hasSenderCrashed
+      ? { stage: 'changed', text: text.lost(value, names), why: text.lostWhy(sender) }
+      : blocked(own.senderCrashedWhy);
+  }
+  const isLinked = (source: NodeId, node: NodeId): boolean =>
+    !narration.cut.some(([from, to]) => from === source && to === node);
+  const linked = sources.filter((source) => waiting.some((node) => isLinked(source, node)));
+  if (linked.length === 0) return blocked(own.partitionedWhy);
+  if (linked.every((node) => withholding.includes(node)))
+    return blocked(text.withheldWhy(listNames(run, linked)));
+  const reachable = waiting.filter((node) => linked.some((source) => isLinked(source, node)));
+  if (reachable.every((node) => withholding.includes(node))) return working(text.neverAsksWhy);
+  if (!sources.includes(origin)) return working(own.senderCrashedWhy);
+  if (!linked.includes(origin)) return working(text.detourWhy(sender));
+  const repair = narration.events.findLast(
+    (event) => event.kind === 'cut' || (event.kind === 'restarted' && waiting.includes(event.node)),
+  );
+  const isCatchingUp =
+    repair !== undefined && [...deliveredBy.values()].every(({ seenMs }) => seenMs < repair.seenMs);
+  return working(isCatchingUp ? own.catchUpWhy : own.spreadsWhy(sender));
+}
+
+/** Describes a broadcast that no running node is known to lack. */
+function describeDelivery(spread: Spread): Progress {
+  const { run, own, origin, deliveredBy, missing, hasSenderCrashed } = spread;
+  const [text, sender, value] = [broadcastText.value, run.name(origin), quoteUserText(spread.text)];
+  // A node's report is untrusted, and could put any text in the headline.
+  const relays = [...deliveredBy].flatMap(([to, { relayedBy: from }]) =>
+    from !== undefined && to !== origin && run.tabOf(from) !== undefined ? { from, to } : [],
+  );
+  const relayers = listNames(
+    run,
+    relays.map(({ from }) => from),
+  );
+  const receivers = listNames(
+    run,
+    relays.map(({ to }) => to),
+  );
+  const hasSenderFailed = hasSenderCrashed || !isRunning(run.state, origin);
+  if (relays.length > 0 && hasSenderFailed)
+    return { stage: 'decided', text: text.rescued(relayers, value, receivers), why: own.senderCrashedWhy };
+  if (missing.length > 0) {
+    const reached = new Set([origin, ...deliveredBy.keys()]).size;
+    const why = missing.some((node) => isRunning(run.state, node))
+      ? text.unreportedWhy
+      : hasSenderFailed
+        ? own.senderCrashedWhy
+        : own.catchUpWhy;
+    return { stage: 'decided', text: text.reached(sender, value, reached, reached + missing.length), why };
+  }
+  const other = findReordered(spread);
+  if (other !== undefined)
+    return { stage: 'changed', text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy };
+  const why = relays.length === 0 ? text.directWhy(sender) : text.relayedWhy(relayers, receivers);
+  return { stage: 'decided', text: text.allDelivered(sender, value), why };
+}
+
+/** Returns a different value that all nodes have delivered, some before this broadcast and some after it. */
+function findReordered({ run: { state }, ...latest }: Spread): string | undefined {
+  const orders = [...latest.deliveredBy.keys()].map(
+    (node) => state.deliveries.get(node)?.shown.map(({ id }) => id) ?? [],
+  );
+  return [...state.narration.broadcasts].findLast(
+    ([id, { text }]) =>
+      text !== latest.text &&
+      orders.every((order) => order.includes(id)) &&
+      new Set(orders.map((order) => order.indexOf(id) < order.indexOf(latest.id))).size > 1,
+  )?.[1].text;
+}
+
+/** Returns whether this page has a trace of each of a node's incarnations, and as many deliveries as the node reports. */
+function hasAllDeliveries(state: ViewState, node: NodeId): boolean {
+  const { before = 0, shown = [] } = state.deliveries.get(node) ?? {};
+  const incarnations = [...state.tallies.keys()].filter((key) => key.startsWith(`${node} `)).length;
+  return (
+    incarnations >= readCount(state, node, 'incarnation') &&
+    before + shown.length >= readCount(state, node, 'delivered')
+  );
+}
+
+function readCount({ nodes }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {
+  return Number(nodes.get(node)?.observation?.detail[field]);
+}
+
+function isRunning({ narration, down }: ViewState, node: NodeId): boolean {
+  return narration.members.get(node)?.isUp === true && !down.has(node);
+}
+
+function listNames({ name }: NarratedRun, nodes: readonly NodeId[]): readonly string[] {
+  return [...new Set(nodes)].map(name).sort();
+}

@@ -1,0 +1,104 @@
+import { emptyLogObservation, serverInstanceName } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { expect, test } from 'vitest';
+import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
+import type { Narration, NodeStateForNarration } from '../../../cluster/state/narration/narration-state.js';
+import { emptyNarration } from '../../../cluster/state/narration/narration-state.js';
+import { emptyViewState } from '../../../cluster/state/view-state/state.js';
+import { protocolViews } from '../../registry.js';
+
+const voters = ['n1', 'n2', 'n3'];
+const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
+
+/** Returns the sentence and its reason. */
+function narrate(narration: Narration, protocol: keyof typeof protocolViews = 'raft', sinceMs = 0): string {
+  const view = protocolViews[protocol];
+  const progress = view.describeRun(
+    {
+      text: view.text.value,
+      state: { ...emptyViewState('run'), narration },
+      nowMs: 0,
+      quorum: { voters: [...narration.members.keys()], needed: 2 },
+      status: { voters, nodes: {} },
+      nameOf: String,
+      name: String,
+      self: null,
+      wasSilent: () => false,
+      tabOf: () => undefined,
+      isKnownByzantine: () => false,
+    },
+    { sinceMs, returned: [], withholding: [], ownCommand: null },
+  );
+  return `${progress?.text} ${progress?.why}`;
+}
+
+function narrationOf(members: {
+  readonly [node: string]: readonly [role: string, epoch: number];
+}): Narration {
+  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NodeStateForNarration] => [
+    node,
+    { incarnation: 1, isUp: true, role, hasLeaderRole: role === 'leader', epoch, observation: null },
+  ]);
+  return { ...emptyNarration, members: new Map(all) };
+}
+
+test('the headline reports an election instead of the old leader once there is a candidate in a newer term', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
+  expect(narrate(narration)).toMatch(/^n2 timed out and became a candidate/);
+});
+
+test('reports a commit of the episode, with at least a quorum of copies, but not an earlier commit', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
+  expect(narrate({ ...narration, events })).toMatch(/is committed\. It is in 2 of 3 logs/);
+  expect(narrate({ ...narration, events }, 'raft', 1)).toMatch(/^n1 is the leader/);
+});
+
+test.each([
+  ['raft', 'pre-candidate', /^n2 .*pre-vote/i],
+  ['multi-paxos', 'preparing', /^Phase 1: n2/],
+  ['zab', 'prospective-leader', /^Discovery: n2/],
+  ['pbft', 'view-change', /^View change: 1 replica/],
+] as const)('%s: reports a node in the role `%s` only while there is no leader', (protocol, role, step) => {
+  const others = { n2: [role, 6], n3: ['follower', 5] } as const;
+  expect(narrate(narrationOf(others), protocol)).toMatch(step);
+  expect(narrate(narrationOf({ n1: ['leader', 5], ...others }), protocol)).toMatch(/^n1 is the /);
+});
+
+function withNote(narration: Narration, node: string, code: string, data: object): Narration {
+  const note = { type: 'note', instance: serverInstanceName, node, code, data } as TraceEvent;
+  return applyTraceEvent(protocolViews.raft.trace, narration, note, { atMs: 0, seenMs: 0 });
+}
+
+test('the headline does not say that a candidate timed out if leadership was transferred to it', () => {
+  const inTerm = (term: number): Narration =>
+    withNote(narrationOf({ n1: ['follower', 5], n2: ['candidate', term] }), 'n2', 'timeout-now', { term: 5 });
+  expect(narrate(inTerm(6))).toMatch(/transfer/);
+  expect(narrate(inTerm(7))).toMatch(/timed out/);
+});
+
+test.each([
+  ['n1', 'timed out'],
+  [null, 'timed out'],
+  ['n3', 'Split vote'],
+])('with two candidates and a third vote for %s, the headline says “%s”', (third, phrase) => {
+  const votes: { readonly [node: string]: string | null } = { n1: 'n1', n2: 'n2', n3: third };
+  const narration = narrationOf({
+    n1: ['candidate', 6],
+    n2: ['candidate', 6],
+    n3: [third === 'n3' ? 'candidate' : 'follower', 6],
+  });
+  const members = new Map(
+    [...narration.members].map(([node, member]) => {
+      const detail = { votedFor: votes[node] ?? null };
+      return [
+        node,
+        { ...member, observation: { ...emptyLogObservation, role: member.role, epoch: 6, detail } },
+      ];
+    }),
+  );
+  const headlineAfter = (notes: Narration['notes']) => narrate({ ...narration, members, notes });
+  const refusal = { node: 'n2', code: 'vote-refused', data: { to: 'n1', term: 6 }, seenMs: 0 };
+  expect(headlineAfter([refusal])).toContain(phrase);
+  expect(headlineAfter([]), 'before any RequestVote is answered').toContain('timed out');
+});
