@@ -11,6 +11,7 @@ import { switchProtocol } from '../actions/switch-protocol.js';
 import { features } from '../feature.js';
 import { chooseHeadline } from '../headline/choose-headline.js';
 import { getClusterMembers } from '../members.js';
+import { getChosenOptions } from '../setup/protocol-choice.js';
 import { membership } from './feature.js';
 
 const turnMs = 100;
@@ -99,4 +100,60 @@ test('narrates a partition between friends who have replaced the spares', async 
   );
   await pass(2_000);
   expect(read()).toMatch(/^The network has 2 partitions\. No side has a quorum/);
+});
+
+/** Starts a new run in slow motion at a table of three, which Di has yet to join. */
+async function openTableBeforeArrival(protocol: string) {
+  const table = await openTable(3, true, 1);
+  const { room, pass } = table;
+  const { groups, speed } = room.host.quorate;
+  await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getChosenOptions(protocol) }));
+  await pass(3_000);
+  await room.waitFor(speed.set(1 / 40));
+  /** Lets Di join, and advances time until that has replaced the run. */
+  const arrive = async (): Promise<void> => {
+    room.latecomers[0]?.open();
+    for (let turn = 0; turn < 150 && !room.host.quorate.room().turnover; turn++) await pass(turnMs);
+    expect(room.host.quorate.room().turnover?.joined).toHaveLength(1);
+    await pass(500);
+  };
+  return { ...table, arrive };
+}
+
+test.each(['raft', 'pbft'])(
+  '%s: a value that has waited for long is still shown and then committed after an arrival',
+  async (protocol) => {
+    const { room, find, stores, read, pass, arrive } = await openTableBeforeArrival(protocol);
+    const { faults, speed } = room.host.quorate;
+    const [from, to] = [find('Bo').id, '*'];
+    await room.waitFor(faults.add({ kind: 'cut', from, to }));
+    await pass(500);
+    stores.commands.sendMessage('tea');
+    await pass(31_000);
+    await arrive();
+    expect(stores.commands.visibleLastMessage).toMatchObject({ text: 'tea', outcome: { type: 'waiting' } });
+    await room.waitFor(faults.clear());
+    await room.waitFor(speed.set(1 / 4));
+    await pass(8_000);
+    expect(stores.commands.visibleLastMessage?.outcome.type, read()).toBe('sent');
+  },
+);
+
+test.each(['zab', 'reliable'])(
+  '%s: an arrival does not erase a value that was just sent',
+  async (protocol) => {
+    const { stores, read, pass, arrive } = await openTableBeforeArrival(protocol);
+    stores.commands.sendMessage('tea');
+    await arrive();
+    await pass(8_000);
+    expect(read()).toContain('“tea”');
+  },
+);
+
+test('an arrival does not repeat a value whose outcome has been shown', async () => {
+  const { stores, read, pass, arrive } = await openTableBeforeArrival('reliable');
+  stores.commands.sendMessage('tea');
+  await pass(8_000);
+  await arrive();
+  expect(read()).toMatch(/^Di has joined\. .* new run with empty logs\.$/);
 });

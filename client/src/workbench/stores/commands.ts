@@ -18,6 +18,8 @@ import { onRunChange } from './run-change.js';
 import { errorsText, groupText } from './text.js';
 import type { ViewStore } from './view-store.js';
 
+type Failure = { readonly type: 'error'; readonly message: string };
+
 /** A command submitted from this tab, with its outcome. */
 export type SentCommand = {
   readonly key: number;
@@ -27,7 +29,7 @@ export type SentCommand = {
   readonly outcome:
     | { readonly type: 'waiting' }
     | { readonly type: 'result'; readonly result: CommandResult }
-    | { readonly type: 'error'; readonly message: string };
+    | Failure;
 };
 
 /** The last message that this tab broadcast or proposed, with its outcome. */
@@ -39,12 +41,21 @@ export type SentMessage = {
     | { readonly type: 'waiting' }
     | { readonly type: 'sent' }
     | { readonly type: 'chosen'; readonly choice: ChosenValue }
-    | { readonly type: 'error'; readonly message: string };
+    | Failure;
 };
 
 const maxSentCommands = 5;
-/** Age in ms beyond which a request is not sent again, because its author no longer expects it. */
-const resendMs = 30_000;
+/** Time in ms for which a request is still being watched after its result. A broadcast takes that long to spread. */
+const watchedMs = 6_000;
+
+/** A request that a new run may have to repeat. */
+type WatchedRequest = {
+  readonly run: string | null;
+  readonly protocol: string | null;
+  readonly repeat: () => void;
+  /** On the clock of `Cluster.nowMs`. Infinite until the request has an outcome. */
+  expiresMs: number;
+};
 
 /** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
 export class CommandStore {
@@ -62,6 +73,7 @@ export class CommandStore {
   readonly #lastMessage: Signal<SentMessage | null> = signal(null);
   #cancelScript: (() => void) | null = null;
   #lastKey = 0;
+  #requests: readonly WatchedRequest[] = [];
 
   constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore, roster: Roster) {
     this.#cluster = cluster;
@@ -74,6 +86,7 @@ export class CommandStore {
         this.sent.value = [];
         this.#lastMessage.value = null;
         this.actionError.value = null;
+        this.#repeatRequests();
       },
     );
   }
@@ -129,11 +142,10 @@ export class CommandStore {
       changedMs: this.#cluster.nowMs(),
     };
     this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
-    this.#send(() => (client ?? this.client()).submit(command)).then(
-      (result) => {
-        settle({ type: 'result', result });
-      },
-      (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
+    this.#send(
+      async () => ({ type: 'result', result: await (client ?? this.client()).submit(command) }) as const,
+      settle,
+      () => this.submit(command, client),
     );
   }
 
@@ -146,8 +158,10 @@ export class CommandStore {
         this.#lastMessage.value = { text, outcome, changedMs: this.#cluster.nowMs() };
     };
     this.#lastMessage.value = first;
-    this.#send(() => this.#broadcastOrPropose(text)).then(settle, (error: unknown) =>
-      settle({ type: 'error', message: formatErrorMessage(error) }),
+    this.#send<SentMessage['outcome']>(
+      () => this.#broadcastOrPropose(text),
+      settle,
+      () => this.sendMessage(text),
     );
   }
 
@@ -185,18 +199,40 @@ export class CommandStore {
     return groupText.value.onlyWatches;
   }
 
-  /** Sends a request, and sends it again whenever a friend's arrival replaces the run before it gets its result. */
-  async #send<Result>(request: () => Promise<Result>): Promise<Result> {
-    const [before, sentMs] = [this.#cluster.status.peek(), this.#cluster.nowMs()];
-    try {
-      return await request();
-    } catch (error) {
-      const { run, protocol } = this.#cluster.readStatus();
-      const isContinued =
-        run !== before.run && protocol === before.protocol && this.#room?.api.room().turnover;
-      if (!isContinued || this.#cluster.nowMs() - sentMs > resendMs) throw error;
-      return this.#send(request);
-    }
+  /** Sends a request, and passes its outcome to `settle` unless another run has started meanwhile. */
+  #send<Outcome>(
+    send: () => Promise<Outcome>,
+    settle: (outcome: Outcome | Failure) => void,
+    repeat: () => void,
+  ): void {
+    const { run, protocol } = this.#cluster.readStatus();
+    const request: WatchedRequest = { run, protocol, repeat, expiresMs: Number.POSITIVE_INFINITY };
+    this.#requests = [...this.#listWatchedRequests(), request];
+    void send()
+      .catch((error: unknown): Failure => ({ type: 'error', message: formatErrorMessage(error) }))
+      .then((outcome) => {
+        if ((this.#cluster.readStatus().run ?? run) !== run) return;
+        request.expiresMs = this.#cluster.nowMs() + watchedMs;
+        settle(outcome);
+      });
+  }
+
+  #listWatchedRequests(): readonly WatchedRequest[] {
+    return this.#requests.filter(({ expiresMs }) => expiresMs > this.#cluster.nowMs());
+  }
+
+  /**
+   * Repeats the requests of a run that was replaced because somebody joined or left. The coordinator replaces a run
+   * based on summaries, which can be late and omit requests that no server has received.
+   */
+  #repeatRequests(): void {
+    const requests = this.#listWatchedRequests();
+    if (requests.length === 0) return;
+    const { run, protocol } = this.#cluster.readStatus();
+    this.#requests = requests.filter((request) => request.run === run);
+    if (!this.#room?.api.room().turnover) return;
+    for (const request of requests)
+      if (request.run !== run && request.protocol === protocol) request.repeat();
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
