@@ -45,6 +45,11 @@ export interface MessageMutator<Message> {
   readonly strategies: readonly MutationStrategy[];
   /** Returns a version of the message that conflicts with it, or null if there is none. */
   equivocate(message: Message, context: MutationContext<Message>): Message | null;
+  /**
+   * Returns whether this copy of a message should be the conflicting one. It is called once for each recipient. By
+   * default, a fixed half of the voters receives the conflicting copies, which suits messages that are sent to all.
+   */
+  isCopyAltered?(message: Message, context: MutationContext<Message>): boolean;
   /** Records a proposal, sent or received, for use in later mutations. */
   recordProposal?(message: Message, context: MutationContext<Message>): void;
   /** For `colluding`: returns the leader of a proposal's or a vote's epoch, or null for any other message. */

@@ -104,8 +104,9 @@ export class ByzantineAdversary {
   }
 
   private equivocate(to: NodeId, message: unknown): unknown {
-    if (!this.targets.has(to)) return message;
-    return this.options.mutator?.equivocate(message, this.context) ?? message;
+    const { mutator } = this.options;
+    if (!(mutator?.isCopyAltered?.(message, this.context) ?? this.targets.has(to))) return message;
+    return mutator?.equivocate(message, this.context) ?? message;
   }
 
   private corrupt(message: unknown, mutation: MutationKind): unknown {

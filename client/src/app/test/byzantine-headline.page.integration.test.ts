@@ -99,6 +99,23 @@ test.each([
   },
 );
 
+test.each([0, 1, 2])(
+  'gossip: every screen shows that node %i has equivocated at its next broadcast',
+  async (i) => {
+    const { phones, host, pass } = await openPhones('gossip');
+    const own = phones[i] ?? expect.fail('too few tabs');
+    // The first broadcast prunes the links that the tree does not need.
+    host.stores.commands.sendMessage('soup');
+    await pass(6_000);
+    performAction(adoptStrategy(own.id, 'equivocating'), own.stores);
+    await pass(1_000);
+    own.stores.commands.sendMessage('tea');
+    await pass(6_000);
+    for (const { explain } of phones)
+      expect(explain()).toMatch(/altered copy of “tea”|(?=.*has “tea”).*has “te`”/);
+  },
+);
+
 test('a replay draws a node as Byzantine only for the time that it was', async () => {
   const {
     student,

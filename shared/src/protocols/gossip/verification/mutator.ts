@@ -1,7 +1,7 @@
-import type { MessageMutator } from '../../../core/index.js';
+import type { MessageMutator, MutationContext } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
 import { gossipManifest } from '../manifest.js';
-import type { GossipMessage } from '../messages.js';
+import { type GossipMessage, getMessageKey } from '../messages.js';
 
 /**
  * Defines how a Byzantine node alters its outgoing gossip messages. It corrupts Plumtree's broadcast messages
@@ -10,7 +10,25 @@ import type { GossipMessage } from '../messages.js';
 export const gossipMutator = {
   ...gossipManifest.mutator,
   equivocate,
+  isCopyAltered,
 } satisfies MessageMutator<GossipMessage>;
+
+const lastAlteredKey = 'last-altered';
+
+/**
+ * Selects every other copy of a broadcast, starting with the first, and every repair. A node pushes a broadcast only
+ * to its neighbours in the tree, and a fixed half of the voters may include none of them.
+ */
+function isCopyAltered(copy: GossipMessage, { savedMessages }: MutationContext<GossipMessage>): boolean {
+  if (copy.type !== 'gossip') return true;
+  const last = savedMessages.get(lastAlteredKey);
+  if (last?.type === 'gossip' && getMessageKey(last.message) === getMessageKey(copy.message)) {
+    savedMessages.delete(lastAlteredKey);
+    return false;
+  }
+  savedMessages.set(lastAlteredKey, copy);
+  return true;
+}
 
 function equivocate(message: GossipMessage): GossipMessage | null {
   if (message.type === 'gossip') return { ...message, message: corruptBroadcastMessage(message.message) };

@@ -26,7 +26,7 @@ import { pbftManualMessages } from './manual-messages.js';
 import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
-export const pbftMutator: Required<MessageMutator<PbftMessage>> = {
+export const pbftMutator: Required<Omit<MessageMutator<PbftMessage>, 'isCopyAltered'>> = {
   ...manifest.mutator,
   equivocate: (message, context) => mutate(message, 'reorder', context),
   recordProposal,
