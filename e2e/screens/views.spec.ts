@@ -252,7 +252,7 @@ test('a node’s menu toggles message loss, and partitions a large cluster @full
     await chooseFromNodeMenu(page, 'Ada', 'Drop 30%');
     await expect(page.getByText('Drop 30 %: Ada ↔ all')).toHaveCount(count);
   }
-  await chooseFromNodeMenu(page, 'Ada', 'Partition together', 'Jun', /^Partition$/);
+  await chooseFromNodeMenu(page, 'Ada', 'Partition the network', 'Jun', 'Partition 2–5');
   await expect(page.getByText('Cut: Ada, Jun ↔')).toBeVisible();
 });
 

@@ -7,7 +7,8 @@ import { pictureText } from '../picture/text.js';
 import { useStores } from '../stores/index.js';
 import { ActionButton } from './action.js';
 import { actionText } from './action.text.js';
-import { changeLink, partitionPair, restoreAllLinks } from './link-actions.js';
+import { changeLink, restoreAllLinks } from './link-actions.js';
+import { PartitionMenu } from './PartitionMenu.js';
 import './link-menu.css';
 
 type Props = { readonly ends: LinkEnds; readonly anchor: DOMRect; readonly close: () => void };
@@ -16,23 +17,22 @@ type Props = { readonly ends: LinkEnds; readonly anchor: DOMRect; readonly close
 export function LinkMenu({ ends, anchor, close }: Props) {
   const { cluster, roster, commands } = useStores();
   const [a, b] = [roster.nameOf(ends[0]), roster.nameOf(ends[1])];
+  const canAct = isRunActive(cluster) && commands.controlsDisabledReason() === null;
   return (
     <ContextMenu label={pictureText.value.link(a, b)} anchor={anchor} dropsDown onClose={close}>
       <div class="link-menu">
         <h2 class="clip">{`${a} – ${b}`}</h2>
         <LinkPath ends={ends} />
-        {isRunActive(cluster) && commands.controlsDisabledReason() === null && (
-          <>
-            <div class="buttons">
-              <ActionButton action={changeLink(ends, 'restore')} />
-              <ActionButton action={changeLink(ends, 'cut')} />
-              <ActionButton action={changeLink(ends, 'delay')} />
-            </div>
-            <ActionButton action={partitionPair(ends)} />
-            <ActionButton action={restoreAllLinks} />
-          </>
+        {canAct && (
+          <div class="buttons">
+            <ActionButton action={changeLink(ends, 'restore')} />
+            <ActionButton action={changeLink(ends, 'cut')} />
+            <ActionButton action={changeLink(ends, 'delay')} />
+          </div>
         )}
       </div>
+      {canAct && <PartitionMenu nodes={ends} />}
+      {canAct && <ActionButton action={restoreAllLinks} />}
     </ContextMenu>
   );
 }

@@ -1,8 +1,6 @@
-import { useState } from 'preact/hooks';
 import { canControl, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import type { ClockFaultPreset } from '../../cluster/state/faults/node-faults.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
@@ -12,17 +10,16 @@ import {
   dropNodeMessages,
   expireTimer,
   nodeDownDisabledReason,
-  partitionNodes,
   skewClock,
   submitCommandVia,
   submitValueVia,
 } from '../inspector/node-actions.js';
-import { maxMeshNodes } from '../picture/links.js';
 import { useStores } from '../stores/index.js';
 import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';
 import { type Action, ActionButton } from './action.js';
 import { actionText } from './action.text.js';
+import { PartitionMenu } from './PartitionMenu.js';
 
 type Props = { readonly member: Member };
 
@@ -32,19 +29,19 @@ const examplePath = '/lunch';
 
 /** What this tab may do to a node: the common actions, and then submenus with the rare ones. */
 export function NodeMenuItems({ member }: Props) {
-  const { cluster, room, roster } = useStores();
+  const { cluster, room } = useStores();
   const isUp = nodeDownDisabledReason(member) === null;
   const canSubmit = (member.isSelf || canActAsAnyNode(room)) && getProtocolKind(cluster) !== 'custom';
   return (
     <>
       <ActionButton action={crashOrRestart(member)} />
       <ActionButton action={cutOrRestoreLinks(member)} />
+      {canControl(cluster) && <PartitionMenu nodes={[member.id]} />}
       {!member.isSelf && <ActionButton action={actAs(member)} />}
       <Slot name="nodeActions" props={{ member }} />
       <hr />
       {isUp && canSubmit && <SubmitMenu member={member} />}
       <ActionButton action={dropNodeMessages(member)} />
-      {canControl(cluster) && roster.nodes.value.length > maxMeshNodes && <PartitionMenu member={member} />}
       {isUp && canControl(cluster) && <ClockMenu member={member} />}
       <Slot name="nodeFaults" props={{ member }} />
       <hr />
@@ -78,28 +75,6 @@ function SubmitMenu({ member }: Props) {
         />
       ))}
       <ActionButton action={submitCommandVia(member, { op: 'get', path: examplePath })} />
-    </Submenu>
-  );
-}
-
-/** Partitions a cluster that is too large for its links to be selected. */
-function PartitionMenu({ member }: Props) {
-  const { roster } = useStores();
-  const text = actionText.value;
-  const others = roster.nodes.value.filter((id) => id !== member.id);
-  const [side, setSide] = useState([member.id]);
-  const toggle = (id: string) =>
-    setSide(side.includes(id) ? side.filter((each) => each !== id) : [...side, id]);
-  return (
-    <Submenu title={text.partitionWith}>
-      <fieldset class="buttons keeps-menu-open" aria-label={text.partitionWith}>
-        {others.map((id) => (
-          <Button key={id} pressed={side.includes(id)} onClick={() => toggle(id)}>
-            {roster.nameOf(id)}
-          </Button>
-        ))}
-      </fieldset>
-      <ActionButton action={partitionNodes(side)} />
     </Submenu>
   );
 }

@@ -13,9 +13,10 @@ export const action: typeof actionText.value = {
   inspect: '자세히 보기',
   via: (name) => `${name} 노드에서 보내기`,
   actAs: (name) => `${name} 노드를 내 노드로`,
-  partitionWith: '같은 파티션에 둘 노드',
-  partition: '파티션 만들기',
-  needsOtherSide: '반대쪽에도 노드가 있어야 합니다.',
+  partitionNetwork: '네트워크 파티션 만들기',
+  chooseSide: '한쪽에 둘 노드를 고르세요.',
+  partition: (side, rest) => `${side}:${rest} 파티션 만들기`,
+  needsBothSides: '양쪽 모두에 노드가 있어야 합니다.',
   clock: '시계와 타이머',
   link: {
     paths: {
@@ -30,7 +31,6 @@ export const action: typeof actionText.value = {
     cut: '끊기',
     delay: '지연',
     restore: '복구',
-    partition: '이 두 노드를 나머지와 분리',
     restoreAll: '모든 링크 복구',
   },
   invite: '초대',

@@ -14,9 +14,10 @@ export const actionText = defineText('action', {
   inspect: 'Inspect',
   via: (name: string) => `Submit via ${name}`,
   actAs: (name: string) => `Act as ${name}`,
-  partitionWith: 'Partition together with',
-  partition: 'Partition',
-  needsOtherSide: 'Leave a node on the other side.',
+  partitionNetwork: 'Partition the network',
+  chooseSide: 'Select the nodes of one side.',
+  partition: (side: number, rest: number) => `Partition ${side}–${rest}`,
+  needsBothSides: 'Each side needs a node.',
   clock: 'Clock and timers',
   link: {
     paths: {
@@ -31,7 +32,6 @@ export const actionText = defineText('action', {
     cut: 'Cut',
     delay: 'Slow',
     restore: 'Restore',
-    partition: 'Partition these two from the rest',
     restoreAll: 'Restore all links',
   },
   invite: 'Invite',

@@ -4,7 +4,6 @@ import {
   listLinkFaults,
 } from '../../cluster/state/faults/node-faults.js';
 import type { LinkEnds } from '../../figure/shapes.js';
-import { partitionNodes } from '../inspector/node-actions.js';
 import type { Stores } from '../stores/index.js';
 import { type Action, controlRun } from './action.js';
 import { actionText } from './action.text.js';
@@ -31,20 +30,6 @@ export function changeLink(ends: LinkEnds, change: 'cut' | 'delay' | 'restore'):
         run,
       );
     }),
-  };
-}
-
-/** Puts a link's two nodes on one side of a partition, and all others on the other side. */
-export function partitionPair(ends: LinkEnds): Action {
-  return {
-    label: () => actionText.value.link.partition,
-    isAvailable: ({ cluster, roster }) => {
-      const rest = roster.nodes.value.filter((id) => !ends.includes(id));
-      const isUncut = (link: LinkEnds): boolean =>
-        listLinkFaults(cluster.faults.value, link).every(({ fault }) => fault.kind !== 'cut');
-      return rest.length > 1 && isUncut(ends) && rest.some((id) => ends.some((end) => isUncut([end, id])));
-    },
-    perform: partitionNodes(ends).perform,
   };
 }
 

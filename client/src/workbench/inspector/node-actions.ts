@@ -84,9 +84,10 @@ export function cutOrRestoreLinks(member: Member): Action {
 export function partitionNodes(side: readonly string[]): Action {
   const listRest = ({ roster }: Stores) => roster.nodes.value.filter((id) => !side.includes(id));
   return {
-    label: () => actionText.value.partition,
-    kind: () => 'fault',
-    disabledReason: (stores) => (listRest(stores).length === 0 ? actionText.value.needsOtherSide : null),
+    label: (stores) => actionText.value.partition(side.length, listRest(stores).length),
+    kind: () => 'main',
+    disabledReason: (stores) =>
+      side.length === 0 || listRest(stores).length === 0 ? actionText.value.needsBothSides : null,
     perform: controlRun(({ faults }, run, stores) => {
       const kept = stores.cluster.faults.value.flatMap(({ fault }) => (fault.kind === 'cut' ? [] : fault));
       return faults.set(

@@ -3,7 +3,8 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { changeLink, partitionPair, restoreAllLinks } from '../actions/link-actions.js';
+import { changeLink, restoreAllLinks } from '../actions/link-actions.js';
+import { partitionNodes } from '../inspector/node-actions.js';
 import { reducers } from '../reducers.js';
 import { getChosenOptions } from '../setup/protocol-choice.js';
 import { createStores } from '../stores/index.js';
@@ -36,7 +37,7 @@ async function start(arrives = (_: TraceEvent) => true) {
 
 test('one action partitions two nodes from the other two, and one heals the partition', async () => {
   const { stores, listFaulty, ada, jun } = await start();
-  await partitionPair([ada, jun]).perform(stores, null);
+  await partitionNodes([ada, jun]).perform(stores, null);
   expect(await listFaulty()).toEqual([
     'Ada and Kim, cut',
     'Ada and Lea, cut',
