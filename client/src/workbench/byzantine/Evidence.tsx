@@ -6,6 +6,7 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../cluster/state/faults/evidence.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -184,13 +185,17 @@ function Row({ row, isProposal }: { readonly row: EvidenceRow; readonly isPropos
 export function EvidenceBanner() {
   const stores = useStores();
   const text = evidenceText.value;
-  if (getAccusedNodesAtDisplayedTime(stores).nodes.length === 0) return null;
+  const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
+  if (nodes.length === 0) return null;
   const { description, isRevealed } = describeAccusedNodes(stores);
+  const [leader = ''] = findLeaders(stores.viewStore.panels.value.narration);
+  const isPrimary = kind === 'signed' && isRevealed && nodes.includes(leader);
   return (
     <section class="panel evidence" aria-label={text.title}>
       <h2>{text.title}</h2>
       <p role="status">
         <span aria-hidden="true">✗</span> {description}
+        {isPrimary && `. ${text.staysPrimary}`}
       </p>
       <Button
         kind="quiet"

@@ -55,6 +55,7 @@ export const byzantine: typeof byzantineText.value = {
 
 export const evidence: typeof evidenceText.value = {
   title: '증거',
+  staysPrimary: '백업은 요청이 타임아웃되어야 프라이머리를 바꿉니다.',
   showWho: '누구인지 보기',
   show: '보기',
   none: '이 실행에는 증거가 없습니다.',

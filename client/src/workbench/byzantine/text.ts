@@ -64,6 +64,7 @@ export const byzantineText = defineText('byzantine', {
 /** Text for the evidence that a node has equivocated. */
 export const evidenceText = defineText('evidence', {
   title: 'Evidence',
+  staysPrimary: 'The backups replace a primary only when a request times out.',
   showWho: 'Show who',
   show: 'Show',
   none: 'No evidence in this run.',
