@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { findRoles } from '../../client/testing/labs/players.js';
 import { getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
+import { expectBelowLogs } from '../support/screens/cluster-view.js';
 import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
@@ -50,6 +51,19 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
+});
+
+test('a lab that is taller than the window scrolls, and its footer does not cover the logs', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 390, height: 540 });
+  await page.goto(`${server.url}/playground/?lab=crash-raft&round=2`);
+  await page.locator('.step-question button').first().click();
+  await page.getByRole('button', { name: 'Start round', exact: true }).click();
+  await expect(page.locator('.action-bar')).toBeVisible();
+  await page.evaluate(() => scrollTo(0, 0));
+  await expectBelowLogs(page.locator('.cluster-view > footer'));
 });
 
 // Break PBFT has its own tests.

@@ -96,9 +96,7 @@ test('a phone shows the whole partitioned cluster and the whole menu of a node',
   await expect((await chooseFromNodeMenu(page, 'Jun')).locator('.panel')).toBeInViewport({ ratio: 1 });
 });
 
-test('on a phone, the playground keeps the keyboard focus, and the inspector leaves the upper half visible @full', async ({
-  page,
-}) => {
+test('on a phone, the playground keeps the keyboard focus @full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await places.playground(page);
   await page.getByLabel('Number of nodes').selectOption('3');
@@ -112,7 +110,6 @@ test('on a phone, the playground keeps the keyboard focus, and the inspector lea
   await openNodeInspector(page, 'Kim');
   const inspector = page.getByRole('complementary');
   await expect(inspector).toBeFocused();
-  expect((await inspector.boundingBox())?.y).toBeGreaterThanOrEqual(664 / 2);
 });
 
 test('a violated invariant is reported until the user dismisses it @full', async ({ page }) => {

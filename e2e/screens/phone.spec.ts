@@ -1,10 +1,14 @@
 import { expect, type Page, test } from '@playwright/test';
 import {
   chooseBehaviour,
+  chooseFromNodeMenu,
+  expectBelowLogs,
   getActionBar,
   getByzantineNodes,
   getHeadline,
+  getLink,
 } from '../support/screens/cluster-view.js';
+import { chooseFromMenu } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -191,4 +195,23 @@ test('notices appear one at a time, cover nothing and move nothing', async ({ pa
     await notice.getByRole('button', { name: 'Close' }).click();
   }
   await expect(notice).toHaveCount(0);
+});
+
+test('the inspector opens below the logs, and both are in view', async ({ page }) => {
+  await startPbft(page, 'backup');
+  await chooseFromNodeMenu(page, 'Ada', 'Inspect');
+  const inspector = page.getByRole('complementary');
+  await expectBelowLogs(inspector);
+  await expect(inspector).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.logs-picture')).toBeInViewport({ ratio: 1 });
+});
+
+test('the menus of a node and of a cut link both make a 2–2 partition', async ({ page }) => {
+  await open(page, 'tabs=4&history=0&commands=0');
+  await chooseFromNodeMenu(page, 'Ada', 'Partition the network', 'Jun', 'Partition 2–2');
+  await expect(getLink(page, ', cut')).toHaveCount(4);
+  await getLink(page, 'Ada.*, cut').first().press('Enter');
+  await chooseFromMenu(page.getByRole('dialog'), ['Partition the network', 'Partition 2–2']);
+  await expect(getLink(page, 'Ada and Jun, cut')).toHaveCount(1);
+  await expect(getLink(page, ', cut')).toHaveCount(4);
 });

@@ -42,12 +42,12 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
       <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
         {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}
       </ClusterScene>
+      {!isLarge && isInspecting && <Inspector />}
       {(isLarge || viewStore.isFinished) && <Timeline />}
       <footer>
         {actions}
         {isLarge && <ReplayButton />}
       </footer>
-      {!isLarge && isInspecting && <Inspector />}
       <SubjectMenu />
     </main>
   );

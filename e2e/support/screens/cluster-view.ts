@@ -98,7 +98,7 @@ export async function partitionLeader(page: Page): Promise<void> {
   const leader = await findNodeName(page, 'leader');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await getLink(page, leader).first().press('Enter');
-  await chooseFromMenu(page.getByRole('dialog'), ['Partition these two']);
+  await chooseFromMenu(page.getByRole('dialog'), ['Partition the network', /^Partition 2–/]);
 }
 
 /** Makes the leader of Multi-Paxos read pizza after its successor has written tea. */
@@ -150,4 +150,12 @@ export async function chooseBehaviour(page: Page, name: string): Promise<void> {
   const bar = getActionBar(page);
   await bar.locator('.byzantine-title').click();
   await bar.getByRole('button', { name: new RegExp(`^${name}`) }).click();
+}
+
+/** Checks that an element starts below the logs, and therefore does not cover them. */
+export async function expectBelowLogs(element: Locator): Promise<void> {
+  const measureGap = (each: Element): number =>
+    each.getBoundingClientRect().top -
+    (document.querySelector('.logs-picture')?.getBoundingClientRect().bottom ?? Number.NaN);
+  await expect.poll(() => element.evaluate(measureGap)).toBeGreaterThanOrEqual(0);
 }

@@ -19,6 +19,7 @@ export function Inspector() {
     // The focus is on the body if the subject was chosen with a button of the inspector that is now gone.
     if (focused !== document.body && ref.current?.contains(focused) === false) opener.current = focused;
     ref.current?.focus({ preventScroll: true });
+    ref.current?.scrollIntoView({ block: 'nearest' });
   }, [subjectId]);
   useLayoutEffect(() => {
     const inspector = ref.current;

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Places } from '../../../figure/figure.js';
+import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
 import { SubmitButtons } from '../../../workbench/actions/ActionBar.js';
 import { type Action, ActionButton } from '../../../workbench/actions/action.js';
 import { togglePause } from '../../../workbench/actions/page-actions.js';
@@ -31,6 +32,8 @@ type Props = {
 export function FreePlayPage({ entry, places, back, startOver, nextLink }: Props) {
   const selection = useSelection();
   const isUpright = useIsUpright();
+  const isLarge = useIsLarge();
+  const isInspecting = selection.inspected.value !== null;
   const { steps, text } = entry.lesson;
   const heading = <LessonHeading entry={entry} step={Object.keys(steps).length} />;
   return (
@@ -46,8 +49,9 @@ export function FreePlayPage({ entry, places, back, startOver, nextLink }: Props
           <div class="panel free-scene">
             <Headline />
             <ClusterScene onSelect={(subject, anchor) => selection.openMenu(subject, anchor)}>
-              {selection.inspected.value === null ? <FreePlayTable entry={entry} /> : <Inspector />}
+              {isLarge && isInspecting ? <Inspector /> : <FreePlayTable entry={entry} />}
             </ClusterScene>
+            {!isLarge && isInspecting && <Inspector />}
           </div>
         }
         buttons={
