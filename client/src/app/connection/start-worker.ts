@@ -7,6 +7,11 @@ import { copyScriptToBlobUrl } from './worker-copy.js';
 /** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
 let copy: string | null = null;
 
+type StartedWorker = { readonly worker: Worker; readonly script: string };
+
+/** The workers that `warm-up.ts` has started and that no node has taken yet. */
+export const warmWorkers = new Set<StartedWorker>();
+
 /**
  * Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded.
  */
@@ -37,12 +42,13 @@ export function cacheWorkerScripts(): void {
  * server may be offline or upgraded.
  */
 export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
-  const script = copy ?? nodeWorkerUrl;
-  const worker = create(script);
-  if (worker === null) {
+  const [started = createWorker()] = warmWorkers;
+  if (started === null) {
     setTimeout(() => onError('this browser could not start a worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
+  warmWorkers.delete(started);
+  const { worker, script } = started;
   worker.onmessage = ({ data }: MessageEvent<FromWorkerMessage | ProgramRequest>) => {
     if (data.type !== 'loadProgram') return onMessage(data);
     import('./send-program.js')
@@ -62,11 +68,13 @@ export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWo
   };
 }
 
-function create(script: string, triesLeft = 1): Worker | null {
+/** Returns a new worker without a node, or null if the browser refuses. */
+export function createWorker(triesLeft = 1): StartedWorker | null {
+  const script = copy ?? nodeWorkerUrl;
   try {
-    return new Worker(script, { type: 'module' });
+    return { worker: new Worker(script, { type: 'module' }), script };
   } catch (cause) {
-    if (triesLeft > 0) return create(script, triesLeft - 1);
+    if (triesLeft > 0) return createWorker(triesLeft - 1);
     console.error('Could not start the node worker:', cause);
     return null;
   }

@@ -96,6 +96,8 @@ export type ToWorkerMessage =
   | { readonly type: 'requests'; readonly requests: readonly WorkerRequest[] }
   | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: AdminAction }
   | { readonly type: 'keyframe' }
+  /** Loads the runtime and the protocols before the worker has a node. */
+  | { readonly type: 'preload' }
   /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
   | { readonly type: 'traceLive'; readonly isLive: boolean };
 

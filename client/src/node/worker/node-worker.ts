@@ -44,7 +44,7 @@ type Open = Extract<ToWorkerMessage, { type: 'open' }>;
 type Frame = Extract<ToWorkerMessage, { type: 'frame' }>;
 type LinkChange = Extract<ToWorkerMessage, { type: 'peer' | 'channel' | 'backup' | 'linkFailed' }>;
 /** Commands from the page, which are processed in order once the runtime exists. */
-type PageCommand = Exclude<ToWorkerMessage, Open | Frame | LinkChange>;
+type PageCommand = Exclude<ToWorkerMessage, Open | Frame | LinkChange | { type: 'preload' }>;
 
 /** The worker's state, which exists once the disk is open and the protocols are loaded. */
 type NodeState = {
@@ -96,6 +96,7 @@ export class NodeWorker {
   /** Handles a message from the page. */
   receive(message: ToWorkerMessage): void {
     if (message.type === 'open') this.#open(message);
+    else if (message.type === 'preload') this.#ports.loadRegistry(() => undefined);
     else if (message.type === 'frame') this.#receiveFrame(message);
     else if (
       message.type === 'peer' ||

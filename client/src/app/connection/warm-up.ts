@@ -1,0 +1,51 @@
+import type { ToWorkerMessage } from '../../node/worker/messages.js';
+import { filledClusterSize } from '../../room/document/groups/spares.js';
+import { parseRoute } from '../../ui/platform/routes.js';
+import { preloadRoom } from './preload-room.js';
+import { firstConfigResponse } from './server/head-start.js';
+import { cacheWorkerScripts, createWorker, warmWorkers } from './start-worker.js';
+
+/** Time after which the workers that no node has taken are terminated, in ms. */
+const warmForMs = 60_000;
+
+/**
+ * Loads the code and starts the workers that "Start a cluster" needs, while the visitor reads the home page. A warm
+ * worker has no identity, disk or lock until a node takes it. `left` is aborted when the visitor leaves that page.
+ */
+export async function warmUp(left: AbortSignal): Promise<void> {
+  // A browser never retries a module that has failed to load, so the server must be known to respond.
+  if ((await firstConfigResponse) === null || left.aborted) return;
+  preloadRoom();
+  for (let i = 0; i < filledClusterSize; i++) startWarmWorker();
+  setTimeout(discardWarmWorkers, warmForMs);
+  left.addEventListener('abort', () => {
+    const route = parseRoute();
+    if (route.page !== 'host' || route.start !== 'cluster') discardWarmWorkers();
+  });
+  await Promise.all([
+    import('./hosting.js'),
+    import('./spare-node.js'),
+    import('../run-screens.js'),
+    import('../../room/control-plane/room-overlay.js'),
+  ]);
+  cacheWorkerScripts();
+}
+
+function startWarmWorker(): void {
+  const started = createWorker();
+  if (started === null) return;
+  const { worker } = started;
+  // A worker without a node reports only failures. The node that takes the worker replaces both handlers.
+  worker.onmessage = worker.onerror = () => {
+    console.warn('A node worker could not be started in advance.');
+    warmWorkers.delete(started);
+    worker.terminate();
+  };
+  worker.postMessage({ type: 'preload' } satisfies ToWorkerMessage);
+  warmWorkers.add(started);
+}
+
+function discardWarmWorkers(): void {
+  for (const { worker } of warmWorkers) worker.terminate();
+  warmWorkers.clear();
+}
