@@ -140,7 +140,7 @@ export class RoomSignals {
       if (events.some(indicatesBusyNode)) busyUntilMs = scheduler.now() + maxTraceDelayMs;
       // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
-      else reading.request();
+      else if (!events.every(({ isIdle }) => isIdle)) reading.request();
       this.#traced.emit(events);
     });
     this.#room = room;

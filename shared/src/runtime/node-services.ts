@@ -30,7 +30,7 @@ export class NodeServices {
   private cancelScheduledFlush: CancelCallback | null = null;
 
   constructor(options: RuntimeOptions, runtime: NodeControl) {
-    const { self, incarnation, ports, wallMs, traceLimits: limits } = options;
+    const { self, incarnation, ports, wallMs, traceLimits: limits, shouldTrace } = options;
     this.options = options;
     this.runtime = runtime;
     this.self = self;
@@ -41,6 +41,7 @@ export class NodeServices {
       wallMs,
       nowMs: () => ports.clock.nowMs(),
       limits,
+      shouldTrace,
     });
     this.sleepDetector = new SleepDetector(ports.clock, this.clock, (byMs) => runtime.clockJumped(byMs));
     this.quotas = options.onQuotaExceeded === undefined ? null : new NodeQuotas(options);

@@ -7,7 +7,7 @@ import type {
   QuotaOverrun,
   RunId,
 } from '../core/index.js';
-import type { TraceEvent, TraceLimits } from '../trace/index.js';
+import type { TraceEvent, TraceLimits, TraceRecorderOptions } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
@@ -33,6 +33,8 @@ export type RuntimeOptions = {
   readonly wallMs: () => number;
   /** Receives this node's trace events in batches. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
+  /** Selects the events to trace. By default, all are traced. */
+  readonly shouldTrace?: TraceRecorderOptions['shouldTrace'];
   /** Interval between trace flushes, in real ms. */
   readonly traceEveryMs: number;
   /** Rate limits for droppable trace events. Events over the limits are only counted. */

@@ -287,6 +287,7 @@ export type TraceEventBody =
  *   received.
  * - `report` numbers, from 1, the events of a run and incarnation that can prove an invariant violation.
  * - `clock` is a Lamport clock, `atMs` is the node's cluster time, and `wallMs` is Unix time in ms.
+ * - `isIdle` marks the events of a node that exchanges only heartbeats. They repeat earlier events and arrive late.
  */
 export type TraceEvent = TraceEventBody & {
   readonly node: NodeId;
@@ -299,4 +300,5 @@ export type TraceEvent = TraceEventBody & {
   readonly clock: number;
   readonly atMs: number;
   readonly wallMs: number;
+  readonly isIdle?: true;
 };

@@ -67,7 +67,7 @@ export function isCountedTraceEvent(body: TraceEventBody): boolean {
 }
 
 /**
- * Maximum time, in real ms, for which a node buffers its trace while it is busy or no tab displays it.
+ * Maximum time, in real ms, for which a node buffers its trace while it is busy or idle, or no tab displays it.
  * Each batch has a high fixed cost.
  */
 export const maxTraceDelayMs = 1_000;

@@ -36,6 +36,8 @@ export type TraceRecorderOptions = {
   /** Returns the real time in ms. The rate limiter uses it because the protocol's clock can be paused. */
   readonly nowMs: () => number;
   readonly limits: TraceLimits;
+  /** Returns false for an event to omit. Unlike one over the rate limit, it does not count as missing. */
+  readonly shouldTrace?: ((run: RunId, instance: InstanceName, body: TraceEventBody) => boolean) | undefined;
   readonly maxReportsPerFlush?: number;
   readonly maxPendingReports?: number;
 };
@@ -125,6 +127,7 @@ export class TraceRecorder {
   }
 
   record(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
+    if (this.options.shouldTrace?.(run, instance, body) === false) return;
     if (body.type === 'applied' && this.tryMergeApplied(run, instance, body)) return;
     const counters = this.countersFor(run);
     if (isCountedTraceEvent(body)) counters.count += 1;

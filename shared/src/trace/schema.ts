@@ -147,6 +147,7 @@ const envelope = {
   clock: CounterSchema,
   atMs: ms,
   wallMs: ms,
+  isIdle: v.exactOptional(v.literal(true)),
 };
 
 function event<const Type extends string, Entries extends v.ObjectEntries>(type: Type, entries: Entries) {

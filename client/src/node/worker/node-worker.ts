@@ -233,6 +233,7 @@ export class NodeWorker {
       ports: { disk, network: this.#network, clock, crypto },
       wallMs,
       onTrace: (events) => trace.addEvents(events),
+      shouldTrace: (run, instance, body) => trace.heartbeats.shouldTrace(run, instance, body),
       ...realTimeTraceOptions,
       onNotify: (run, notice) => {
         // Send earlier replies first, so that the notice does not overtake them.

@@ -7,6 +7,7 @@ import {
 } from '@quorate/shared/core';
 import { type Runtime, realTimeTraceOptions } from '@quorate/shared/runtime';
 import { maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
+import { HeartbeatSampler } from './heartbeat-sampler.js';
 import type { WorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
@@ -58,6 +59,7 @@ export type TraceReporterDependencies = Pick<WorkerPorts, 'post' | 'clock' | 'wa
 
 /** Reports this node's activity to its page: a summary whenever it changes, and the full trace in chunks. */
 export class TraceReporter {
+  readonly heartbeats: HeartbeatSampler;
   readonly #context: TraceReporterDependencies;
   readonly #writer: TraceWriter;
   readonly #summaryUpdates: Throttle;
@@ -76,6 +78,7 @@ export class TraceReporter {
     const { clock, incarnation, encodeEvents } = context;
     const timers = { after: (ms: number, run: () => void) => clock.schedule(ms, run) };
     this.#context = context;
+    this.heartbeats = new HeartbeatSampler(() => clock.nowMs());
     this.#writer = new TraceWriter(incarnation, encodeEvents);
     const intervalMs = (): number => (this.#isBusy ? maxTraceDelayMs : summaryIntervalMs);
     const burst = (): number => (this.#isBusy ? 1 : summaryBurst);
@@ -89,6 +92,7 @@ export class TraceReporter {
   /** Adjusts the trace's detail to the cluster's speed, where 1 is real time. */
   setSpeed(speed: number): void {
     this.#isSlowMotion = speed < 1;
+    this.heartbeats.setSpeed(speed);
     this.#consecutiveBusyBatches = 0;
     this.#configureTrace();
   }
@@ -100,16 +104,19 @@ export class TraceReporter {
   expedite(): boolean {
     const isNew = this.#expeditedBatchesLeft === 0;
     this.#expeditedBatchesLeft = expedited.batches;
+    this.heartbeats.noteActivity();
     this.#configureTrace();
     return isNew;
   }
 
   addEvents(events: readonly TraceEvent[]): void {
     const wasBusy = this.#isBusy;
+    const { isIdle } = this.heartbeats;
     if (this.#expeditedBatchesLeft === 0) this.#measureLoad(events);
     else if (--this.#expeditedBatchesLeft === 0) this.#configureTrace();
     for (const event of events) {
-      this.#events.push(event.type === 'gap' && this.#isBusy ? { ...event, isBusy: true } : event);
+      if (isIdle) this.#events.push({ ...event, isIdle });
+      else this.#events.push(event.type === 'gap' && this.#isBusy ? { ...event, isBusy: true } : event);
       if (event.instance !== serverInstanceName) continue;
       if (event.type === 'state') this.#state = event;
       if (event.type === 'applied') this.#applied = { run: event.run, entry: [event.last, event.digest] };
@@ -123,7 +130,7 @@ export class TraceReporter {
     const evidence = events.filter(({ type }) => type === 'evidence');
     if (evidence.length > 0) this.#postSummary(evidence);
     this.#summaryUpdates.request();
-    if (this.#isLive && !this.#isBusy) this.flush();
+    if (this.#isLive && !this.#isBusy && !isIdle) this.flush();
     else this.#flushLater();
   }
 

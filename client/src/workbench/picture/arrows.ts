@@ -18,6 +18,8 @@ const maxArrows = 40;
 const maxMessages = 160;
 /** How long a heartbeat's arrow stays, in cluster ms. It outlasts the interval between two, so it does not blink. */
 const heartbeatLingerMs = 130;
+/** The same at full speed, where an idle node traces two heartbeats per second and they are drawn up to two seconds late. */
+const sampledHeartbeatLingerMs = 3_500;
 
 /** Returns a message with its label and colour. */
 export function toArrow(tracked: TrackedMessage, source: PictureSource): MessageArrow {
@@ -63,10 +65,14 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
       .filter((message) => hasSenderCaughtUp(message, source))
       .slice(-maxMessages)
       .map((each) => toArrow(each, source));
-  const heartbeatMs = Math.max(lingerMs, heartbeatLingerMs);
+  const getHeartbeatMs = ({ from, to }: TrackedMessage): number => {
+    const follows = (node: string): boolean => state.nodes.get(node)?.observation?.leader === from;
+    const mayBeSampled = state.clock.speed >= 1 && follows(from) && follows(to);
+    return Math.max(lingerMs, mayBeSampled ? sampledHeartbeatLingerMs : heartbeatLingerMs);
+  };
   const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
-    tracked.sentMs + (isHeartbeat ? heartbeatMs : lingerMs);
-  const recent = state.completed.filter(({ sentMs }) => sentMs + heartbeatMs > clusterMs);
+    tracked.sentMs + (isHeartbeat ? getHeartbeatMs(tracked) : lingerMs);
+  const recent = state.completed.filter((message) => message.sentMs + getHeartbeatMs(message) > clusterMs);
   const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
   const isCrashed = (node: string) =>
     source.members.some(({ id, look }) => id === node && look === 'crashed');

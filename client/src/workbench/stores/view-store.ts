@@ -99,6 +99,8 @@ export class ViewStore {
   /** The timer that postpones the scheduled frame, if any. */
   #frameDelay: ReturnType<typeof setTimeout> | null = null;
   #lastFrame: ReturnType<typeof setTimeout> | undefined;
+  /** The timer of the frame that applies idle nodes' events. They change nothing visible, so they share one frame. */
+  #idleFrame: ReturnType<typeof setTimeout> | undefined;
   /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
@@ -217,7 +219,9 @@ export class ViewStore {
     }
     this.#pendingWeight += sumTraceEventWeights(events);
     if (this.#pendingWeight > maxPendingWeight) this.#reduce(this.#cluster.nowMs());
-    this.#scheduleFrame();
+    if (events.every(({ isIdle }) => isIdle))
+      this.#idleFrame ??= setTimeout(() => this.#scheduleFrame(), maxTraceDelayMs);
+    else this.#scheduleFrame();
   }
 
   #scheduleFrame(): void {
@@ -268,6 +272,8 @@ export class ViewStore {
 
   #paint(): void {
     this.#isFrameScheduled = false;
+    clearTimeout(this.#idleFrame);
+    this.#idleFrame = undefined;
     this.#frameLimiter.beginFrame();
     const [nowMs, realMs] = [this.#cluster.nowMs(), wallNowMs()];
     if (this.#pending.length > 0) this.#lastActivityMs = realMs;

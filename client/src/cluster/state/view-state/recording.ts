@@ -112,7 +112,8 @@ export class TraceRecording {
       localMs: eventToLocalTime(clock, event.node, event.wallMs),
       what: { event },
     }));
-    const expectedDelayMs = events.some(indicatesBusyNode) ? maxTraceDelayMs : 0;
+    const isBuffered = events.some((event) => event.isIdle || indicatesBusyNode(event));
+    const expectedDelayMs = isBuffered ? maxTraceDelayMs : 0;
     const isLate = this.#insert(clock, added) > expectedDelayMs + lateMs;
     const gone = [...this.#gone.keys()];
     const reporting = gone.filter((node) => events.some((event) => event.node === node));
