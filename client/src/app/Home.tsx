@@ -19,18 +19,8 @@ const loadSaveButton = async () => {
 export function Home() {
   const isInvited = requireConnection(useConnection()).invitedTo !== null;
   useLayoutEffect(() => (isInvited ? undefined : preloadStartingScreen()), [isInvited]);
-  useEffect(() => (isInvited ? undefined : startWarmUp()), [isInvited]);
   if (isInvited) return <InvitationPage />;
   return <HomePage demo={<Lazy load={loadDemo} />} saveButton={<Lazy load={loadSaveButton} isQuiet />} />;
-}
-
-/** Prepares a cluster once the demo has loaded. Returns the function to call on leaving the home page. */
-function startWarmUp(): () => void {
-  const left = new AbortController();
-  loadDemo()
-    .then(async () => (await import('./connection/warm-up.js')).warmUp(left.signal))
-    .catch((cause: unknown) => console.warn('A cluster could not be prepared in advance:', cause));
-  return () => left.abort();
 }
 
 /** Renders a component from a lazily loaded chunk, or a message if the chunk fails to load. `isQuiet` omits the message. */

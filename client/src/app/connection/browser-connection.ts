@@ -46,7 +46,6 @@ import { firstConfigResponse } from './server/head-start.js';
 import { ServerLocator } from './server/server-locator.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
-import { openWatcherSession } from './watcher-session.js';
 
 /** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
@@ -142,6 +141,7 @@ export class BrowserConnection implements RoomConnection {
     return this.#enter(async () => {
       const room = parseRoomCode(code);
       const hostKey = validateHostKey(key);
+      const { openWatcherSession } = await loadHosting();
       const { identity, stored, keep } = await openWatcherSession(room, hostKey);
       const member = { nodeId: identity.nodeId, identity, code: room, name: watcherName, claim: null };
       const admission = await this.#joinServer(

@@ -10,9 +10,15 @@ const warmForMs = 60_000;
 
 /**
  * Loads the code and starts the workers that "Start a cluster" needs, while the visitor reads the home page. A warm
- * worker has no identity, disk or lock until a node takes it. `left` is aborted when the visitor leaves that page.
+ * worker has no identity, disk or lock until a node takes it. Returns the function to call on leaving that page.
  */
-export async function warmUp(left: AbortSignal): Promise<void> {
+export function startWarmUp(): () => void {
+  const left = new AbortController();
+  warmUp(left.signal).catch((cause: unknown) => console.warn('A cluster could not be prepared in advance:', cause));
+  return () => left.abort();
+}
+
+async function warmUp(left: AbortSignal): Promise<void> {
   // A browser never retries a module that has failed to load, so the server must be known to respond.
   if ((await firstConfigResponse) === null || left.aborted) return;
   preloadRoom();

@@ -10,6 +10,7 @@ import { topBarText } from '../../workbench/frame/text.js';
 import { Headline } from '../../workbench/headline/Headline.js';
 import { reducers } from '../../workbench/reducers.js';
 import { createStores, StoresProvider, useCommands } from '../../workbench/stores/index.js';
+import { startWarmUp } from '../connection/warm-up.js';
 import { DemoCluster } from './demo-cluster.js';
 import { demoText } from './text.js';
 import './demo.css';
@@ -29,6 +30,8 @@ export function DemoPanel() {
   const { ref, isVisible } = useIsVisible<HTMLElement>();
   const isPlaying = useIsTabVisible() && isVisible && !isPaused;
   useEffect(() => (isPlaying ? demo.play(browserScheduler) : undefined), [isPlaying]);
+  // The first download has no space for this, and the demo should load first anyway.
+  useEffect(startWarmUp, []);
   const toggleNode = (node: string): void => {
     setPaused(false);
     commands.act(() => demo.toggleNode(node));
