@@ -14,7 +14,9 @@ const warmForMs = 60_000;
  */
 export function startWarmUp(): () => void {
   const left = new AbortController();
-  warmUp(left.signal).catch((cause: unknown) => console.warn('A cluster could not be prepared in advance:', cause));
+  warmUp(left.signal).catch((cause: unknown) =>
+    console.warn('A cluster could not be prepared in advance:', cause),
+  );
   return () => left.abort();
 }
 

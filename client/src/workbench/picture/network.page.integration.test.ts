@@ -68,7 +68,8 @@ test('draws no message of a sender whose trace is late', async () => {
   const picture = await advance(2_000);
   late = picture.actors.find(({ isLeader }) => isLeader)?.id;
   expect(picture.drawNodes().arrows.map(({ from }) => from)).toContain(late);
-  expect((await advance(3_000)).drawNodes().arrows.map(({ from }) => from)).not.toContain(late);
+  // At full speed, the last heartbeat that the leader did report keeps its arrow for 3.5 s.
+  expect((await advance(4_000)).drawNodes().arrows.map(({ from }) => from)).not.toContain(late);
 });
 
 test('gives no role to a node that has not reported', async () => {
