@@ -32,7 +32,7 @@ test('exposes the room’s state as reactive signals that heartbeats do not upda
   const endStatus = signals.status.subscribe(() => {
     statusUpdates += 1;
   });
-  sim.advance(2_000);
+  sim.advance(10_000);
   endTrace();
   endStatus();
   expect(traceBatches).toBeGreaterThan(20);
