@@ -35,7 +35,7 @@ export class ByzantineAdversary {
   private readonly options: ByzantineAdversaryOptions;
   private readonly context: MutationContext<unknown>;
   /** The half of the non-colluding voters that receives altered messages. All colluders choose the same half. */
-  private readonly targets: ReadonlySet<NodeId>;
+  private targets: ReadonlySet<NodeId> = new Set();
 
   constructor(options: ByzantineAdversaryOptions) {
     const { self, voters, spec, seed, isUnbatched = false } = options;
@@ -49,6 +49,12 @@ export class ByzantineAdversary {
       reorderedDigests: new Map(),
       savedMessages: new Map(),
     };
+    this.chooseTargets(voters);
+  }
+
+  /** Chooses the targets among the current voters, which a membership change can replace. */
+  chooseTargets(voters: readonly NodeId[]): void {
+    const { spec } = this.options;
     const others = voters.filter((voter) => !spec.colluders.includes(voter));
     const isOdd = nextInt(seedRandom(spec.plan, 'sides'), 0, 1);
     this.targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));

@@ -57,6 +57,15 @@ export function getProcessDefinition(
   return definition;
 }
 
+/** Returns the servers that take part in a run now. `RunSpec.voters` lists only the initial ones. */
+export function listCurrentServers(
+  { protocol, voters }: RunSpec,
+  membership?: Membership | null,
+): readonly NodeId[] {
+  if (!protocol.voters.canChange || !membership) return voters;
+  return membership.servers.filter((node) => !membership.retired?.includes(node));
+}
+
 /** Returns whether each command has a log entry of its own, as it does in the runs that are started from a screen. */
 export function isUnbatched({ options }: RunSpec): boolean {
   return (

@@ -157,3 +157,15 @@ test('an arrival does not repeat a value whose outcome has been shown', async ()
   await arrive();
   expect(read()).toMatch(/^Di has joined\. .* new run with empty logs\.$/);
 });
+
+test('an equivocating leader misleads the friends who have replaced the spares', async () => {
+  const { room, stores, read, pass } = await openTable(2, true, 2);
+  for (const tab of room.latecomers) tab.open();
+  await pass(20_000);
+  const leader =
+    room.tabs.find(({ id }) => id === stores.cluster.status.value.leader) ?? expect.fail('no leader');
+  await room.waitFor(leader.quorate.byzantine.add(leader.id, 'equivocating'));
+  stores.commands.sendMessage('tea');
+  await pass(5_000);
+  expect(read()).toMatch(/violated|Two logs/);
+});

@@ -16,7 +16,7 @@ import {
 import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
 import type { RunServices } from '../run-services.js';
-import { isUnbatched } from '../run-spec.js';
+import { isUnbatched, listCurrentServers } from '../run-spec.js';
 import { formatMessageId } from './message-id.js';
 import { Outbox } from './outbox.js';
 
@@ -97,6 +97,8 @@ export class OutboundPipeline {
   intercept(name: InstanceName, to: NodeId, message: unknown): readonly unknown[] {
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
     if (this.adversary === null || name !== serverInstanceName) return [message];
+    const { spec, node } = this.run;
+    this.adversary.chooseTargets(listCurrentServers(spec, node.options.membershipOf?.(spec.run)));
     return this.adversary.interceptSend(to, message);
   }
 

@@ -28,7 +28,7 @@ import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
 import { formatMessageId } from '../messages/message-id.js';
 import type { NodeServices } from '../node-services.js';
 import type { ProcessLoop } from '../process-loop.js';
-import { isUnbatched, type RunSpec } from '../run-spec.js';
+import { isUnbatched, listCurrentServers, type RunSpec } from '../run-spec.js';
 import { CommandReporter, getInternalKind } from './command-reporter.js';
 import { toDeliveryEvent } from './delivery-event.js';
 import { ProposalReporter } from './proposal-reporter.js';
@@ -86,7 +86,7 @@ export class RunTracer {
     this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
     if (protocol.entryIn === undefined) return;
     // A follower's copy can differ from a Byzantine leader's. Runs that batch commands for throughput do not trace it.
-    const tracesCopies = isUnbatched(this.spec) && this.spec.voters.includes(this.node.self);
+    const tracesCopies = isUnbatched(this.spec) && this.listServers().includes(this.node.self);
     if (tracesCopies || loop.leadershipStatus().leader === this.node.self)
       this.commandReporter.add(ops.flatMap((op) => protocol.entryIn?.(op) ?? []));
   }
@@ -134,12 +134,13 @@ export class RunTracer {
 
   /** Traces the cut links between the current servers, if they have changed. */
   traceCuts(faulty: FaultyLinks): void {
-    const { run, protocol, voters } = this.spec;
-    const membership = protocol.voters.canChange ? this.node.options.membershipOf?.(run) : null;
-    const servers = membership?.servers.filter((node) => !membership.retired?.includes(node)) ?? voters;
-    const links = faulty.cutsAmong(servers.slice(0, maxTracedServers));
+    const links = faulty.cutsAmong(this.listServers().slice(0, maxTracedServers));
     if (links.join() !== this.tracedCuts) this.trace(serverInstanceName, { type: 'cuts', links });
     this.tracedCuts = links.join();
+  }
+
+  private listServers(): readonly NodeId[] {
+    return listCurrentServers(this.spec, this.node.options.membershipOf?.(this.spec.run));
   }
 
   /** Traces that a process is about to handle a message. */
