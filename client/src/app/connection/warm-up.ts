@@ -7,6 +7,7 @@ import { cacheWorkerScripts, createWorker, warmWorkers } from './start-worker.js
 
 /** Time after which the workers that no node has taken are terminated, in ms. */
 const warmForMs = 60_000;
+let expiry: ReturnType<typeof setTimeout> | undefined;
 
 /**
  * Loads the code and starts the workers that "Start a cluster" needs, while the visitor reads the home page. A warm
@@ -25,11 +26,14 @@ async function warmUp(left: AbortSignal): Promise<void> {
   if ((await firstConfigResponse) === null || left.aborted) return;
   preloadRoom();
   for (let i = 0; i < filledClusterSize; i++) startWarmWorker();
-  setTimeout(discardWarmWorkers, warmForMs);
+  clearTimeout(expiry);
+  expiry = setTimeout(discardWarmWorkers, warmForMs);
   left.addEventListener('abort', () => {
     const route = parseRoute();
     if (route.page !== 'host' || route.start !== 'cluster') discardWarmWorkers();
   });
+  // The first connection starts the browser's WebRTC threads. Without an offer, it does not use the network.
+  if ('RTCPeerConnection' in globalThis) new RTCPeerConnection().close();
   await Promise.all([
     import('./hosting.js'),
     import('./spare-node.js'),

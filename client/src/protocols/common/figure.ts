@@ -61,6 +61,9 @@ export function describeBackground({ info }: TrackedMessage): MessageDescription
   return { label: info.kind, routine: 'background' };
 }
 
+/** Number of the latest messages among which the request for a drawn reply is searched. */
+const maxSearched = 256;
+
 /** Returns whether a message was sent just after its sender received one that matches from its receiver. */
 export function isReplyTo(
   { from, to, sentMs, info }: TrackedMessage,
@@ -68,7 +71,8 @@ export function isReplyTo(
   matches: (request: TrackedMessage['info']) => boolean,
 ): boolean {
   const isOnLink = (each: TrackedMessage, [a, b] = [from, to]): boolean => each.from === a && each.to === b;
-  const request = state.completed.findLast(
+  const recent = state.completed.slice(-maxSearched);
+  const request = recent.findLast(
     (each) =>
       each.sentMs <= sentMs &&
       Math.abs(sentMs - (each.endMs ?? 0)) < slowMotionTransitMs / 2 &&
@@ -81,7 +85,7 @@ export function isReplyTo(
     each.sentMs >= (request?.endMs ?? 0) &&
     isOnLink(each) &&
     JSON.stringify(each.info) === JSON.stringify(info);
-  return request !== undefined && !state.completed.some(isRepeated);
+  return request !== undefined && !recent.some(isRepeated);
 }
 
 /** Returns whether a numeric field is higher than in the previous message on the same link that had it. */

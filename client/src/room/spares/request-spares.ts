@@ -6,7 +6,7 @@ import type { Room } from '../room.js';
 import type { DoneCallback } from '../tools/done.js';
 
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
-const waitMs = { check: 50, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
+const waitMs = { check: 20, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
 
 /** Returns whether a node's page responds, even if the node has been crashed. */
 export function isResponding(room: Room, node: NodeId): boolean {

@@ -72,7 +72,14 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
   };
   const getExpiry = ({ tracked, isHeartbeat }: MessageArrow): number =>
     tracked.sentMs + (isHeartbeat ? getHeartbeatMs(tracked) : lingerMs);
-  const recent = state.completed.filter((message) => message.sentMs + getHeartbeatMs(message) > clusterMs);
+  const lingering = state.completed.filter(
+    (message) => message.sentMs + getHeartbeatMs(message) > clusterMs && hasSenderCaughtUp(message, source),
+  );
+  // Labelling a message is expensive, and of the sampled heartbeats only the latest on each link is drawn.
+  const latest = new Set(new Map(lingering.map((each) => [`${each.from} ${each.to}`, each])).values());
+  const recent = lingering.filter(
+    (message) => latest.has(message) || message.sentMs + Math.max(lingerMs, heartbeatLingerMs) > clusterMs,
+  );
   const ended = convert(recent).filter((arrow) => getExpiry(arrow) > clusterMs);
   const isCrashed = (node: string) =>
     source.members.some(({ id, look }) => id === node && look === 'crashed');
