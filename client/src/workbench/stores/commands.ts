@@ -45,15 +45,18 @@ export type SentMessage = {
 };
 
 const maxSentCommands = 5;
-/** Time in ms for which a request is still being watched after its result. A broadcast takes that long to spread. */
-const watchedMs = 6_000;
+/**
+ * How long a new run repeats a request, in ms. A broadcast still spreads after its result, and the author of a much older
+ * request no longer expects it.
+ */
+const repeatWithinMs = { ofResult: 6_000, ofSending: 120_000 } as const;
 
 /** A request that a new run may have to repeat. */
-type WatchedRequest = {
+type RecentRequest = {
   readonly run: string | null;
   readonly protocol: string | null;
   readonly repeat: () => void;
-  /** On the clock of `Cluster.nowMs`. Infinite until the request has an outcome. */
+  /** On the clock of `Cluster.nowMs`. */
   expiresMs: number;
 };
 
@@ -73,7 +76,7 @@ export class CommandStore {
   readonly #lastMessage: Signal<SentMessage | null> = signal(null);
   #cancelScript: (() => void) | null = null;
   #lastKey = 0;
-  #requests: readonly WatchedRequest[] = [];
+  #requests: readonly RecentRequest[] = [];
 
   constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore, roster: Roster) {
     this.#cluster = cluster;
@@ -206,18 +209,23 @@ export class CommandStore {
     repeat: () => void,
   ): void {
     const { run, protocol } = this.#cluster.readStatus();
-    const request: WatchedRequest = { run, protocol, repeat, expiresMs: Number.POSITIVE_INFINITY };
-    this.#requests = [...this.#listWatchedRequests(), request];
+    const request: RecentRequest = {
+      run,
+      protocol,
+      repeat,
+      expiresMs: this.#cluster.nowMs() + repeatWithinMs.ofSending,
+    };
+    this.#requests = [...this.#listRecentRequests(), request];
     void send()
       .catch((error: unknown): Failure => ({ type: 'error', message: formatErrorMessage(error) }))
       .then((outcome) => {
         if ((this.#cluster.readStatus().run ?? run) !== run) return;
-        request.expiresMs = this.#cluster.nowMs() + watchedMs;
+        request.expiresMs = this.#cluster.nowMs() + repeatWithinMs.ofResult;
         settle(outcome);
       });
   }
 
-  #listWatchedRequests(): readonly WatchedRequest[] {
+  #listRecentRequests(): readonly RecentRequest[] {
     return this.#requests.filter(({ expiresMs }) => expiresMs > this.#cluster.nowMs());
   }
 
@@ -226,7 +234,7 @@ export class CommandStore {
    * based on summaries, which can be late and omit requests that no server has received.
    */
   #repeatRequests(): void {
-    const requests = this.#listWatchedRequests();
+    const requests = this.#listRecentRequests();
     if (requests.length === 0) return;
     const { run, protocol } = this.#cluster.readStatus();
     this.#requests = requests.filter((request) => request.run === run);
