@@ -33,8 +33,6 @@ export type ProtocolSpecificText = SharedText & {
   readonly indices?: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
   /** The names of the protocol's phases, in the order of its paper. */
   readonly phases?: Labels;
-  /** Describes the delivery guarantee for a message that the user broadcasts. */
-  readonly guarantee?: string;
 };
 
 /** All text of one protocol in one language. */

@@ -18,9 +18,10 @@ export const broadcastClaims: Record<string, Claim> = {
   'Nothing has been broadcast yet': ({ real }) =>
     findManifest(real.protocol)?.kind === 'broadcast' && real.findLatestBroadcast() === undefined,
   'Any node can broadcast a word': ({ real }) => findManifest(real.protocol)?.kind === 'broadcast',
-  'Only @ could send it, .*': ({ nodes }) => nodes.every(({ strategies }) => strategies.includes('silent')),
-  'V can’t reach @': about(({ lists, waiting }) => lists(waiting)),
-  '@ V has yet to reach @': about(({ lists, sender, waiting }) => lists([sender], waiting)),
+  'Only @ could send it, and a silent .*': ({ nodes }) =>
+    nodes.every(({ strategies }) => strategies.includes('silent')),
+  'V can’t reach @': about(({ listsWaiting }) => listsWaiting()),
+  '@ V has yet to reach @': about(({ listsWaiting, sender }) => listsWaiting([sender])),
   'No node relays it|Every node that has it keeps it on disk, .*|Once the links are restored, .*': about(
     ({ real, sender, holders, waiting }) =>
       (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every((from) =>
@@ -28,12 +29,14 @@ export const broadcastClaims: Record<string, Claim> = {
       ),
   ),
   'V never reached @': about(
-    ({ real, lists, hasCrashed, waiting }) => real.protocol === 'best-effort' && hasCrashed && lists(waiting),
+    ({ real, listsWaiting, hasCrashed }) => real.protocol === 'best-effort' && hasCrashed && listsWaiting(),
   ),
-  '@ crashed before every copy was sent, .*': about(
+  'Only @ could send it, but went down first': about(
     ({ lists, sender, hasCrashed }) => hasCrashed && lists([sender]),
   ),
-  'No running node has received it, .*': about(({ holders }) => holders.every(({ isUp }) => !isUp)),
+  'None of the responding nodes has it, .*': about(({ real, holders, sender, hasCrashed }) =>
+    holders.every((node) => !node.isUp || (node === sender && hasCrashed && real.protocol === 'gossip')),
+  ),
   '@ relayed V( to @)?': about(({ real, lists, relays }) => {
     const relayers = [...new Set(relays.values())].map((id) => real.node(id));
     return lists(relayers, relayers.length === 1 ? [...relays.keys()].map((id) => real.node(id)) : []);
@@ -44,9 +47,13 @@ export const broadcastClaims: Record<string, Claim> = {
     ),
   ),
   'All delivered @ V': about(({ lists, sender, missing }) => lists([sender]) && missing.length === 0),
-  '@ relayed it to @': about(({ real, lists, relays }) =>
-    lists(...[relays.values(), relays.keys()].map((ids) => [...new Set(ids)].map((id) => real.node(id)))),
+  '@ relayed it to @': about(({ real, nodes: [from], lists, relays }) =>
+    lists(
+      from ? [from] : [],
+      real.nodes.filter(({ id }) => relays.get(id) === from?.id),
+    ),
   ),
+  '@ relayed it': (parts) => about(({ relays }) => new Set(relays.values()).size === parts.n)(parts),
   'Every node got its copy directly from @': about(
     ({ lists, sender, relays }) => lists([sender]) && relays.size === 0,
   ),
@@ -56,7 +63,7 @@ export const broadcastClaims: Record<string, Claim> = {
   'The direct link from @ is cut, so .*': about(({ real, sender, waiting }) =>
     waiting.every(({ id }) => real.isCut(sender.id, id)),
   ),
-  '@ V reached # of # nodes': about(
+  '@ V reached (at least )?# of # nodes': about(
     ({ nodes, sender, holders, n }) => nodes[0] === sender && new Set([sender, ...holders]).size >= n,
   ),
   'All delivered V and V, but in different orders': ({ real, values }) => {
@@ -96,6 +103,14 @@ function readFacts(parts: Parts) {
     waiting: missing.filter(({ isUp }) => isUp),
     hasCrashed: !sender.isUp || !latest.request.startsWith(`${sender.detail['incarnation']}/`),
     lists: (...groups: readonly (readonly RealNode[])[]) => listsGroups(parts, groups),
+    // A page may not have noticed yet that a node is asleep. That node lacks the message all the same.
+    listsWaiting: (...before: readonly (readonly RealNode[])[]) =>
+      [undefined, 'asleep'].some((unnoticed) =>
+        listsGroups(parts, [
+          ...before,
+          missing.filter(({ isUp, absence }) => isUp || (unnoticed && absence === unnoticed)),
+        ]),
+      ),
   };
 }
 

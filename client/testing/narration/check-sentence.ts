@@ -72,7 +72,7 @@ const leaderClaims: Claims = {
   '@ (asked for votes, and )?won term #.*|@ asked with ballot #, .*|A view change made @ the primary of view #':
     ({ a, n }) => a.isLeader && a.epoch === n,
   'A quorum chose @: .*': ({ a }) => a.isLeader,
-  '@ saw a higher term in a message from @ and stepped down, .*': ({ real, a, b }) =>
+  '@ saw a higher term \\(election number\\) from @ and stepped down, .*': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),
   '@ led \\w+ #, but saw the higher \\w+ #, gave way and caught up': ({ real, a, n }) =>
     hasCaughtUp(real, a) &&
@@ -98,7 +98,15 @@ const leaderClaims: Claims = {
   'Phase #: @ sends Prepare': (parts) => haveRole(parts, 'preparing'),
   'Phase #: @ prepares a higher ballot than @': ({ a, b }) => a.role === 'preparing' && a.epoch > b.epoch,
   'View change: # replicas? wants? a new primary': ({ real, n }) =>
-    n === real.running.filter(({ role }) => role === 'view-change').length,
+    n === real.running.filter(({ role }) => role === 'view-change').length ||
+    // The next primary may have that role for less than the interval between two snapshots.
+    n ===
+      real.running.filter(({ id }) =>
+        real
+          .listEvents('role', id)
+          .slice(-2)
+          .some(({ role }) => role === 'view-change'),
+      ).length,
   '@ started a view change alone, and can’t vote until the primary changes': (parts) =>
     haveRole(parts, 'view-change') &&
     parts.real.running.filter(({ leader }) => leader !== null).length >= parts.real.quorum,
@@ -107,8 +115,11 @@ const leaderClaims: Claims = {
 const commandClaims: Claims = {
   // A Byzantine primary can propose a request again after it has committed.
   '@ submitted V': (parts) =>
-    wasSubmitted(parts) &&
-    parts.real.nodes.some(({ log }) => !log.some((entry) => entry?.isCommitted && isNamed(parts, entry))),
+    parts.real.nodes.some(
+      ({ log }) =>
+        new Set(log.flatMap((entry) => (entry?.isCommitted && isNamed(parts, entry) ? [entry.request] : [])))
+          .size < parts.real.submitted.filter((command) => isNamed(parts, command)).length,
+    ),
   '@ V got no result|@ V must wait': wasSubmitted,
   '@ V waits for a new (leader|primary)': (parts) =>
     wasSubmitted(parts) &&
@@ -118,6 +129,7 @@ const commandClaims: Claims = {
         countSupporters(parts.real, parts.real.node(id)) >= parts.real.quorum,
     ),
   'It is in # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count === parts.n),
+  '@ has no link to @, so another node forwarded it': ({ real, a, b }) => real.isCut(a.id, b.id),
   'V is stuck at a stale leader': ({ real, value }) =>
     real.nodes.some(
       (node) => real.isStale(node) && node.log.some((entry) => entry?.value === value && !entry.isCommitted),
@@ -129,7 +141,7 @@ const commandClaims: Claims = {
     countPrepares(parts).some((count) => count >= parts.real.quorum),
   '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
     listEntries(parts).some(({ isCommitted }) => isCommitted),
-  'The client retried, and the duplicate is not executed': ({ real, value }) =>
+  'It was resent, but runs only once': ({ real, value }) =>
     real.nodes.some(({ log }) => log.filter((entry) => entry?.value === value).length > 1),
   'V is (overwritten in @ log|truncated from @ history)': ({ real, a, value }) =>
     real

@@ -48,7 +48,7 @@ const endings = new RegExp(
     'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
     'Submit a command|Send a value|Only a leader',
-    'Nothing has been|Any node can|suspects? |delivered|never reached|reached \\d|relayed|never asks|sends nothing',
+    'Nothing has been|Any node can|suspects? |delivered|never reached|reached (at least )?\\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
 
@@ -283,8 +283,11 @@ class NarratedTable {
 
   async #awaitOutcome({ mention, on }: Expectation): Promise<void> {
     const unaware = new Set(on === undefined ? this.#awake : [on]);
+    // A slow or cut link between the last nodes of a quorum can prevent every election.
+    const hasFaults = (): boolean => this.#truth.real.faults.length > 0;
     const isOver = ({ sentence }: Phone): boolean =>
-      endings.test(sentence) && /\| .|All nodes/.test(sentence);
+      (endings.test(sentence) || (hasFaults() && /terms have had no leader/.test(sentence))) &&
+      /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {
       await this.#pass(turnMs);
       for (const phone of unaware)
@@ -331,6 +334,11 @@ class NarratedTable {
     if (/^((Connecting|Starting).*…)?$/.test(text) || (!isNew && this.#nowMs % 500 >= turnMs)) return;
     const delays = this.#delays.filter(({ toMs }) => toMs >= this.#nowMs).map(({ fromMs }) => fromMs);
     const sinceMs = Math.min(this.#nowMs, ...delays) - lagMs;
+    // A phone that has turned off its radio gets no response until it has new links.
+    const isRelinking =
+      this.#nowMs - phone.awakeSinceMs < noticeMs &&
+      this.#awake.some((other) => other !== phone && !tab.room.reachability.peers.has(other.tab.id));
+    if (isRelinking && text.includes('not responding')) return;
     // The room may announce a change just before the node applies it.
     this.#room.clock.after(3 * turnMs, () =>
       this.#dueChecks.push(() => {

@@ -130,3 +130,16 @@ test.each([
     ).toEqual([]);
   },
 );
+
+test('gossip: a restarted sender has forgotten a message that no other node received', async () => {
+  const { sim, quorate, phones, host, student, pass } = await open('gossip');
+  const rest = phones.flatMap(({ id }) => (id === student.id ? [] : id));
+  await sim.waitFor(quorate.faults.set(createPartitionFaults([student.id], rest, [])));
+  student.stores.commands.sendMessage('pizza');
+  await pass(2_000);
+  await sim.waitFor(quorate.crash(student.id));
+  await sim.waitFor(quorate.faults.clear());
+  await sim.waitFor(quorate.restart(student.id));
+  await pass(10_000);
+  expect(host.explain()).toMatch(/“pizza” can’t reach .+ None of the responding nodes has it/);
+});

@@ -157,3 +157,22 @@ test('dates the crash of a node that has been idle by when the page saw it', asy
   await pass(5_000);
   expect(host.read()).toMatch(/ has crashed/);
 });
+
+test('says how a command has reached a leader whose link to its author is cut', async () => {
+  const { sim, quorate, leader, student, pass } = await openPhones('zab');
+  await sim.waitFor(quorate.faults.set(createPartitionFaults([student.id], [leader.id], [])));
+  await pass(3_000);
+  student.stores.commands.sendMessage('tea');
+  await leader.shows(/is committed\. .+ has no link to .+, so another node forwarded it/, 30_000);
+});
+
+test('the outcome of an isolated follower’s command says why its return has deposed the leader', async () => {
+  const { sim, quorate, phones, leader, student, pass } = await openPhones('raft');
+  await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
+  student.stores.commands.sendMessage('tea');
+  await pass(15_000);
+  await sim.waitFor(quorate.faults.clear());
+  await leader.shows(/“tea” is committed\. .+ saw a higher term .+ stepped down/, 40_000);
+  await pass(5_000);
+  expect(leader.explain()).toMatch(/“tea” is committed\. .+ stepped down/);
+});

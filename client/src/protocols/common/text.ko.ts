@@ -1,11 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { listFewNames, summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { eventText, invariantsText, quorumText, wordingText } from './text.js';
-
-function shortNames(names: readonly string[]): string {
-  return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
-}
 
 export const wording: typeof wordingText.value = {
   leader: '리더',
@@ -42,9 +38,9 @@ export const wording: typeof wordingText.value = {
 
 export const timelineEvents: typeof eventText.value = {
   labels: {
-    crashed: (names) => `${shortNames(names)} 다운`,
+    crashed: (names) => `${listFewNames(names)} 다운`,
     restarted: (node) => `${node} 재시작`,
-    silent: (names) => `${shortNames(names)} 응답 없음`,
+    silent: (names) => `${listFewNames(names)} 응답 없음`,
     reconnected: (node) => `${node} 복귀`,
     commands: (count) => `명령 ${formatNumber(count)}개`,
     broadcasts: (count) => `브로드캐스트 ${formatNumber(count)}개`,

@@ -1,12 +1,7 @@
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
-import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
+import { listFewNames, summarizeNames } from '../../ui/text/names.en.js';
+import { formatCount, pluralize } from '../../ui/text/sentence.js';
 import { createInvariantTexts } from './invariant-text.js';
-
-/** Joins up to two node names into one string. A longer list becomes a count of nodes. */
-function shortNames(names: readonly string[]): string {
-  return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
-}
 
 /** The default terms for leaders and commits. A protocol can override them, as PBFT does with "primary". */
 export const wordingText = defineText('wording', {
@@ -46,9 +41,9 @@ export const wordingText = defineText('wording', {
 /** Labels and sentences for timeline events. Callers pass names and commands already marked up. */
 export const eventText = defineText('timelineEvents', {
   labels: {
-    crashed: (names: readonly string[]) => `${shortNames(names)} crashed`,
+    crashed: (names: readonly string[]) => `${listFewNames(names)} crashed`,
     restarted: (node: string) => `${node} restarted`,
-    silent: (names: readonly string[]) => `${shortNames(names)} not responding`,
+    silent: (names: readonly string[]) => `${listFewNames(names)} not responding`,
     reconnected: (node: string) => `${node} back`,
     commands: (count: number) => formatCount(count, 'command'),
     broadcasts: (count: number) => formatCount(count, 'broadcast'),

@@ -21,7 +21,6 @@ const neighbourDown: { readonly [why: string]: string } = {
 export const gossipText = defineText('gossip', {
   name: 'Gossip',
   description: 'gossip over a self-repairing spanning tree (Plumtree)',
-  guarantee: 'Neighbours relay it by gossip until all correct nodes deliver it.',
   spreadsWhy: (by: string) =>
     `${by} sends it to a few neighbours, which relay it. Others request it after a timeout.`,
   senderCrashedWhy: 'In gossip, every receiver relays or announces a message to its own neighbours.',

@@ -59,7 +59,7 @@ function explainContest({ state, name }: NarratedRun, winner: string): string | 
   const own = proposals.findLast(({ node, isBound }) => node === winner && !isBound);
   if (own === undefined) return null;
   const adopted = proposals.findLast(
-    (each) => each.isBound && each.node !== winner && each.epoch > own.epoch,
+    (each) => each.isBound && each.node !== winner && each.epoch > own.epoch && each.value === own.value,
   );
   if (adopted !== undefined) return text.adoptedWhy(name(adopted.node));
   const rival = state.narration.events.findLast((each) => each.kind === 'prepare' && each.node !== winner);

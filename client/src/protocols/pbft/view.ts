@@ -1,3 +1,5 @@
+import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
+import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
@@ -7,20 +9,18 @@ import { describeLoneViewChange } from './lone-view-change.js';
 import { logPhaseChange } from './phase-changes.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
 import { pbftText } from './text.js';
-import { isViewChanging } from './view-change.js';
 
-function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
+function findLeaderChange(
+  narration: Narration,
+  { voters, needed }: QuorumConfig,
+): LeaderChange<'view-change'> | null {
   const found = findNodesInRole(narration, 'view-change');
-  const running = [...narration.members.values()].flatMap(({ isUp, observation }) =>
-    isUp ? (observation ?? []) : [],
-  );
-  const nodes = [...narration.members].flatMap(([node, { isUp, role }]) =>
-    isUp && role === 'view-change' ? node : [],
-  );
-  // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
-  return (
-    found && { epoch: found.epoch, nodes, step: 'view-change', overridesLeader: isViewChanging(running) }
-  );
+  const primaryView = narration.members.get(findLeaders(narration)[0] ?? '')?.epoch ?? -1;
+  const changing = [...narration.members].filter(([, { isUp, role }]) => isUp && role === 'view-change');
+  // A faulty primary keeps its role while it is being replaced, which is certain once f + 1 replicas have left its view.
+  const left = changing.filter(([, { epoch }]) => epoch > primaryView);
+  const overridesLeader = left.length > voters.length - needed;
+  return found && { ...found, nodes: changing.map(([node]) => node), step: 'view-change', overridesLeader };
 }
 
 export const pbftView: ProtocolView = createLogView({

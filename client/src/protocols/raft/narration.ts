@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
@@ -12,6 +12,9 @@ import { type RaftElectionStep, raftText } from './text.js';
 
 /** The codes of the `note` trace events that are kept so that the headline can explain an election. */
 const electionNotes = ['vote-granted', 'vote-refused', 'timeout-now', 'stepped-down'];
+
+/** More elections than this rarely fail in a row by chance. */
+const maxUsualFailures = 3;
 
 export function keepElectionNotes(narration: Narration, event: TraceEvent, when: EventTime): Narration {
   return event.type === 'note' && electionNotes.includes(event.code)
@@ -44,9 +47,8 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   },
   explainLeadership: (run, episode, step = 'pre-vote') =>
     explainRemovedCandidate(run) ??
-    (step === 'pre-vote'
-      ? (explainStepDown(run, episode.sinceMs) ?? explainPartitionedCandidates(run, episode))
-      : null),
+    (step === 'pre-vote' || step === 'election' ? explainStepDown(run, episode.sinceMs) : null) ??
+    (step === 'pre-vote' ? explainPartitionedCandidates(run, episode) : explainFailedElections(run)),
 };
 
 /**
@@ -90,6 +92,15 @@ function explainStepDown({ state, name }: NarratedRun, sinceMs: number): string 
   const { reason, from } = stepDown.data;
   return reason === 'no-quorum' || reason === 'higher-term'
     ? raftText.value.steppedDown[reason](name(stepDown.node), name(String(from)))
+    : null;
+}
+
+function explainFailedElections({ state: { narration }, quorum }: NarratedRun): string | null {
+  const ledTerm = findLatestLedEpoch(narration);
+  const failed = (findNodesInRole(narration, 'candidate')?.epoch ?? 0) - ledTerm - 1;
+  // A page that knows of no leader may only lack the history.
+  return ledTerm > 0 && failed > maxUsualFailures
+    ? raftText.value.failedElections(failed, quorum.needed)
     : null;
 }
 

@@ -56,7 +56,7 @@ export const raft: typeof raftText.value = {
     epochLabel: (epoch) => `임기 ${epoch}`,
   },
   electedWhy: (node, epoch, votes, of) =>
-    `${2 * votes > of ? `${of}표 중 ${votes}표로 ` : ''}임기(term) ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 하트비트를 보냅니다.`,
+    `${appendKoreanParticle(node, '이/가')} 표를 요청해 ${2 * votes > of ? `${of}표 중 ${votes}표` : '과반수'}로 임기(term) ${formatNumber(epoch)}에 당선되었습니다.`,
   noOpWhy: (node, epoch) =>
     `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 앞선 엔트리를 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
   noLeaderWhy: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
@@ -90,6 +90,8 @@ export const raft: typeof raftText.value = {
     'higher-term': (node, from) =>
       `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
+  failedElections: (count, needed) =>
+    `임기 ${count}개가 리더 없이 지났습니다. 후보는 다른 노드가 타임아웃되기 전에 ${needed}표를 모아야 합니다.`,
   partitionedCandidates: (names, term) =>
     `다수 쪽은 정족수를 유지합니다. 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>

@@ -95,8 +95,10 @@ export const raftText = defineText('raft', {
   steppedDown: {
     'no-quorum': (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
     'higher-term': (node: string, from: string) =>
-      `${node} saw a higher term in a message from ${from} and stepped down, as every leader must.`,
+      `${node} saw a higher term (election number) from ${from} and stepped down, as every leader must.`,
   },
+  failedElections: (count: number, needed: number) =>
+    `${count} terms have had no leader. A candidate needs ${needed} votes before any node times out again.`,
   partitionedCandidates: (names: readonly string[], term: number) =>
     `The majority still has a quorum. Without one, ${summarizeNames(names)} ${pluralize(names.length, 'keeps', 'keep')} timing out and ${pluralize(names.length, 'is', 'are')} now in term ${formatNumber(term)}.`,
   removedCandidate: (node: string) =>
@@ -169,4 +171,4 @@ export const raftText = defineText('raft', {
       `${me} already had everything in the snapshot from ${getNodeNameFromField(d, 'from', name)}.`,
   }),
 } satisfies LogText<RaftElectionStep> &
-  Record<'steppedDown' | 'partitionedCandidates' | 'removedCandidate', unknown>);
+  Record<'steppedDown' | 'failedElections' | 'partitionedCandidates' | 'removedCandidate', unknown>);

@@ -15,7 +15,6 @@ import type { BroadcastText } from '../common/broadcast/text.js';
 export const reliableText = defineText('reliable', {
   name: 'Reliable broadcast',
   description: 'all correct nodes deliver, or none does',
-  guarantee: 'If one correct node delivers it, all correct nodes do.',
   spreadsWhy: (by: string) =>
     `${by} sends a copy to each node in turn. After a crash, its receivers would take over.`,
   senderCrashedWhy: 'In reliable broadcast, a node that suspects the sender relays the sender’s messages.',

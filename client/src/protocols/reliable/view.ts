@@ -5,6 +5,7 @@ import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
   text: reliableText,
+  isLogged: true,
   trace: {
     mergeRules: {
       'note:node-suspected': { kind: 'reports', keys: ['node', 'isReported'] },

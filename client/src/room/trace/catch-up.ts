@@ -12,8 +12,10 @@ const maxWaitMs = { silent: 2_000, any: 10_000 } as const;
 const pollMs = 200;
 /** The interval of the timer whose lateness shows that the page was suspended, in ms. */
 const tickMs = 1_000;
-/** The lateness in ms after which the page has missed the others' messages, and after which they have missed its own. */
-const suspensionMs = { behind: 1_000, silent: 3_000 } as const;
+/** A page whose timer is this many ms late has missed messages. */
+const missedAfterMs = 1_000;
+/** A page whose timer is this many ms late has appeared silent to the others. */
+const silentAfterMs = 3_000;
 
 const monitors = new WeakMap<Room, CatchUpMonitor>();
 
@@ -49,8 +51,8 @@ class CatchUpMonitor {
     const dueMs = page.scheduler.now() + tickMs;
     page.scheduler.after(tickMs, () => {
       const lateMs = page.scheduler.now() - dueMs;
-      if (lateMs > suspensionMs.silent) this.wokeAtMs = page.wallMs();
-      if (lateMs > suspensionMs.behind) this.#poll(0, false);
+      if (lateMs > silentAfterMs) this.wokeAtMs = page.wallMs();
+      if (lateMs > missedAfterMs) this.#poll(0, false);
       this.#detectSuspension();
     });
   }

@@ -41,7 +41,7 @@ export const byzantine: typeof byzantineText.value = {
     leader: '일부 팔로워에는 명령을, 나머지에는 다른 엔트리를 보냅니다.',
     follower: '리더가 되어야 효과가 있습니다. 그때부터 서로 다른 엔트리를 보냅니다.',
     decision: '일부 노드에 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
-    broadcast: '특정 노드에 직접 보내거나 중계할 때 내용을 바꿉니다.',
+    broadcast: '보내거나 중계하는 사본 일부의 내용을 바꿉니다.',
   },
   broadcasts: {
     silent: '아무것도 보내거나 중계하지 않습니다.',

@@ -48,7 +48,7 @@ export const byzantineText = defineText('byzantine', {
     leader: 'Sends some followers the command, and the rest a different entry.',
     follower: 'Has no effect until this node leads. Then it sends conflicting entries.',
     decision: 'Proposes, or claims to accept, a different value for some nodes.',
-    broadcast: 'Alters any copy that it sends or relays directly to certain nodes.',
+    broadcast: 'Alters some of the copies that it sends or relays.',
   },
   /** The other descriptions under a broadcast protocol, which has no votes. */
   broadcasts: {

@@ -2,8 +2,7 @@ import { evictOldest, type NodeId } from '@quorate/shared/core';
 import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/shared/faults';
 import { isNodeUp } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { classifyPartition } from '../../cluster/state/narration/cuts.js';
-import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
+import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { maxTabs } from '../../room/tabs/roster.js';
 import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
@@ -34,12 +33,12 @@ type Outage = Pick<Cause, 'seenMs'> & {
 };
 
 /** How long a page may take to notice that another tab has fallen silent or returned, in ms. */
-const noticeMs = 5_000;
+const detectionMs = 5_000;
 
 /** The status of a node or a fault. If this page has seen it change, `seenMs` says when. */
 type Observed = { readonly status: string; readonly before?: string; readonly seenMs?: number };
 
-/** The trace dates neither silent tabs nor slow links, and a crash only roughly, so each page notes when they change. */
+/** The trace has no time for a silent tab or a slow link, and only an estimate for a crash. Each page records its own. */
 const observations = new WeakMap<
   Cluster,
   { readonly run: string | null; readonly all: Map<string, Observed> }
@@ -55,7 +54,7 @@ export function listNames({ self, name }: NarratedRun, nodes: readonly NodeId[])
   return nodes.every((node) => node === self) ? null : nodes.map(name);
 }
 
-/** Records a status, which was `initial` before it was first observed. While the past is shown, nothing is known to have changed. */
+/** Records and returns a subject's status. `initial` is assumed before the first call. Reports no change while the past is shown. */
 function observe(
   { cluster, viewStore }: Stores,
   subject: string,
@@ -93,11 +92,11 @@ function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | un
       node,
       kind: status,
       seenMs,
-      sinceMs: Math.min(crashMs ?? seenMs, seenMs - (status === 'silent' ? noticeMs : 0)),
+      sinceMs: Math.min(crashMs ?? seenMs, seenMs - (status === 'silent' ? detectionMs : 0)),
     };
   }
   const { before, seenMs = 0 } = change ?? {};
-  if (event?.kind !== 'restarted' || event.seenMs < seenMs - noticeMs)
+  if (event?.kind !== 'restarted' || event.seenMs < seenMs - detectionMs)
     return before === undefined
       ? undefined
       : { node, kind: before === 'silent' ? 'back' : 'restarted', seenMs, sinceMs: seenMs };
@@ -105,7 +104,7 @@ function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | un
   return {
     node,
     kind: isBack ? 'back' : 'restarted',
-    seenMs: event.seenMs > seenMs + noticeMs ? event.seenMs : seenMs,
+    seenMs: event.seenMs > seenMs + detectionMs ? event.seenMs : seenMs,
     sinceMs: event.seenMs,
   };
 }
@@ -116,7 +115,9 @@ function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
   const changes = roster.nodes.value
     .flatMap((node) => findOutage(stores, run, node) ?? [])
     // To a phone that has just woken up, it is the others who seem to return.
-    .filter(({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * noticeMs);
+    .filter(
+      ({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * detectionMs,
+    );
   const isInRun = wokeAtMs > (run.state.clock.segments[0]?.localMs ?? 0) && wokeAtMs <= run.nowMs;
   if (run.self !== null && isInRun && run.state.narration.members.get(run.self)?.isUp)
     changes.push({ node: run.self, kind: 'back', seenMs: wokeAtMs, sinceMs: wokeAtMs });
@@ -135,18 +136,24 @@ function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
 function listCuts(run: NarratedRun): readonly Cause[] {
   const { events, cut } = run.state.narration;
   const [latest, before] = events.filter((event) => event.kind === 'cut').reverse();
-  if (latest === undefined) return [];
-  const earlier = classifyPartition(before?.links ?? [], run.quorum.voters);
+  const shape = classifyPartition(cut, run.quorum.voters);
   const isFault = cut.length > 0;
+  // The cut links may all lead to nodes that do not vote.
+  if (latest === undefined || (isFault && shape.kind === 'none')) return [];
+  const earlier = classifyPartition(before?.links ?? [], run.quorum.voters);
   const returned = earlier.kind === 'minority' ? earlier.nodes : run.quorum.voters;
   return [
-    { text: describePartition(run, cut), seenMs: latest.seenMs, isFault, returned: isFault ? [] : returned },
+    {
+      text: describePartition(run, shape),
+      seenMs: latest.seenMs,
+      isFault,
+      returned: isFault ? [] : returned,
+    },
   ];
 }
 
-function describePartition(run: NarratedRun, links: CutLinks): string {
+function describePartition(run: NarratedRun, shape: PartitionShape): string {
   const text = causeText.value;
-  const shape = classifyPartition(links, run.quorum.voters);
   if (shape.kind === 'minority') return text.partitioned(listNames(run, shape.nodes));
   if (shape.kind === 'split') return text.parts(shape.count);
   if (shape.kind !== 'link') return shape.kind === 'none' ? text.healed : text.links;

@@ -18,6 +18,9 @@ import { narrationText } from './text.js';
 /** How long after a node has stopped its page may still learn of the next run, in ms. */
 const nextRunMs = 3_000;
 
+/** A node whose trace is newer than this many ms is responding. */
+const recentTraceMs = 3_000;
+
 /** Returns the current headline, or null if there is none. */
 export function useHeadline(): HeadlineText | null {
   // The reason may count down to a timeout.
@@ -75,7 +78,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   const sinceMs = causes[0]?.sinceMs ?? causes[0]?.seenMs ?? Number.NEGATIVE_INFINITY;
   const submission = findLatestSubmission(run.state.narration);
   const own = findOwnCommand(stores, run, submission, sinceMs);
-  // A repair that has let a command succeed remains its cause.
+  // A command's success starts no episode, so the repair that preceded it stays in the sentence.
   const hasSucceeded = own?.outcome.type === 'sent' || own?.outcome.type === 'chosen';
   const commandMs =
     (hasSucceeded ? undefined : own?.changedMs) ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
@@ -116,8 +119,12 @@ function getObservedRun(stores: Stores): NarratedRun {
     // A page that has just opened or woken gets a locked phone's trace from another tab, long before its own link fails.
     const isOverdue =
       member?.isUp && !member.isReturning && stores.room?.followed?.trace.isSummaryOverdue(tab.id);
+    // A newcomer gets the traces of the nodes to which it has no link yet.
+    const tracedMs = clusterToLocalTime(run.state.clock, run.state.tracedUntilMs.get(tab.id) ?? 0);
     const isUnlinked =
-      ['connecting', 'backoff'].includes(tab.link) && (!(tab.id in run.status.nodes) || isOverdue);
+      ['connecting', 'backoff'].includes(tab.link) &&
+      run.nowMs - tracedMs > recentTraceMs &&
+      (!(tab.id in run.status.nodes) || isOverdue);
     const isUp = isNodeUp(tab) && !(isUnlinked && member !== undefined);
     if (!isUp && !isKnownToBeDown(tab) && !member?.hasReportedCrash) silent.add(tab.id);
     if (isUp && run.state.down.has(tab.id)) narration = markNodeReachableAgain(narration, tab.id, when);

@@ -73,7 +73,12 @@ export function describeOwnCommand(
     case 'waiting': {
       if (getProtocolKind(stores.cluster) === 'decision' && progress?.stage === 'decided')
         return progress.text.includes(command) ? null : { ...progress, why: text.final(command) };
+      // The reply follows the commit by one message delay.
+      const isCommitted = [...run.state.narration.committed.values()].some(
+        (entry) => entry.author === run.self && entry.seenMs > sent.changedMs - clockErrorMs,
+      );
       const isNamed =
+        (isCommitted && describeMinority(run, run.self ?? '') === null) ||
         (getProtocolKind(stores.cluster) !== 'log' && progress?.stage !== 'decided') ||
         progress?.text.includes(command) ||
         progress?.stage === 'electing';

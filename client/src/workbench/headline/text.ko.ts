@@ -1,11 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { listFewNames, summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { causeText, narrationText, ownCommandText } from './text.js';
-
-function shortNames(names: readonly string[]): string {
-  return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
-}
 
 export const narration: typeof narrationText.value = {
   title: '해설',
@@ -21,7 +17,7 @@ export const narration: typeof narrationText.value = {
   isNow: '현재 시점입니다.',
   slowly: '천천히 다시 보기',
   timeline: {
-    partitioned: (names) => `파티션: ${shortNames(names)}`,
+    partitioned: (names) => `파티션: ${listFewNames(names)}`,
     parts: (count) => `파티션 ${count}개`,
     link: (from, to, isBoth) => `${from} ${isBoth ? '↔' : '→'} ${to} 끊김`,
     links: '일부 링크 끊김',
@@ -76,7 +72,7 @@ export const ownCommand: typeof ownCommandText.value = {
   notChosen: (own, by, value) =>
     `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   final: (own) =>
-    `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '이/가')} 대신할 수 없습니다.`,
+    `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '은/는')} 선택될 수 없습니다.`,
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,
   notFound: (command) => `“${command}”에 해당하는 값이 없습니다.`,
   upToDate: '다음 읽기에는 이전 쓰기가 모두 반영됩니다.',

@@ -1,11 +1,6 @@
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { listFewNames, summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-
-/** Joins up to two node names into one string. A longer list becomes a count of nodes. */
-function shortNames(names: readonly string[]): string {
-  return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
-}
 
 /**
  * Sentences that narrate a run of a replicated log protocol. Callers pass node names and commands
@@ -26,7 +21,7 @@ export const narrationText = defineText('narration', {
   slowly: 'Replay slowly',
   /** Short labels for timeline events. */
   timeline: {
-    partitioned: (names: readonly string[]) => `partition: ${shortNames(names)}`,
+    partitioned: (names: readonly string[]) => `partition: ${listFewNames(names)}`,
     parts: (count: number) => `${count} partitions`,
     link: (from: string, to: string, isBoth: boolean) => `${from} ${isBoth ? '↔' : '→'} ${to} cut`,
     links: 'links cut',

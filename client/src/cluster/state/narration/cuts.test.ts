@@ -82,7 +82,7 @@ test('adds a network partition to the timeline only once, when a majority of nod
   ]);
 });
 
-test('adds no timeline event when the links to a crashed node are restored', () => {
+test('reports the repair of a crashed node’s links', () => {
   const { emit, timeline } = createHarness();
   const links = cut('a cde');
   emit(1, 'abcde', { type: 'cuts', links });
@@ -92,6 +92,7 @@ test('adds no timeline event when the links to a crashed node are restored', () 
   expect(timeline()).toEqual([
     [1, 6],
     [2, 'crashed'],
+    [3, 0],
     [4, 6],
   ]);
 });

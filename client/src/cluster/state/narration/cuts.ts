@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findConnectedComponents } from '../../../api/connected-components.js';
-import type { CutLinks, EventTime, TimelineEvent } from '../timeline/timeline-events.js';
+import type { CutLinks } from '../timeline/timeline-events.js';
 import type { Narration } from './narration-state.js';
 
 /**
@@ -21,24 +21,6 @@ export function findCutLinksReportedByMajority({
       (one) => reported.filter((other) => one.join() === other.join()).length * 2 > reported.length,
     ) ?? null
   );
-}
-
-/**
- * Returns a timeline event if the set of cut links has changed, or null otherwise. Healing a link to a
- * crashed node does not count as a change.
- */
-export function createTimelineEventForCutLinks(
-  { members, cut }: Narration,
-  links: CutLinks,
-  when: EventTime,
-): TimelineEvent | null {
-  const isIn = (all: CutLinks, [from, to]: CutLinks[number]): boolean =>
-    all.some(([a, b]) => a === from && b === to);
-  const hasNewCut = links.some((link) => !isIn(cut, link));
-  const hasHealedLink = cut.some(
-    (link) => !isIn(links, link) && link.every((node) => members.get(node)?.isUp),
-  );
-  return hasNewCut || hasHealedLink ? { ...when, kind: 'cut', links } : null;
 }
 
 /** Describes how the cut links divide the voters. */

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { leftRoomCrashReason } from '../../../api/availability.js';
 import { type EventTime, markLeadershipEnded } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
-import { createTimelineEventForCutLinks, findCutLinksReportedByMajority } from './cuts.js';
+import { findCutLinksReportedByMajority } from './cuts.js';
 import { applyWrittenEntries, detectCommits, detectOverwrites } from './log-entries.js';
 import type { Narration, NodeStateForNarration } from './narration-state.js';
 import { addProposal, hasEquivocated } from './proposals.js';
@@ -58,9 +58,10 @@ function applyCommonEvent(
     case 'cuts': {
       const cuts = new Map(narration.cuts).set(event.node, event);
       const cut = findCutLinksReportedByMajority({ ...narration, cuts }) ?? narration.cut;
+      const hasChanged = cut.join() !== narration.cut.join();
       return withTimelineEvent(
         { ...narration, cuts, cut },
-        createTimelineEventForCutLinks(narration, cut, when),
+        hasChanged ? { ...when, kind: 'cut', links: cut } : null,
       );
     }
     default:

@@ -5,6 +5,9 @@ import { quoteUserText } from '../../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { type BroadcastText, broadcastText } from './text.js';
 
+/** `isLogged` is true if a node's messages survive its crash. For `isNeverRelayed`, see `ProtocolView`. */
+export type BroadcastTraits = { readonly isNeverRelayed?: boolean; readonly isLogged?: boolean };
+
 /** The latest broadcast, at the displayed time. */
 type Spread = TrackedBroadcast & {
   readonly run: NarratedRun;
@@ -24,7 +27,7 @@ export function describeBroadcast(
   run: NarratedRun,
   episode: Episode,
   own: BroadcastText,
-  isNeverRelayed: boolean,
+  { isNeverRelayed = false, isLogged = false }: BroadcastTraits,
 ): Progress | null {
   const [text, { state }] = [broadcastText.value, run];
   const { members, broadcasts } = state.narration;
@@ -49,10 +52,10 @@ export function describeBroadcast(
   const spread = { ...broadcast, run, own, id, missing, hasSenderCrashed };
   const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(state, node));
   if (waiting.length === 0) return describeDelivery(spread);
-  const holders = nodes.filter((node) => isRunning(state, node) && !waiting.includes(node));
-  const sources = isNeverRelayed
-    ? holders.filter((node) => node === origin && !hasSenderCrashed && members.get(node)?.role !== '')
-    : holders;
+  const isSenderIntact = !hasSenderCrashed && members.get(origin)?.role !== '';
+  const sources = nodes
+    .filter((node) => isRunning(state, node) && !waiting.includes(node))
+    .filter((node) => (node === origin ? isSenderIntact || isLogged : !isNeverRelayed));
   return describeWait(spread, episode, waiting, sources, isNeverRelayed);
 }
 
@@ -124,26 +127,34 @@ function describeDelivery(spread: Spread): Progress {
     run,
     relays.map(({ from }) => from),
   );
-  const receivers = listNames(
-    run,
-    relays.map(({ to }) => to),
-  );
+  const hops = relayers.map((from) => ({
+    from,
+    to: listNames(
+      run,
+      relays.flatMap((each) => (run.name(each.from) === from ? each.to : [])),
+    ),
+  }));
   const hasSenderFailed = hasSenderCrashed || !isRunning(run.state, origin);
   if (relays.length > 0 && hasSenderFailed)
-    return { stage: 'decided', text: text.rescued(relayers, value, receivers), why: own.senderCrashedWhy };
+    return {
+      stage: 'decided',
+      text: text.rescued(relayers, value, hops[0]?.to ?? []),
+      why: own.senderCrashedWhy,
+    };
   if (missing.length > 0) {
     const reached = new Set([origin, ...deliveredBy.keys()]).size;
-    const why = missing.some((node) => isRunning(run.state, node))
-      ? text.unreportedWhy
-      : hasSenderFailed
-        ? own.senderCrashedWhy
-        : own.catchUpWhy;
-    return { stage: 'decided', text: text.reached(sender, value, reached, reached + missing.length), why };
+    const isUnreported = missing.some((node) => isRunning(run.state, node));
+    const isExact = !isUnreported && !missing.some((node) => run.wasSilent(node));
+    return {
+      stage: isUnreported ? 'changed' : 'decided',
+      text: text.reached(sender, value, reached, reached + missing.length, isExact),
+      why: isUnreported ? text.unreportedWhy : own[hasSenderFailed ? 'senderCrashedWhy' : 'catchUpWhy'],
+    };
   }
   const other = findReordered(spread);
   if (other !== undefined)
     return { stage: 'changed', text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy };
-  const why = relays.length === 0 ? text.directWhy(sender) : text.relayedWhy(relayers, receivers);
+  const why = relays.length === 0 ? text.directWhy(sender) : text.relayedWhy(hops);
   return { stage: 'decided', text: text.allDelivered(sender, value), why };
 }
 

@@ -40,7 +40,8 @@ export const broadcastFigure: ProtocolFigure = {
     for (const message of run.state.completed) {
       const { to, end, info } = message;
       const isNew = info.entries > 0 && end === 'delivered' && to !== latest.origin && !first.has(to);
-      if (!isNew) continue;
+      const sender = latest.deliveredBy.get(to)?.relayedBy ?? latest.origin;
+      if (!isNew || (latest.deliveredBy.has(to) && message.from !== sender)) continue;
       const carried = findCarried(message, run);
       if (carried === latest) first.set(to, message);
       else if (carried === undefined && latest.deliveredBy.has(to)) repairs.set(to, message);

@@ -9,15 +9,16 @@ import { countMissingEvents } from '../../../cluster/state/view-state/trace-coun
 import { combineText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../figure.text.js';
-import { describeBroadcast } from './describe.js';
+import { type BroadcastTraits, describeBroadcast } from './describe.js';
 import { broadcastFigure } from './figure.js';
 import { type BroadcastText, broadcastFamilyText } from './text.js';
 
 /** Returns the view of a broadcast protocol. Spread the result to add or replace parts of it. */
 export function createBroadcastView(
-  options: Partial<Pick<ProtocolView, 'trace' | 'isNeverRelayed'>> & {
-    readonly text: ReadonlySignal<BroadcastText>;
-  },
+  options: Partial<Pick<ProtocolView, 'trace'>> &
+    BroadcastTraits & {
+      readonly text: ReadonlySignal<BroadcastText>;
+    },
 ): ProtocolView {
   const { text, trace, isNeverRelayed = false } = options;
   return {
@@ -25,7 +26,7 @@ export function createBroadcastView(
     trace: { narrate: trackDeliveries, ...trace },
     figure: broadcastFigure,
     isNeverRelayed,
-    describeRun: (run, episode) => describeBroadcast(run, episode, text.value, isNeverRelayed),
+    describeRun: (run, episode) => describeBroadcast(run, episode, text.value, options),
     listStored,
   };
 }

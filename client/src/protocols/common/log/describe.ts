@@ -75,7 +75,9 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
     const countdown = describeCountdown({ ...context, episode: { ...episode, withholding: [] } });
     return { ...blocked, ...(countdown !== null && { countdown }) };
   }
-  const [leader, stale] = findLeaders(narration);
+  const [newest = '', stale] = findLeaders(narration);
+  // A stale leader does not regain its office when its successor crashes.
+  const leader = (members.get(newest)?.epoch ?? -1) >= findLatestLedEpoch(narration) ? newest : undefined;
   const change = rules.findLeaderChange(narration, quorum);
   const explain = (progress: Progress, step?: Step): Progress => ({
     ...progress,
@@ -97,7 +99,9 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
     );
   };
   const progress = describe();
-  const followers = [...members.values()].filter((each) => each.isUp && each.observation?.leader === leader);
+  const followers = [...members.values()].filter(
+    (each) => each.isUp && each.observation?.leader === (leader ?? ''),
+  );
   return progress.stage === 'decided' || followers.length >= quorum.needed || !isAwaitingReports(run)
     ? progress
     : null;
@@ -108,7 +112,10 @@ function findPending(
   rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
   narration: Narration,
 ): Pending | undefined {
+  const committed = [...narration.committed.values()];
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
+    // A later leader may have committed the same command.
+    if (committed.some((each) => isSameRequest(each, entry))) return [];
     const leader = findLeaders(narration).find((node) => {
       const observation = narration.members.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
@@ -170,6 +177,7 @@ function describeCommand<Step extends string>(
         ? wording.ownCommitted(value)
         : wording.committed(run.name(entry.author), value),
     why: joinSentences(
+      explainDetour(run, entry),
       explainOrder(run, entry) ??
         explainDelay(context, entry) ??
         (isRetry ? '' : wording.committedWhy(holders, voters.length, needed)),
@@ -217,9 +225,21 @@ function explainOrder({ state, text, name }: NarratedRun, entry: CommandLogEntry
   return logText.value.orderWhy(name(before.author), quoteUserText(before.text), text.wording.leader);
 }
 
+/** Says how a command has reached a leader to which its author had no link. Returns an empty string if it had one. */
+function explainDetour(
+  { state: { narration }, name }: NarratedRun,
+  { author, epoch, seenMs }: CommandLogEntry,
+): string {
+  const [leader = ''] = findLeaders(narration);
+  const cutMs = narration.events.findLast(({ kind }) => kind === 'cut')?.seenMs ?? seenMs;
+  const isCut = narration.cut.some(([from, to]) => from === author && to === leader);
+  const wasCut = isCut && cutMs < seenMs - concurrentMs && narration.members.get(leader)?.epoch === epoch;
+  return wasCut ? logText.value.forwardedWhy(name(author), name(leader)) : '';
+}
+
 /** Explains the change of leader for which a command had to wait. Returns null if there was none. */
 function explainDelay<Step extends string>(
-  { run, own }: LogContext<Step>,
+  { run, episode, rules, own }: LogContext<Step>,
   entry: CommandLogEntry,
 ): string | null {
   const { events, proposals } = run.state.narration;
@@ -233,7 +253,8 @@ function explainDelay<Step extends string>(
     (proposal ?? entry).seenMs > latest.seenMs + concurrentMs
   )
     return null;
-  return own.electedWhy(run.name(latest.node), latest.epoch, 0, run.quorum.voters.length);
+  const reason = rules.explainLeadership?.(run, episode);
+  return reason ?? own.electedWhy(run.name(latest.node), latest.epoch, 0, run.quorum.voters.length);
 }
 
 /** Describes the wait for the replacement of a leader that cannot collect a quorum. Returns null if it can. */

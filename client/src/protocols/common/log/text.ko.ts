@@ -61,6 +61,7 @@ export const log: typeof logText.value = {
     `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
   retried: '클라이언트가 재시도했습니다.',
   deduplicatedWhy: '재시도로 생긴 중복 엔트리는 실행하지 않습니다.',
+  forwardedWhy: (author, leader) => `${author}–${leader} 링크가 끊겨 다른 노드가 대신 전달했습니다.`,
   voting: (missing) =>
     missing > 0
       ? `백업의 일치하는 PREPARE가 ${missing}개 더 필요합니다.`

@@ -64,7 +64,9 @@ export const logText = defineText('log', {
   orderWhy: (author: string, value: string, role: string) =>
     `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
   retried: 'The client has retried it.',
-  deduplicatedWhy: 'The client retried, and the duplicate is not executed.',
+  deduplicatedWhy: 'It was resent, but runs only once.',
+  forwardedWhy: (author: string, leader: string) =>
+    `${author} has no link to ${leader}, so another node forwarded it.`,
   voting: (missing: number) =>
     missing > 0
       ? `It needs ${formatCount(missing, 'more matching PREPARE')} from the backups.`
