@@ -6,6 +6,7 @@ function pages() {
   const ends: { readonly a: number[]; readonly b: number[] } = { a: [], b: [] };
   const sentIds: number[] = [];
   const dropped: string[] = [];
+  const timers: (() => void)[] = [];
   const up = { a: false, b: false };
   let canHandOver = true;
   const page = (self: 'a' | 'b'): DataChannelNegotiator =>
@@ -15,6 +16,12 @@ function pages() {
         openChannel: (_, id) => {
           ends[self].push(id);
           return {} as RTCDataChannel;
+        },
+      },
+      scheduler: {
+        after: (_, run) => {
+          timers.push(run);
+          return () => undefined;
         },
       },
       nodeHandle: () => ({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
@@ -34,7 +41,10 @@ function pages() {
   const refuse = (): void => {
     canHandOver = false;
   };
-  return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
+  const wait = (): void => {
+    for (const run of timers.splice(0)) run();
+  };
+  return { ...made, wait, ends, sentIds, dropped, setPeerUp, carry, refuse };
 }
 
 /** Creates two pages that have agreed on their first data channel. */
@@ -128,4 +138,22 @@ test('both pages open one backup per channel, and ignore a request for the backu
   expect(ends).toEqual({ a: [65, 265, 66], b: [65, 265, 66] });
   a.receive('b', 266);
   expect(ends.a.at(-1)).toBe(266);
+});
+
+test('replaces a channel whose id the peer has missed, but not one that is still opening, and not forever', () => {
+  const { a, ends, sentIds, setPeerUp, carry, wait } = pages();
+  setPeerUp('a', true);
+  sentIds.length = 0;
+  setPeerUp('b', true);
+  a.noteFrameViaPage('b');
+  expect(ends).toEqual({ a: [65], b: [] });
+  wait();
+  a.noteFrameViaPage('b');
+  carry();
+  expect(ends).toEqual({ a: [65, 66], b: [66] });
+  for (let i = 0; i < 10; i++) {
+    wait();
+    a.noteFrameViaPage('b');
+  }
+  expect(ends.a).toEqual([65, 66, 67, 68]);
 });

@@ -1,5 +1,5 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
-import { BACKUP_CHANNEL_OFFSET, type Mesh } from '../../net/index.js';
+import { BACKUP_CHANNEL_OFFSET, type Mesh, type Scheduler } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 
 /**
@@ -8,10 +8,15 @@ import type { NodeHandle } from '../../node/index.js';
  */
 const firstChannelId = 65;
 const channelIdCount = 100;
+/** How long both ends may take to start using a new channel, in ms. */
+const setupMs = 3_000;
+/** Maximum number of replacements per link. The peer's browser may be unable to transfer a channel. */
+const maxReplacements = 3;
 
 export type ChannelNegotiatorDependencies = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'openChannel'>;
+  readonly scheduler: Pick<Scheduler, 'after'>;
   /** Returns this tab's node, or null if the page only observes. */
   readonly nodeHandle: () => Pick<NodeHandle, 'attachChannel' | 'dropChannel'> | null;
   /** Returns whether this tab's node may exchange messages with the peer's node. */
@@ -35,6 +40,9 @@ export class DataChannelNegotiator {
   readonly #abandonedIds = new Map<NodeId, number>();
   /** The peers whose current channel has a backup. */
   readonly #backedUp = new Set<NodeId>();
+  /** The id of each channel that this tab has chosen, once it has had time to open. */
+  readonly #settledIds = new Map<NodeId, number>();
+  readonly #replacements = new Map<NodeId, number>();
 
   constructor(context: ChannelNegotiatorDependencies) {
     this.#context = context;
@@ -55,6 +63,20 @@ export class DataChannelNegotiator {
     if (!this.#open(peer, id)) return;
     this.#channelIds.set(peer, id);
     sendChannelId(peer, id);
+    this.#context.scheduler.after(setupMs, () => this.#settledIds.set(peer, id));
+  }
+
+  /**
+   * Replaces a channel that the peer should be using but is not, because its frames still come through the pages. A tab
+   * that is still joining can miss the channel's id.
+   */
+  noteFrameViaPage(peer: NodeId): void {
+    const [id, count] = [this.#channelIds.get(peer), this.#replacements.get(peer) ?? 0];
+    if (id === undefined || this.#settledIds.get(peer) !== id) return;
+    this.#settledIds.delete(peer);
+    if (count >= maxReplacements || !this.#context.isUp(peer)) return;
+    this.#replacements.set(peer, count + 1);
+    this.peerUp(peer);
   }
 
   /**
@@ -77,6 +99,7 @@ export class DataChannelNegotiator {
   }
 
   peerDown(peer: NodeId): void {
+    this.#replacements.delete(peer);
     this.#backedUp.delete(peer);
     // The initiator remembers its last id, because the next one must be different.
     if (!this.#isInitiator(peer)) this.#channelIds.delete(peer);

@@ -87,6 +87,7 @@ export class DataPlane {
       self,
       mesh,
       tunnels,
+      scheduler: context.scheduler,
       allowsTunnel: (peer) => this.#allowsTunnel(peer),
       sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
       nodeHandle: () => this.nodeHandle ?? null,
@@ -178,7 +179,9 @@ export class DataPlane {
   }
 
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
-    if (!this.#context.document.isRemoved(from)) this.nodeHandle?.receive(from, frame, isBulk);
+    if (this.#context.document.isRemoved(from)) return;
+    this.nodeHandle?.receive(from, frame, isBulk);
+    if (!isBulk) this.peers.channels.noteFrameViaPage(from);
   }
 
   /**

@@ -24,6 +24,7 @@ function make() {
       isOpening: () => false,
     },
     allowsTunnel: () => false,
+    scheduler: { after: () => () => undefined },
     sendChannelId: () => undefined,
     nodeHandle: () => ({
       settings: { setPeerUp: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`) },

@@ -8,7 +8,10 @@ type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChan
   readonly settings: Pick<NodeSettings, 'setPeerUp'>;
 };
 
-export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' | 'sendChannelId'> & {
+export type NodePeersDependencies = Pick<
+  ChannelNegotiatorDependencies,
+  'self' | 'sendChannelId' | 'scheduler'
+> & {
   readonly mesh: Pick<Mesh, 'want' | 'links' | 'openChannel'>;
   readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'isOpening'>;
   /**
