@@ -71,6 +71,8 @@ const leaderClaims: Claims = {
     real.nodes.every((node) => !node.isLeader || real.isStale(node)),
   '@ (asked for votes, and )?won term #.*|@ asked with ballot #, .*|A view change made @ the primary of view #':
     ({ a, n }) => a.isLeader && a.epoch === n,
+  'No election can succeed while .*': (parts) =>
+    areAll(parts, (node) => countSupporters(parts.real, node) < parts.real.quorum),
   'A quorum chose @: .*': ({ a }) => a.isLeader,
   '@ saw a higher term \\(election number\\) from @ and stepped down, .*': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),

@@ -286,7 +286,8 @@ class NarratedTable {
     // A slow or cut link between the last nodes of a quorum can prevent every election.
     const hasFaults = (): boolean => this.#truth.real.faults.length > 0;
     const isOver = ({ sentence }: Phone): boolean =>
-      (endings.test(sentence) || (hasFaults() && /terms have had no leader/.test(sentence))) &&
+      (endings.test(sentence) ||
+        (hasFaults() && /terms have had no leader|No election can succeed/.test(sentence))) &&
       /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {
       await this.#pass(turnMs);

@@ -49,6 +49,8 @@ export const zab: typeof zabText.value = {
   electedWhy: (node) =>
     `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 히스토리가 가장 최신인 노드가, 같으면 ID가 큰 노드가 이깁니다.`,
   noLeaderWhy: '타임아웃된 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
+  blockedElection: (names) =>
+    `정족수와 연결되지 않은 노드(${summarizeNames(names)})에 표가 몰리면 선거가 끝나지 않습니다.`,
   leaderChanges: {
     discovery: {
       text: (names) =>

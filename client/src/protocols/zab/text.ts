@@ -52,6 +52,8 @@ export const zabText = defineText('zab', {
   electedWhy: (node: string) =>
     `A quorum chose ${node}: the latest history wins, and the highest node id breaks a tie.`,
   noLeaderWhy: 'Once the nodes time out, they vote for the one with the most up-to-date history.',
+  blockedElection: (names: readonly string[]) =>
+    `No election can succeed while the votes go to a node without links to a quorum: ${summarizeNames(names)}.`,
   leaderChanges: {
     discovery: {
       text: (names: readonly string[]) => `Discovery: ${summarizeNames(names)} is the prospective leader.`,
@@ -123,4 +125,4 @@ export const zabText = defineText('zab', {
     'note:established': (me, d) =>
       `${me} is the leader of epoch ${formatEventField(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,
   }),
-} satisfies LogText<'discovery' | 'synchronization'>);
+} satisfies LogText<'discovery' | 'synchronization'> & Record<'blockedElection', unknown>);

@@ -1,8 +1,10 @@
 import type { Observation } from '@quorate/shared/core';
+import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
-import type { ProtocolView } from '../protocol-view.js';
+import { countSupporters, hasQuorum } from '../common/quorum.js';
+import type { Episode, NarratedRun, ProtocolView } from '../protocol-view.js';
 import { zabFigure } from './figure.js';
 import { zabText } from './text.js';
 
@@ -26,6 +28,22 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
   return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing };
 }
 
+/** Names the nodes whose candidacy would reach a quorum through others, although they could not lead it. */
+function explainBlockedElection(run: NarratedRun, episode: Episode): string | null {
+  const { narration } = run.state;
+  const { voters } = run.quorum;
+  const able = voters.filter((node) => hasQuorum(run, episode, node));
+  const unable = voters.filter(
+    (node) =>
+      !able.includes(node) &&
+      countSupporters(run, episode, node) > 0 &&
+      listReachable(narration, node, able).length > 0,
+  );
+  return unable.length > 0 && findLeaders(narration).length === 0
+    ? zabText.value.blockedElection(unable.map(run.name))
+    : null;
+}
+
 export const zabView: ProtocolView = createLogView({
   text: zabText,
   trace: {
@@ -39,5 +57,5 @@ export const zabView: ProtocolView = createLogView({
     },
   },
   figure: zabFigure,
-  headline: { findLeaderChange },
+  headline: { findLeaderChange, explainLeadership: explainBlockedElection },
 });
