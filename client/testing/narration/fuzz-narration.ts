@@ -1,6 +1,6 @@
 import { pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import { getSupportedStrategies } from '@quorate/shared/faults';
-import { findManifest, getFreeClusterOptions } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/shared/manifest';
 import { expect, vi } from 'vitest';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
@@ -12,6 +12,7 @@ import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
 import { membership } from '../../src/workbench/membership/feature.js';
+import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
 import type { Stores } from '../../src/workbench/stores/index.js';
 import { findRunStarter } from '../../src/workbench/stores/room.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
@@ -104,9 +105,7 @@ class NarratedTable {
     const { groups, speed } = room.host.quorate;
     await room.waitFor(speed.set(1 / 40));
     await room.waitFor(groups.split(9, { includesHost: true }));
-    await room.waitFor(
-      groups.start({ kind: 'protocol', protocol, options: getFreeClusterOptions(protocol) }),
-    );
+    await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getChosenOptions(protocol) }));
     this.#note(`${protocol} starts`);
     this.#starter = room.host;
     if (room.latecomers.length > 0) await this.#playAndInvite();

@@ -78,6 +78,9 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
   const [newest = '', stale] = findLeaders(narration);
   // A stale leader does not regain its office when its successor crashes.
   const leader = (members.get(newest)?.epoch ?? -1) >= findLatestLedEpoch(narration) ? newest : undefined;
+  // A node that has just returned may be the leader.
+  if (leader === undefined && [...members.values()].some(({ isUp, role }) => isUp && role === ''))
+    return null;
   const change = rules.findLeaderChange(narration, quorum);
   const explain = (progress: Progress, step?: Step): Progress => ({
     ...progress,
