@@ -73,6 +73,10 @@ const leaderClaims: Claims = {
     ({ a, n }) => a.isLeader && a.epoch === n,
   'No election can succeed while .*': (parts) =>
     areAll(parts, (node) => countSupporters(parts.real, node) < parts.real.quorum),
+  '@ refuses to vote for @, whose log is behind': ({ real, a, b }) =>
+    real
+      .listEvents('note', a.id)
+      .some(({ data }) => data['to'] === b.id && String(data['reason']).startsWith('log-')),
   'A quorum chose @: .*': ({ a }) => a.isLeader,
   '@ saw a higher term \\(election number\\) from @ and stepped down, .*': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),

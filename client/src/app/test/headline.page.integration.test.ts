@@ -139,10 +139,12 @@ test('both sides of a 2–2 partition read what has become of their own commands
 });
 
 test('says why one of two Paxos proposals has won, and why a later one cannot', async () => {
-  const { host, student, other } = await openPhones('paxos');
+  const { host, student, other, pass } = await openPhones('paxos', 1 / 40);
   student.stores.commands.sendMessage('tea');
   other.stores.commands.sendMessage('soup');
   await host.shows(/is chosen\. .+ had a higher ballot/, 20_000);
+  await pass(10_000);
+  expect(host.explain()).toMatch(/had a higher ballot/);
   host.stores.commands.sendMessage('pizza');
   await host.shows(/not your “pizza”\. A chosen value never changes/, 5_000);
 });

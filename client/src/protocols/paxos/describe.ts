@@ -62,10 +62,9 @@ function explainContest({ state, name }: NarratedRun, winner: string): string | 
     (each) => each.isBound && each.node !== winner && each.epoch > own.epoch && each.value === own.value,
   );
   if (adopted !== undefined) return text.adoptedWhy(name(adopted.node));
-  const rival = state.narration.events.findLast((each) => each.kind === 'prepare' && each.node !== winner);
-  return rival?.kind === 'prepare' && rival.epoch < own.epoch
-    ? text.outbidWhy(name(winner), name(rival.node))
-    : null;
+  const ballots = state.narration.events.filter((event) => event.kind === 'prepare');
+  const rival = ballots.find(({ node, epoch }) => node !== winner && epoch < own.epoch);
+  return rival ? text.outbidWhy(name(winner), name(rival.node)) : null;
 }
 
 /** Describes the ballot of a `proposer`. The running `acceptors` reject the lower ballot of the `preempted` one. */

@@ -47,8 +47,9 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   },
   explainLeadership: (run, episode, step = 'pre-vote') =>
     explainRemovedCandidate(run) ??
-    (step === 'pre-vote' || step === 'election' ? explainStepDown(run, episode.sinceMs) : null) ??
-    (step === 'pre-vote' ? explainPartitionedCandidates(run, episode) : explainFailedElections(run)),
+    (step === 'pre-vote'
+      ? (explainStepDown(run, episode.sinceMs) ?? explainPartitionedCandidates(run, episode))
+      : explainElection(run)),
 };
 
 /**
@@ -95,13 +96,19 @@ function explainStepDown({ state, name }: NarratedRun, sinceMs: number): string 
     : null;
 }
 
-function explainFailedElections({ state: { narration }, quorum }: NarratedRun): string | null {
-  const ledTerm = findLatestLedEpoch(narration);
-  const failed = (findNodesInRole(narration, 'candidate')?.epoch ?? 0) - ledTerm - 1;
+/** Says why an election is not being won: the election restriction (section 5.4.1), or a series of failures. */
+function explainElection({ state: { narration }, quorum, name }: NarratedRun): string | null {
+  const [term, ledTerm] = [
+    findNodesInRole(narration, 'candidate')?.epoch ?? 0,
+    findLatestLedEpoch(narration),
+  ];
   // A page that knows of no leader may only lack the history.
-  return ledTerm > 0 && failed > maxUsualFailures
-    ? raftText.value.failedElections(failed, quorum.needed)
-    : null;
+  if (ledTerm > 0 && term - ledTerm - 1 > maxUsualFailures)
+    return raftText.value.failedElections(term - ledTerm - 1, quorum.needed);
+  const refusal = narration.notes.find(
+    ({ data }) => data['term'] === term && String(data['reason']).startsWith('log-'),
+  );
+  return refusal ? raftText.value.refused(name(refusal.node), name(String(refusal.data['to']))) : null;
 }
 
 /** Describes the candidates that cannot collect a quorum. */

@@ -90,6 +90,8 @@ export const raft: typeof raftText.value = {
     'higher-term': (node, from) =>
       `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
+  refused: (voter, candidate) =>
+    `${appendKoreanParticle(voter, '이/가')} 로그가 뒤처진 ${candidate}에게 투표를 거부합니다.`,
   failedElections: (count, needed) =>
     `임기 ${count}개가 리더 없이 지났습니다. 후보는 다른 노드가 타임아웃되기 전에 ${needed}표를 모아야 합니다.`,
   partitionedCandidates: (names, term) =>

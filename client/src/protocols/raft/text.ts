@@ -97,6 +97,8 @@ export const raftText = defineText('raft', {
     'higher-term': (node: string, from: string) =>
       `${node} saw a higher term (election number) from ${from} and stepped down, as every leader must.`,
   },
+  refused: (voter: string, candidate: string) =>
+    `${voter} refuses to vote for ${candidate}, whose log is behind.`,
   failedElections: (count: number, needed: number) =>
     `${count} terms have had no leader. A candidate needs ${needed} votes before any node times out again.`,
   partitionedCandidates: (names: readonly string[], term: number) =>
@@ -171,4 +173,7 @@ export const raftText = defineText('raft', {
       `${me} already had everything in the snapshot from ${getNodeNameFromField(d, 'from', name)}.`,
   }),
 } satisfies LogText<RaftElectionStep> &
-  Record<'steppedDown' | 'failedElections' | 'partitionedCandidates' | 'removedCandidate', unknown>);
+  Record<
+    'steppedDown' | 'refused' | 'failedElections' | 'partitionedCandidates' | 'removedCandidate',
+    unknown
+  >);

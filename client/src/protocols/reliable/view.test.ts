@@ -10,7 +10,11 @@ it('names only suspects that are nodes of the run, because a report can be forge
     ['ada', { ...newNodeView('ada', 0), nodeState: 'running', observation }],
     ['jun', newNodeView('jun', 0)],
   ]);
-  const run = { state: { ...emptyViewState('run'), nodes }, name: (node: string) => node };
+  const run = {
+    state: { ...emptyViewState('run'), nodes },
+    quorum: { voters: [] },
+    name: (node: string) => node,
+  };
   const headline = reliableView.describeRun(run as unknown as NarratedRun, {
     sinceMs: 0,
     returned: [],

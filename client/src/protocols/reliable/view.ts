@@ -28,14 +28,16 @@ export function getSuspects(observation: Observation | null | undefined): readon
 }
 
 /** Says who suspects whom. Returns null if no node is suspected, or if there is a broadcast to describe instead. */
-function describeSuspicions({ state, name }: NarratedRun): Progress | null {
+function describeSuspicions({ state, name, quorum }: NarratedRun): Progress | null {
   if (state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
   for (const { id, nodeState, observation } of state.nodes.values()) {
     // A node's report is untrusted, and could put any text in the headline.
-    const suspects = getSuspects(observation).filter((node) => state.nodes.has(node));
+    const suspects = getSuspects(observation).filter(
+      (node) => state.nodes.has(node) || quorum.voters.includes(node),
+    );
     if (nodeState !== 'running' || state.narration.members.get(id)?.isUp === false || suspects.length === 0)
       continue;
     groups.set(suspects.join(), {

@@ -47,7 +47,7 @@ export const zab: typeof zabText.value = {
     overwrittenWhy: '커밋되지 않았고 새 리더의 히스토리에도 없는 트랜잭션입니다.',
   },
   electedWhy: (node) =>
-    `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 히스토리가 가장 최신인 노드가, 같으면 ID가 큰 노드가 이깁니다.`,
+    `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 투표한 노드 중 히스토리가 가장 최신이며, 같으면 노드 ID로 정합니다.`,
   noLeaderWhy: '타임아웃된 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
   blockedElection: (names) =>
     `정족수와 연결되지 않은 노드(${summarizeNames(names)})에 표가 몰리면 선거가 끝나지 않습니다.`,

@@ -50,7 +50,7 @@ export const zabText = defineText('zab', {
     overwrittenWhy: 'That transaction was uncommitted, and the new leader’s history does not contain it.',
   },
   electedWhy: (node: string) =>
-    `A quorum chose ${node}: the latest history wins, and the highest node id breaks a tie.`,
+    `A quorum chose ${node}: none of its voters has a later history, and node ids break ties.`,
   noLeaderWhy: 'Once the nodes time out, they vote for the one with the most up-to-date history.',
   blockedElection: (names: readonly string[]) =>
     `No election can succeed while the votes go to a node without links to a quorum: ${summarizeNames(names)}.`,

@@ -122,12 +122,14 @@ function explainAttack(
         ? text.forged
         : '');
   if (getProtocolKind(stores.cluster) !== 'log') return {};
-  const faulty = voters.filter((each) => nodes.includes(each) || !members.get(each)?.isUp).length;
+  const faulty = voters.filter((each) => nodes.includes(each) || members.get(each)?.isUp === false).length;
   const limit =
     faulty > voters.length - needed ? text.limit(voters.length, voters.length - needed, faulty) : null;
   if (isDecided) {
     if (strategy === 'colluding' && effect === '' && limit !== null)
       return { why: joinSentences(limit, text.submitAgain) };
+    if (limit !== null && toleratesByzantine(stores.cluster))
+      return { why: joinSentences(effect, text.lucky(faulty)) };
     const isReplaced = events.some(({ kind, seenMs }) => kind === 'elected' && seenMs > submittedMs);
     const reason = isReplaced
       ? text.replaced(run.text.wording.leader)

@@ -107,10 +107,11 @@ export const behaviour: typeof behaviourText.value = {
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,
   withheld: about('표를 보내지 않습니다.'),
-  forged: '다른 노드를 사칭한 표는 서명 검사에서 걸러집니다.',
+  forged: '위조한 표는 서명 검사에서 걸러지지만, 위조한 노드 자신의 표는 유효합니다.',
   unknown: '다른 요청',
   tolerated: (needed, of) => `${of}표 중 ${needed}표만 일치하면 됩니다.`,
   replaced: (role) => `타임아웃 뒤 새 ${subject(role)} 이어받았습니다.`,
+  lucky: (faulty) => `장애 노드가 ${faulty}개라서 보장된 결과는 아닙니다.`,
   tooMany: '장애가 너무 많아 아무것도 보장되지 않습니다.',
   limit: (of, tolerated, faulty) =>
     `레플리카 ${of}개는 장애를 ${tolerated}개까지 견디는데, 지금은 ${faulty}개입니다.`,

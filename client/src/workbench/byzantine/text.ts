@@ -125,10 +125,11 @@ export const behaviourText = defineText('behaviour', {
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,
   withheld: conjugate('sends no votes', 'send no votes'),
-  forged: 'Votes in other nodes’ names fail the signature check.',
+  forged: 'Forged votes fail the signature check, but the forger’s own vote counts.',
   unknown: 'another request',
   tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
   replaced: (role: string) => `A new ${role} took over after a timeout.`,
+  lucky: (faulty: number) => `With ${faulty} faulty nodes, that was not guaranteed.`,
   tooMany: 'Too many faults: nothing is guaranteed.',
   limit: (of: number, tolerated: number, faulty: number) =>
     `${of} replicas tolerate ${formatCount(tolerated, 'faulty node')}, not ${faulty}.`,

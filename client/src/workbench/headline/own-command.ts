@@ -122,6 +122,8 @@ function describeWait(
   const { paused, nodes, leader } = cluster.status.value;
   if (paused) return { stage: 'blocked', text: text.waits(command), why: text.paused };
   if (progress?.stage === 'blocked' && progress.text.includes(command)) return progress;
+  if (progress?.stage === 'blocked' && getProtocolKind(cluster) === 'decision')
+    return { ...progress, text: text.waits(command) };
   const minority =
     needsQuorum(cluster) && run.self !== null
       ? describeMinority(withOwnCuts(cluster, run, run.self), run.self)
