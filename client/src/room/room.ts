@@ -244,6 +244,11 @@ export class Room {
     return this.getAvailability(node) === 'up';
   }
 
+  /** Returns whether a node's page responds, even if the node has been crashed. */
+  isResponding(node: NodeId): boolean {
+    return ['up', 'crashed'].includes(this.getAvailability(node));
+  }
+
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.reachability.setMembers(members);

@@ -29,7 +29,7 @@ import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
-import { isResponding, listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import {
   changeRoomDocument,
   promisify,
@@ -177,7 +177,7 @@ export class ClusterCommands {
     const room = this.#preconditions.requireRoom();
     const spare = findSpare(room.document, node ?? '');
     // A spare whose own tab has closed returns to its holder's.
-    if (spare && !isResponding(room, spare.node)) await this.provideSpares(spare.slot + 1, spare.holder);
+    if (spare && !room.isResponding(spare.node)) await this.provideSpares(spare.slot + 1, spare.holder);
     else await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 

@@ -26,7 +26,6 @@ import { requireGroupWork } from '../document/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
 import { seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
-import { isResponding } from '../spares/request-spares.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import { startGroupRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -140,11 +139,11 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const { room, document, run } = this.#preconditions.requireRunControl();
     if (!isFreeCluster(document) || !document.group?.members.includes(given))
       throw new QuorateError('unknown-node', `${String(given)} is not a member of a group’s free cluster.`);
-    if (isResponding(room, given)) throw new QuorateError('not-allowed', 'That member is present.');
+    if (room.isResponding(given)) throw new QuorateError('not-allowed', 'That member is present.');
     const hasQuorum = findVoterSetWithoutMajority(this.#readStatus(), (node) => room.isUp(node)) === null;
     await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
     // `RunUpkeep` would wait for the other absent voters to return.
-    if (hasQuorum || !canFormQuorum(listPeople(room), (node) => isResponding(room, node))) return;
+    if (hasQuorum || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
     await promisify((done) => startGroupRun(room, document, next, done));
   }

@@ -2,7 +2,6 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RoomDocument } from '../document/document.js';
 import { listSpares } from '../document/groups/spares.js';
 import type { Room } from '../room.js';
-import { isResponding } from '../spares/request-spares.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
 
@@ -13,7 +12,7 @@ export function isFreeCluster(document: RoomDocument | null): document is RoomDo
 
 /** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */
 export function isAtTable(room: Room, node: NodeId): boolean {
-  return isResponding(room, node) && (node === room.self || room.reachability.peers.has(node));
+  return room.isResponding(node) && (node === room.self || room.reachability.peers.has(node));
 }
 
 /** Returns the members who have left, or without whom the group has continued, and who have not come back. */
@@ -38,6 +37,6 @@ export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] 
 
 /** Chooses the person who runs new spares. Those of an earlier holder need not be registered again. */
 export function chooseHolder(room: Room, people: readonly NodeId[]): NodeId {
-  const present = people.filter((node) => isResponding(room, node));
+  const present = people.filter((node) => room.isResponding(node));
   return listSpares(room.document, present).at(-1)?.holder ?? present[0] ?? room.self;
 }

@@ -8,15 +8,10 @@ import type { DoneCallback } from '../tools/done.js';
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
 const waitMs = { check: 20, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
 
-/** Returns whether a node's page responds, even if the node has been crashed. */
-export function isResponding(room: Room, node: NodeId): boolean {
-  return ['up', 'crashed'].includes(room.getAvailability(node));
-}
-
 /** Returns those of a holder's first `count` spares that respond. */
 export function listLinkedSpares(room: Room, holder: NodeId, count: number): NodeId[] {
   return listSpares(room.document, [holder]).flatMap(({ node, slot }) =>
-    slot < count && isResponding(room, node) && (node === room.self || room.reachability.reachable.has(node))
+    slot < count && room.isResponding(node) && (node === room.self || room.reachability.reachable.has(node))
       ? node
       : [],
   );
@@ -39,7 +34,7 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
         new QuorateError('unreachable', 'This tab was offline while the spare nodes started. Try again.'),
       );
     if (!room.groupSync.isCutOff) connectedAtMs = scheduler.now();
-    if (!isResponding(room, holder))
+    if (!room.isResponding(holder))
       return done(new QuorateError('no-spares', 'The tab that holds the spare nodes does not respond.'));
     if (scheduler.now() >= repeatAtMs) {
       repeatAtMs = scheduler.now() + waitMs.repeat;

@@ -6,7 +6,6 @@ import { listGroupNodes, listSpares, spareNames } from '../document/groups/spare
 import { createPermissionDeniedError } from '../document/permissions.js';
 import type { Room } from '../room.js';
 import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
-import { isResponding } from './request-spares.js';
 
 const checkEveryMs = 250;
 const retryMs = 2_000;
@@ -79,7 +78,7 @@ export class SpareKeeper {
   }
 
   #responds(slot: number): boolean {
-    return isResponding(this.#room, this.#findNode(slot));
+    return this.#room.isResponding(this.#findNode(slot));
   }
 
   #isNeeded(slot: number): boolean {
