@@ -27,12 +27,14 @@ function makeStores() {
     nodes: signal([fakeTabInfo('a', { self: true })]),
     faults: signal([]),
     status,
+    readStatus: () => status.peek(),
     control: { clientOf: () => ({ submit }) },
     nowMs: () => 0,
     onTrace: () => () => undefined,
   };
   const room = {
     info: signal(null),
+    api: { room: () => ({ turnover: null }) },
     isSpectator: signal(false),
     groups,
     setTraceScope: (scope: TraceScope) => observed.push(scope),
