@@ -98,10 +98,11 @@ async function* measureByzantineOutcome({ browser, url, run }: Trial): Samples {
   const getPage = (replica: number) =>
     getItemOrThrow(tabs, ids.indexOf(getItemOrThrow(voters, replica))).page;
   for (const replica of replicas)
-    await getPage(replica).evaluate(
-      (name) => window.quorate.byzantine.add(window.quorate.nodeId(), name),
-      strategy,
-    );
+    await getPage(replica).evaluate(async (name) => {
+      // The Byzantine button announces the behaviour too. The headline never names a secret one.
+      await window.quorate.byzantine.add(window.quorate.nodeId(), name);
+      await window.quorate.reveal(window.quorate.nodeId());
+    }, strategy);
   await sleep(1_000);
   const value = 'pizza';
   const { sentence, tookMs } = await getActionBar(getPage(3))
