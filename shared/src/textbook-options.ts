@@ -41,10 +41,10 @@ const freeClusterOptions = new Map<string, Options>(
     // No election can start before the lease has expired, which lasts for the minimum election timeout.
     'multi-paxos': {
       ...shortWaits,
-      electionTimeoutMinMs: 110,
+      electionTimeoutMinMs: 100,
       // A lease must outlast a heartbeat interval and a round trip.
       clockDriftPercent: 5,
-      heartbeatMs: 40,
+      heartbeatMs: 36,
     } satisfies OptionsOf<typeof multiPaxos>,
     // A tick outlasts a round trip, so that discovery repeats no message.
     zab: { ...shortWaits, tickMs: 60, syncLimit: 4 } satisfies OptionsOf<typeof zab>,
