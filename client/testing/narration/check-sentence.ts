@@ -77,6 +77,8 @@ const leaderClaims: Claims = {
     real
       .listEvents('note', a.id)
       .some(({ data }) => data['to'] === b.id && String(data['reason']).startsWith('log-')),
+  '@ tries to take over, but nodes that still get @ heartbeats refuse': ({ real, a, b }) =>
+    a.role === 'preparing' && b.isLeader && real.isCut(a.id, b.id),
   'A quorum chose @: .*': ({ a }) => a.isLeader,
   '@ saw a higher term \\(election number\\) from @ and stepped down, .*': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),

@@ -178,3 +178,9 @@ test('the outcome of an isolated follower’s command says why its return has de
   await pass(5_000);
   expect(leader.explain()).toMatch(/“tea” is committed\. .+ stepped down/);
 });
+
+test('says why a Multi-Paxos proposer without a link to the leader cannot replace it', async () => {
+  const { sim, quorate, leader, student } = await openPhones('multi-paxos');
+  await sim.waitFor(quorate.faults.set(createPartitionFaults([student.id], [leader.id], [])));
+  await student.shows(/still the leader\. .+ tries to take over, but .+ heartbeats refuse/, 20_000);
+});

@@ -41,6 +41,8 @@ export const multiPaxosText = defineText('multiPaxos', {
   noLeaderWhy: 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
   countdown: (seconds: number) =>
     `The first node times out in ${seconds}\u00a0s, and starts phase 1 with a higher ballot.`,
+  rejectedProposer: (proposer: string, leader: string) =>
+    `${proposer} tries to take over, but nodes that still get ${leader}’s heartbeats refuse.`,
   leaderChanges: {
     'phase-1': {
       text: (names: readonly string[]) => `Phase 1: ${summarizeNames(names)} sends Prepare.`,

@@ -1,8 +1,10 @@
+import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
-import type { ProtocolView } from '../protocol-view.js';
+import { hasQuorum } from '../common/quorum.js';
+import type { Episode, NarratedRun, ProtocolView } from '../protocol-view.js';
 import { multiPaxosFigure } from './figure.js';
 import { multiPaxosText } from './text.js';
 
@@ -10,6 +12,18 @@ function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null 
   const found = findNodesInRole(narration, 'preparing');
   // A ballot has one proposer.
   return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: false };
+}
+
+/** Says why a proposer that has lost its link to a working leader cannot replace it. */
+function explainRejectedProposer(run: NarratedRun, episode: Episode): string | null {
+  const { narration } = run.state;
+  const [leader = ''] = findLeaders(narration);
+  const [proposer] = findLeaderChange(narration)?.nodes ?? [];
+  if (proposer === undefined || !hasQuorum(run, episode, leader)) return null;
+  const reached = listReachable(narration, proposer, run.quorum.voters);
+  return reached.includes(leader) || !hasQuorum(run, episode, proposer)
+    ? null
+    : multiPaxosText.value.rejectedProposer(run.name(proposer), run.name(leader));
 }
 
 export const multiPaxosView: ProtocolView = createLogView({
@@ -26,5 +40,5 @@ export const multiPaxosView: ProtocolView = createLogView({
   },
   figure: multiPaxosFigure,
   hasElectionTimeout: true,
-  headline: { findLeaderChange, timer: 'election' },
+  headline: { findLeaderChange, timer: 'election', explainLeadership: explainRejectedProposer },
 });
