@@ -17,6 +17,8 @@ export type Cause = {
   readonly seenMs: number;
   /** When it happened, if that was earlier. The protocol may have responded in between. */
   readonly sinceMs?: number;
+  /** Commands that appear before this time belong to its episode. The default is `seenMs`. */
+  readonly untilMs?: number;
   /** True for a fault that persists, and is therefore also the cause of what happens to later commands. */
   readonly isFault?: boolean;
   /** See `Episode`. */

@@ -82,7 +82,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   const hasSucceeded = own?.outcome.type === 'sent' || own?.outcome.type === 'chosen';
   const commandMs =
     (hasSucceeded ? undefined : own?.changedMs) ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
-  const cause = causes.find(({ isFault, seenMs }) => isFault || seenMs > commandMs);
+  const cause = causes.find(({ isFault, seenMs, untilMs = seenMs }) => isFault || untilMs > commandMs);
   const episode: Episode = {
     sinceMs,
     returned: cause?.returned ?? [],

@@ -146,7 +146,7 @@ test.each(['zab', 'reliable'])(
     stores.commands.sendMessage('tea');
     await arrive();
     await pass(8_000);
-    expect(read()).toContain('“tea”');
+    expect(read()).toMatch(/^Di has joined\. .*“tea”/);
   },
 );
 

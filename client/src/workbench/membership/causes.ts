@@ -26,6 +26,9 @@ type History = {
   progress: (Step & { readonly seenMs: number }) | null;
 };
 
+/** How long a new run takes to elect a leader and to receive the requests that are repeated in it, in ms. */
+const repeatMs = 6_000;
+
 const histories = new WeakMap<Cluster, History>();
 
 /** Says that the protocol that the user has chosen is waiting for its nodes. */
@@ -129,11 +132,10 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change }: History):
     return [{ text: who, seenMs, explain }];
   }
   const turnover = getRoomInfo(stores.room)?.turnover ?? null;
-  // A page that opens later must not call the logs empty.
-  if (turnover === null || Object.values(run.status.nodes).some(({ decided }) => decided.length > 0))
-    return [];
+  if (turnover === null) return [];
+  const untilMs = (run.state.clock.segments[0]?.localMs ?? run.nowMs) + repeatMs;
   const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
-  return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, explain: () => ({ why }) }];
+  return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain: () => ({ why }) }];
 }
 
 /** Returns the sentence that says who has joined or, failing that, who is out. It is empty if nobody has. */

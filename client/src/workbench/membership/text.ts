@@ -59,7 +59,7 @@ export const membershipText = defineText('membership', {
     keptLog: 'Raft changes its members through its own log, so no command is lost.',
     restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
     fixedMembers: (protocol: string) =>
-      `${protocol} has fixed members, so this is a new run with empty logs.`,
-    startedAgain: 'This is a new run with empty logs.',
+      `${protocol} has fixed members, so it started a new run with empty logs.`,
+    startedAgain: 'That started a new run with empty logs.',
   },
 });
