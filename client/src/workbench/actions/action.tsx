@@ -59,8 +59,9 @@ export function controlRoom(send: (api: QuorateApi, stores: Stores) => Promise<u
 }
 
 export function performAction(action: Action, stores: Stores, key: string | null = null): void {
+  const label = action.label(stores);
   const result = action.perform(stores, key);
-  if (result instanceof Promise) stores.commands.act(() => result);
+  if (result instanceof Promise) stores.commands.act(() => result, label);
 }
 
 export function isActionAvailable(action: Action, stores: Stores): boolean {

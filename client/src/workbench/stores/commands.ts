@@ -107,19 +107,19 @@ export class CommandStore {
     return client;
   }
 
-  /** Runs a user action and displays any error in the UI's language. */
-  act(action: () => Promise<unknown>): void {
+  /** Runs a user action and displays any error in the UI's language. It may arrive late, so `label` names the control. */
+  act(action: () => Promise<unknown>, label?: string): void {
     this.actionError.value = null;
-    this.actInBackground(action);
+    this.actInBackground(action, label);
   }
 
   /**
    * Runs an action that the user did not start and displays any error. It does not clear an earlier error.
    */
-  actInBackground(action: () => Promise<unknown>): void {
+  actInBackground(action: () => Promise<unknown>, label?: string): void {
     // The async wrapper turns a synchronous throw into a rejection.
     (async () => action())().catch((error: unknown) => {
-      this.actionError.value = formatErrorMessage(error);
+      this.actionError.value = `${label ? `${label}: ` : ''}${formatErrorMessage(error)}`;
     });
   }
 
