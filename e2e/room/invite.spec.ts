@@ -96,3 +96,19 @@ test('a phone is offered no second tab, and its hint ends when a friend joins', 
   await expect(page.getByRole('link', { name: 'Continue here' })).toBeVisible(patiently);
   await expect(page.getByRole('button', { name: 'Add a second node' })).toHaveCount(0);
 });
+
+test('a watching page shows the friends’ cluster and its current protocol', async ({
+  page,
+  context,
+  server,
+}) => {
+  const { link } = await startCluster(page, server.url);
+  const watcher = await context.newPage();
+  await watcher.setViewportSize({ width: 1280, height: 720 });
+  await watcher.goto(`${link}&watch=1`);
+  const footer = watcher.locator('.projector-footer');
+  await expect(footer).toContainText('Raft', patiently);
+  await page.getByLabel(/^Protocol: /).click();
+  await press(page, 'ZAB');
+  await expect(footer).toContainText('ZAB', patiently);
+});

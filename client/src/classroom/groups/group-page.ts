@@ -6,6 +6,7 @@ import {
   getGroups,
   getRoomInfo,
   isSpectator,
+  isStudyGroup,
   requireRoom,
 } from '../../workbench/stores/room.js';
 
@@ -27,11 +28,13 @@ export function showGroupPage({ room, navigation, selection }: PageStores, page:
 
 /**
  * Returns to the overview when the activity changes, and makes a projector page show the page that the teacher
- * has chosen for it. Returns a function that stops doing so.
+ * has chosen for it, or a study group's only cluster. Returns a function that stops doing so.
  */
 export function followGroupPage(stores: PageStores): () => void {
   const { room } = stores;
   const findProjected = (): GroupPage | null => {
+    const [only] = isStudyGroup(room) ? getGroups(room) : [];
+    if (only !== undefined) return { name: 'group', number: only.number };
     const { name, data } = getRoomInfo(room)?.projectorPanel ?? {};
     const [first, ...rest] = data?.split(' ') ?? [];
     const number = Number(first);
