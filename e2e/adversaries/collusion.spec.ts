@@ -51,7 +51,7 @@ test('the projector view shows an agreement violation when two students make the
 
   const expectViolation = async (page: Page): Promise<void> => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Agreement violated');
-    await expect(page.locator('.headline-text')).toContainText(/has “pizza”.+Ana and Ben were Byzantine/);
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza”.+Ana and Ben voted for both/);
     await expect(getByzantineNodes(page)).toHaveCount(2);
   };
   await cho.getByRole('button', { name: 'pizza', exact: true }).click();

@@ -73,7 +73,7 @@ test('says what collusion still needs, and keeps the violation on each screen un
   performAction(adoptStrategy(leader.id, 'colluding'), leader.stores);
   await student.shows(/Submit a command/);
   other.stores.commands.sendMessage('tea');
-  await other.shows(/^Agreement violated at entry 1\. .* were Byzantine/, 5_000);
+  await other.shows(/^Agreement violated at entry 1\. .* voted for both/, 5_000);
   await pass(6_000);
   dismissViolation(other.stores);
   expect(other.read()).not.toContain('violated');

@@ -5,6 +5,7 @@ import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/p
 import { joinSentences } from '../../ui/text/sentence.js';
 import { type Announcement, listAnnouncements } from '../announcements.js';
 import { type Cause, listNames } from '../headline/causes.js';
+import { ownCommandText } from '../headline/text.js';
 import { describeAccusedNodes, findLatestAccusationMs } from '../safety/displayed-safety.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
@@ -107,8 +108,12 @@ function explainAttack(
   const { node, nodes, strategy, withholding, submittedMs } = attack;
   const { voters, needed } = run.quorum;
   const { events, members } = run.state.narration;
+  // The messages so far concern the previous command if the user's own has not reached a node yet.
+  const isPrevious = progress.why === ownCommandText.value.onItsWay;
   const conflict =
-    strategy === 'silent' || submittedMs < attack.seenMs ? null : describeConflictingMessages(run, node);
+    strategy === 'silent' || submittedMs < attack.seenMs || isPrevious
+      ? null
+      : describeConflictingMessages(run, node);
   const isDecided = progress.stage === 'decided';
   if (!toleratesByzantine(stores.cluster)) {
     if (isDecided && isHarmlessFollower(stores, run, attack)) return { why: text.needsLeader };

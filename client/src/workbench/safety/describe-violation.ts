@@ -8,7 +8,7 @@ import type { ExplainedSentence } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { getPicture } from '../picture/use-picture.js';
-import { getRunProtocol } from '../run-protocol.js';
+import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import {
   findAgreementViolation,
@@ -53,18 +53,21 @@ export function describeViolation(stores: Stores): ExplainedSentence | null {
   const conflict = disagreement !== undefined || isAttack ? findConflict(stores, safety.excluded) : null;
   const isLog = conflict !== null && getProtocolKind(cluster) === 'log';
   const byzantine = safety.excluded.map((node) => markUpNodeName(roster.nameOf(node))).sort();
+  const { voters, needed } = getNarratedRun(stores).quorum;
   const limit = toleratesByzantine(cluster)
-    ? text.limit(cluster.status.value.voters.length, safety.byzantineTolerated)
+    ? text.limit(voters.length, safety.byzantineTolerated)
     : text.crashesOnly(name);
+  // Two quorums share this many replicas, and only a Byzantine one votes twice.
+  const haveVotedTwice = violated.kind === 'prepared' && byzantine.length === 2 * needed - voters.length;
+  const attack = haveVotedTwice
+    ? joinSentences(text.votedTwice(byzantine, needed), limit)
+    : text.byzantine(byzantine, limit);
   return {
     text:
       disagreement === undefined
         ? summarizeViolation(invariants, violated)
         : text.title(isLog ? conflict.index : null),
-    why: joinSentences(
-      conflict?.text ?? describeFirstConflict(violated, stores),
-      isAttack ? text.byzantine(byzantine, limit) : '',
-    ),
+    why: joinSentences(conflict?.text ?? describeFirstConflict(violated, stores), isAttack ? attack : ''),
   };
 }
 

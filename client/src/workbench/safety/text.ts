@@ -73,8 +73,10 @@ export const safetyText = defineText('safety', {
       `${one} has ${value}, but ${other} has ${otherValue}.`,
     byzantine: (names: readonly string[], limit: string) =>
       `${joinNames(names)} ${pluralize(names.length, 'was', 'were')} Byzantine, and ${limit}`,
+    votedTwice: (names: readonly string[], quorum: number) =>
+      `${joinNames(names)} voted for both, so each got ${quorum} votes.`,
     limit: (all: number, tolerated: number) =>
-      `${all} replicas tolerate only ${formatCount(tolerated, 'fault')}.`,
+      `${all} replicas tolerate only ${formatCount(tolerated, 'Byzantine node')}.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
   /**
