@@ -6,6 +6,8 @@ type Parts = {
   readonly real: RealCluster;
   readonly sentence: string;
   readonly nodes: readonly RealNode[];
+  /** The nodes that, according to the headline, the message has not reached. */
+  readonly unreached: readonly RealNode[];
   readonly values: readonly string[];
   readonly value: string;
   readonly n: number;
@@ -23,9 +25,9 @@ export const broadcastClaims: Record<string, Claim> = {
   'V can’t reach @': about(({ listsWaiting }) => listsWaiting()),
   '@ V has yet to reach @': about(({ listsWaiting, sender }) => listsWaiting([sender])),
   'No node relays it|Every node that has it keeps it on disk, .*|Once the links are restored, .*': about(
-    ({ real, sender, holders, waiting }) =>
+    ({ real, sender, holders, unreached }) =>
       (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every((from) =>
-        waiting.every((to) => real.isCut(from.id, to.id)),
+        unreached.every((to) => real.isCut(from.id, to.id)),
       ),
   ),
   'V never reached @': about(
@@ -60,8 +62,8 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ sends (a copy to each node in turn|it to a few neighbours, which relay it)': about(({ lists, sender }) =>
     lists([sender]),
   ),
-  'The direct link from @ is cut, so .*': about(({ real, sender, waiting }) =>
-    waiting.every(({ id }) => real.isCut(sender.id, id)),
+  'The direct link from @ is cut, so .*': about(({ real, sender, unreached }) =>
+    unreached.every(({ id }) => real.isCut(sender.id, id)),
   ),
   '@ V reached (at least )?# of # nodes': about(
     ({ nodes, sender, holders, n }) => nodes[0] === sender && new Set([sender, ...holders]).size >= n,

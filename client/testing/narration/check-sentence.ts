@@ -18,7 +18,7 @@ type Parts = {
 };
 
 /** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
-type Claims = Record<string, (parts: Parts) => boolean>;
+type Claims = Record<string, (parts: Parts & { readonly unreached: readonly RealNode[] }) => boolean>;
 
 const causeClaims: Claims = {
   '@ ha(s|ve) crashed': (parts) => areAll(parts, ({ isUp, absence }) => !isUp && absence === undefined),
@@ -77,10 +77,15 @@ const leaderClaims: Claims = {
     real
       .listEvents('note', a.id)
       .some(({ data }) => data['to'] === b.id && String(data['reason']).startsWith('log-')),
+  '@ lost with an outdated log': ({ real, a }) =>
+    !a.isLeader &&
+    real
+      .listEvents('note')
+      .some(({ data }) => data['to'] === a.id && String(data['reason']).startsWith('log-')),
   '@ tries to take over, but nodes that still get @ heartbeats refuse': ({ real, a, b }) =>
     a.role === 'preparing' && b.isLeader && real.isCut(a.id, b.id),
   'A quorum chose @: .*': ({ a }) => a.isLeader,
-  '@ saw a higher term \\(election number\\) from @ and stepped down, .*': ({ real, a, b }) =>
+  '@ saw a higher term \\(election number\\) from @ and had to step down': ({ real, a, b }) =>
     real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),
   '@ led \\w+ #, but saw the higher \\w+ #, gave way and caught up': ({ real, a, n }) =>
     hasCaughtUp(real, a) &&
@@ -149,7 +154,7 @@ const commandClaims: Claims = {
     countPrepares(parts).some((count) => count >= parts.real.quorum),
   '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
     listEntries(parts).some(({ isCommitted }) => isCommitted),
-  'It was resent, but runs only once': ({ real, value }) =>
+  'V was resent, but runs only once': ({ real, value }) =>
     real.nodes.some(({ log }) => log.filter((entry) => entry?.value === value).length > 1),
   'V is (overwritten in @ log|truncated from @ history)': ({ real, a, value }) =>
     real
@@ -192,6 +197,8 @@ const byzantineClaims: Claims = {
     ({ real }) => real.hasDiverged,
   '@ has (V|an empty no-op)': ({ a, values: [value = 'no-op'] }) =>
     a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),
+  '@ voted for both, so each got # votes': (parts) =>
+    parts.n === parts.real.quorum && areAll(parts, (node) => hasVotedTwice(parts.real, node)),
   '@ (was|were) Byzantine, and .*': (parts) => areAll(parts, ({ wasByzantine }) => wasByzantine),
 };
 
@@ -214,10 +221,12 @@ export function findFalseClauses(
   self: string,
 ): readonly string[] {
   const { value } = parse(stripMarkup(text), real, self).parts;
+  const unreached = parse(stripMarkup(text).split(' reach ')[1] ?? '', real, self).parts.nodes;
   const check = (clause: string, isReason: boolean): readonly string[] => {
     const { shape, parts } = parse(clause, real, self);
     const claim = claims.find(({ pattern }) => pattern.test(shape));
-    if (claim !== undefined) return claim.isTrue({ ...parts, value: parts.value || value }) ? [] : [clause];
+    if (claim !== undefined)
+      return claim.isTrue({ ...parts, unreached, value: parts.value || value }) ? [] : [clause];
     const [, cause, outcome = ''] = /^(.*?), but (.*)$/s.exec(clause) ?? [];
     if (cause !== undefined) return [cause, outcome].flatMap((each) => check(each, isReason));
     return isReason && !shape.includes('@') ? [] : [`unknown: ${shape}`];
@@ -345,6 +354,18 @@ function hasSent({ real, self, a, sentence }: Parts): boolean {
       const content = parts.values[0] ?? 'no-op';
       return areAll(parts, ({ id }) => sent.some((each) => each.to === id && each.content === content));
     });
+}
+
+function hasVotedTwice(real: RealCluster, { id }: RealNode): boolean {
+  const votes = real
+    .listEvents('sent', id)
+    .flatMap(({ info }) => (info.kind.endsWith('Prepare') ? info : []));
+  return votes.some(({ epoch, summary: { sequence, digest } }) =>
+    votes.some(
+      (each) =>
+        each.epoch === epoch && each.summary['sequence'] === sequence && each.summary['digest'] !== digest,
+    ),
+  );
 }
 
 function abbreviates(short: string, long: string): boolean {

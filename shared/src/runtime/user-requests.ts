@@ -46,6 +46,7 @@ export class UserRequests {
     if (spec.protocol.kind === 'broadcast' && node.quotas?.admitOwnBroadcast(operation.length) === false)
       return refuse(done, 'busy');
     const isFullSpeed = node.clock.speed >= 1 && !node.clock.paused;
+    if (kind === 'propose' && !isFullSpeed) this.run.tracer.traceSubmission(operation);
     const hints = { ...(hasMore && { hasMore }), ...(mayBatch && isFullSpeed && { mayBatch }) };
     return this.submit(done, (target, request) =>
       target.request({ type: kind, request, operation, ...hints }),

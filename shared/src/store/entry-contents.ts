@@ -49,6 +49,12 @@ export function formatLogEntryText(entry: Uint8Array): string | null {
     : `[${operations.length}] ${formatCommandText(first)}, …`;
 }
 
+/** Formats an encoded command as its log entry would be. Returns null if it is not a user's command. */
+export function formatOperationText(operation: Uint8Array): string | null {
+  const command = tryDecodeOperation(operation);
+  return command && formatCommandForDisplay(command);
+}
+
 /** Returns the first valid command of a log entry, so that an invalid one cannot hide the rest of its batch. */
 function findFirstCommand(operations: readonly Uint8Array[]): Command | null {
   const decode = operations.length > 1 ? decodeBatchedCommand : tryDecodeOperation;

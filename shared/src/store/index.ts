@@ -34,7 +34,12 @@ export {
   formatValueText,
   parseValueText,
 } from './command-text.js';
-export { describeEntry, extractChatMessageFromEntry, formatLogEntryText } from './entry-contents.js';
+export {
+  describeEntry,
+  extractChatMessageFromEntry,
+  formatLogEntryText,
+  formatOperationText,
+} from './entry-contents.js';
 export {
   decodeAnswer,
   decodeLogCommand,

@@ -4,8 +4,10 @@ import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { performAction } from '../../workbench/actions/action.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
+import { cutOrRestoreLinks } from '../../workbench/inspector/node-actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { createStores } from '../../workbench/stores/index.js';
 
@@ -125,7 +127,7 @@ test('a leader that wakes up never claims to lead, and reads that its own node i
 });
 
 test('both sides of a 2–2 partition read what has become of their own commands', async () => {
-  const { sim, quorate, phones, leader, student, other, pass } = await openPhones('raft');
+  const { sim, quorate, phones, host, leader, student, other, pass } = await openPhones('raft');
   const side = [student.id, other.id];
   const rest = phones.flatMap(({ id }) => (side.includes(id) ? [] : id));
   await sim.waitFor(quorate.faults.set(createPartitionFaults(side, rest, [])));
@@ -134,8 +136,14 @@ test('both sides of a 2–2 partition read what has become of their own commands
   await pass(5_000);
   expect(leader.read()).toBe('The network has 2 partitions. No quorum: “soup” must wait.');
   expect(student.read()).toBe('The network has 2 partitions. No quorum: “tea” must wait.');
-  await sim.waitFor(quorate.faults.clear());
-  await leader.shows(/“soup” is committed|So is .+ “soup”/, 40_000);
+  const own = getClusterMembers(host.stores).find(({ isSelf }) => isSelf) ?? expect.fail('no node');
+  await pass(10_000);
+  expect(cutOrRestoreLinks(own).label(host.stores)).toBe('Restore links');
+  performAction(cutOrRestoreLinks(own), host.stores);
+  await leader.shows(/“soup” (is committed|was resent)/, 40_000);
+  await pass(10_000);
+  for (const { explain } of phones)
+    expect(explain()).toMatch(/^The network has healed\. .+ is committed\. .+ step down\. .+ won term/);
 });
 
 test('says why one of two Paxos proposals has won, and why a later one cannot', async () => {
@@ -174,9 +182,9 @@ test('the outcome of an isolated follower’s command says why its return has de
   student.stores.commands.sendMessage('tea');
   await pass(15_000);
   await sim.waitFor(quorate.faults.clear());
-  await leader.shows(/“tea” is committed\. .+ saw a higher term .+ stepped down/, 40_000);
+  await leader.shows(/“tea” is committed\. .+ saw a higher term .+ step down/, 40_000);
   await pass(5_000);
-  expect(leader.explain()).toMatch(/“tea” is committed\. .+ stepped down/);
+  expect(leader.explain()).toMatch(/“tea” is committed\. .+ step down/);
 });
 
 test('says why a Multi-Paxos proposer without a link to the leader cannot replace it', async () => {
@@ -184,3 +192,19 @@ test('says why a Multi-Paxos proposer without a link to the leader cannot replac
   await sim.waitFor(quorate.faults.set(createPartitionFaults([student.id], [leader.id], [])));
   await student.shows(/still the leader\. .+ tries to take over, but .+ heartbeats refuse/, 20_000);
 });
+
+test.each(['raft', 'zab'])(
+  '%s: the command of an isolated leader ends as committed after the repair',
+  async (protocol) => {
+    const { sim, quorate, phones, leader, student, pass } = await openPhones(protocol, 1 / 40);
+    await sim.waitFor(quorate.faults.set(isolate(leader.id, phones)));
+    await pass(500);
+    leader.stores.commands.sendMessage('tea');
+    await pass(22_000);
+    await sim.waitFor(quorate.faults.clear());
+    await pass(25_000);
+    expect(student.explain()).toMatch(
+      /^The network has healed\. .+ “tea” is committed\. The old leader could not/,
+    );
+  },
+);

@@ -57,11 +57,11 @@ test('the on-screen headline keeps reporting an agreement violation after later 
   expect(marked()).toEqual([]);
   stores.commands.sendMessage('pizza');
   await advanceTimeUntilFound('both requests commit, and both nodes are proven Byzantine', () =>
-    /at entry .* were Byzantine/.test(headline(stores)),
+    /at entry .* voted for both/.test(headline(stores)),
   );
   const shown = headline(stores);
   expect(shown).toMatch(
-    /^Agreement violated at entry 1\. (?=.* has “pizza”).* has an empty no-op.* were Byzantine, and 4 replicas tolerate only 1 fault/,
+    /^Agreement violated at entry 1\. (?=.* has “pizza”).* has an empty no-op.* voted for both, so each got 3 votes\. 4 replicas tolerate only 1 Byzantine node/,
   );
   expect(marked().sort()).toEqual(colluders.sort());
   stores.commands.sendMessage('kimbap');
@@ -111,7 +111,7 @@ test('a command that commits after its first log entry was overwritten is descri
   await advanceTimeUntilFound('the retry is committed', () =>
     headline(stores).includes('“bulgogi” is committed'),
   );
-  expect(headline(stores)).toContain('The client retried');
+  expect(headline(stores)).toContain('it was resent');
   const retries = narrationOf(stores).events.filter(({ kind }) => kind === 'retried');
   expect(retries).toMatchObject([{ entry: { author: leader, text: 'bulgogi' } }]);
   const lines = stores.viewStore.now.value.eventLog.filter(({ code }) => code === 'retried');

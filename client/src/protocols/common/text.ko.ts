@@ -23,7 +23,7 @@ export const wording: typeof wordingText.value = {
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
   committedWhy: (holders, of, needed) =>
     `로그 ${of}개 중 ${holders}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
-  committedOnRetry: '처음 엔트리가 커밋되지 못해 클라이언트가 재시도했습니다.',
+  committedOnRetry: '이전 리더가 커밋하지 못해 새 리더에게 다시 보냈습니다.',
   overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,

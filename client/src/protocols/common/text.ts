@@ -26,7 +26,7 @@ export const wordingText = defineText('wording', {
   committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
   committedWhy: (holders: number, of: number, needed: number) =>
     `It is in ${holders} of ${of} logs. A quorum of ${needed} is enough, so it survives crashes.`,
-  committedOnRetry: 'The client retried, because its first entry was not committed.',
+  committedOnRetry: 'The old leader could not commit it, so it was resent to the new one.',
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',

@@ -27,7 +27,7 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committed: (author, command) =>
       `${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     committedWhy: () => '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',
-    committedOnRetry: '처음 슬롯은 다른 값이 차지했지만, 클라이언트가 재시도해 뒤 슬롯에서 선택되었습니다.',
+    committedOnRetry: '처음 슬롯을 다른 값이 차지해 다시 보냈습니다.',
     overwrittenWhy: '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     pauseAtCommit: '명령이 선택될 때',

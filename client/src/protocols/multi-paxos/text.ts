@@ -30,8 +30,7 @@ export const multiPaxosText = defineText('multiPaxos', {
         : `${holders} of ${of} acceptors have accepted it, but the leader has not learned that yet.`,
     committed: (author, command) => `${author}’s “${command}” is chosen.`,
     committedWhy: () => 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',
-    committedOnRetry:
-      'Another value took its first slot. The client retried, and it was chosen for a later one.',
+    committedOnRetry: 'Another value took its first slot, so it was resent.',
     overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
     ownCommitted: (command) => `Your “${command}” is chosen.`,
     pauseAtCommit: 'a command is chosen',
@@ -58,4 +57,4 @@ export const multiPaxosText = defineText('multiPaxos', {
     'note:ballot-won': (me, d) =>
       `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatEventField(d, 'ballot')} for all later slots.`,
   }),
-} satisfies LogText<'phase-1'>);
+} satisfies LogText<'phase-1'> & Record<'rejectedProposer', unknown>);

@@ -5,6 +5,7 @@ import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/c
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
+import { joinSentences } from '../../ui/text/sentence.js';
 import { findNodesInRole, type HeadlineRules, type LeaderChange } from '../common/log/headline-rules.js';
 import { hasQuorum } from '../common/quorum.js';
 import type { Episode, NarratedRun } from '../protocol-view.js';
@@ -85,30 +86,41 @@ function explainRemovedCandidate({ state: { narration }, status, name }: Narrate
   return removed === undefined ? null : raftText.value.removedCandidate(name(removed));
 }
 
-function explainStepDown({ state, name }: NarratedRun, sinceMs: number): string | null {
-  const stepDown = state.narration.notes.findLast(
+/** Says why a leader has stepped down and, if an election has followed, who has won it. */
+function explainStepDown({ state: { narration }, name }: NarratedRun, sinceMs: number): string | null {
+  const text = raftText.value;
+  const stepDown = narration.notes.findLast(
     ({ code, data, seenMs }) => code === 'stepped-down' && data['was'] === 'leader' && seenMs >= sinceMs,
   );
-  if (stepDown === undefined) return null;
-  const { reason, from } = stepDown.data;
-  return reason === 'no-quorum' || reason === 'higher-term'
-    ? raftText.value.steppedDown[reason](name(stepDown.node), name(String(from)))
-    : null;
+  const { reason, from } = stepDown?.data ?? {};
+  if (stepDown === undefined || (reason !== 'no-quorum' && reason !== 'higher-term')) return null;
+  const cause = text.steppedDown[reason](name(stepDown.node), name(String(from)));
+  const next = narration.events.findLast((event) => event.kind === 'elected');
+  if (next?.untilMs !== null || next.seenMs < stepDown.seenMs) return cause;
+  const loser = listRefusals(narration).find(
+    ({ seenMs, data }) => seenMs >= sinceMs && data['to'] !== next.node,
+  );
+  return joinSentences(
+    cause,
+    text.successor(name(next.node), next.epoch, loser ? name(String(loser.data['to'])) : null),
+  );
 }
 
-/** Says why an election is not being won: the election restriction (section 5.4.1), or a series of failures. */
+/** Returns the votes that were refused under the election restriction (section 5.4.1). */
+function listRefusals({ notes }: Narration): Narration['notes'] {
+  return notes.filter(({ data }) => String(data['reason']).startsWith('log-'));
+}
+
+/** Says why an election is not being won: a candidate's log, or a series of failures. */
 function explainElection({ state: { narration }, quorum, name }: NarratedRun): string | null {
-  const [term, ledTerm] = [
-    findNodesInRole(narration, 'candidate')?.epoch ?? 0,
-    findLatestLedEpoch(narration),
-  ];
+  const term = findNodesInRole(narration, 'candidate')?.epoch ?? 0;
+  const refusal = listRefusals(narration).find(({ data }) => data['term'] === term);
+  if (refusal) return raftText.value.refused(name(refusal.node), name(String(refusal.data['to'])));
+  const ledTerm = findLatestLedEpoch(narration);
   // A page that knows of no leader may only lack the history.
-  if (ledTerm > 0 && term - ledTerm - 1 > maxUsualFailures)
-    return raftText.value.failedElections(term - ledTerm - 1, quorum.needed);
-  const refusal = narration.notes.find(
-    ({ data }) => data['term'] === term && String(data['reason']).startsWith('log-'),
-  );
-  return refusal ? raftText.value.refused(name(refusal.node), name(String(refusal.data['to']))) : null;
+  return ledTerm > 0 && term - ledTerm - 1 > maxUsualFailures
+    ? raftText.value.failedElections(term - ledTerm - 1, quorum.needed)
+    : null;
 }
 
 /** Describes the candidates that cannot collect a quorum. */

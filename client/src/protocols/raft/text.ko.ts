@@ -90,6 +90,8 @@ export const raft: typeof raftText.value = {
     'higher-term': (node, from) =>
       `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
+  successor: (leader, term, behind) =>
+    `${behind === null ? '' : `로그가 뒤처진 ${behind} 대신 `}${appendKoreanParticle(leader, '이/가')} 임기 ${formatNumber(term)}에 당선되었습니다.`,
   refused: (voter, candidate) =>
     `${appendKoreanParticle(voter, '이/가')} 로그가 뒤처진 ${candidate}에게 투표를 거부합니다.`,
   failedElections: (count, needed) =>

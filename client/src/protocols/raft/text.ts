@@ -95,8 +95,11 @@ export const raftText = defineText('raft', {
   steppedDown: {
     'no-quorum': (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
     'higher-term': (node: string, from: string) =>
-      `${node} saw a higher term (election number) from ${from} and stepped down, as every leader must.`,
+      `${node} saw a higher term (election number) from ${from} and had to step down.`,
   },
+  /** `behind` is an earlier candidate that lost because of its log. */
+  successor: (leader: string, term: number, behind: string | null) =>
+    `${behind === null ? '' : `${behind} lost with an outdated log. `}${leader} won term ${formatNumber(term)}.`,
   refused: (voter: string, candidate: string) =>
     `${voter} refuses to vote for ${candidate}, whose log is behind.`,
   failedElections: (count: number, needed: number) =>
@@ -174,6 +177,11 @@ export const raftText = defineText('raft', {
   }),
 } satisfies LogText<RaftElectionStep> &
   Record<
-    'steppedDown' | 'refused' | 'failedElections' | 'partitionedCandidates' | 'removedCandidate',
+    | 'steppedDown'
+    | 'successor'
+    | 'refused'
+    | 'failedElections'
+    | 'partitionedCandidates'
+    | 'removedCandidate',
     unknown
   >);

@@ -1,6 +1,6 @@
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
+import { findLatestSubmission, findSubmissionMs } from '../../cluster/state/narration/current-state.js';
 import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
 import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
@@ -81,7 +81,9 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   // A command's success starts no episode, so the repair that preceded it stays in the sentence.
   const hasSucceeded = own?.outcome.type === 'sent' || own?.outcome.type === 'chosen';
   const commandMs =
-    (hasSucceeded ? undefined : own?.changedMs) ?? submission?.seenMs ?? Number.NEGATIVE_INFINITY;
+    (hasSucceeded ? undefined : own?.changedMs) ??
+    (submission && findSubmissionMs(run.state.narration, submission)) ??
+    Number.NEGATIVE_INFINITY;
   const cause = causes.find(({ isFault, seenMs, untilMs = seenMs }) => isFault || untilMs > commandMs);
   const episode: Episode = {
     sinceMs,

@@ -2,6 +2,7 @@ import { getOwn } from '@quorate/shared/core';
 import { anyNodeWildcard } from '@quorate/shared/faults';
 import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
 import { formatCommandText } from '@quorate/shared/store';
+import { isLinkCut } from '../../api/majorities.js';
 import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {
@@ -14,7 +15,7 @@ import {
 } from '../../cluster/state/faults/node-faults.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
+import { isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
 import { isNextMessageOnLink } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -62,13 +63,17 @@ function cannotRestartReason({ look, tab }: Member): string | null {
   return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
 }
 
-/** Cuts all of a node's links, or restores them. Students may do this to their own node. */
+/** Cuts all of a node's links, or restores those of its side if that is no majority. Students may do this to their own node. */
 export function cutOrRestoreLinks(member: Member): Action {
   const { id, isSelf } = member;
   const findCuts = ({ cluster, roster }: Stores): readonly ActiveFault[] => {
     const faults = cluster.faults.value;
-    return canControl(cluster) && isNodeIsolated(id, roster.nodes.value, faults)
-      ? faults.filter(({ fault }) => fault.kind === 'cut' && [fault.from, fault.to].includes(id))
+    const nodes = roster.nodes.value;
+    const side = nodes.filter((node) => node === id || !isLinkCut(faults, id, node));
+    return canControl(cluster) && 2 * side.length <= nodes.length
+      ? faults.filter(
+          ({ fault }) => fault.kind === 'cut' && side.some((node) => [fault.from, fault.to].includes(node)),
+        )
       : findActiveFaultsBetween(faults, 'cut', id, anyNodeWildcard);
   };
   const isCut = (stores: Stores): boolean => findCuts(stores).length > 0;

@@ -14,7 +14,7 @@ import {
   truncateText,
   type WrittenEntry,
 } from '../../core/index.js';
-import { describeEntry } from '../../store/index.js';
+import { describeEntry, formatOperationText } from '../../store/index.js';
 import {
   type MessageLossReason,
   maxCommandTextLength,
@@ -77,6 +77,15 @@ export class RunTracer {
 
   faultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
     for (const { by, fault } of hits) this.trace(name, { type: 'faultApplied', message, by, fault });
+  }
+
+  /** Traces a write by a server's own user. After a fault, it may reach a log only much later. */
+  traceSubmission(operation: Uint8Array): void {
+    if (this.spec.protocol.kind !== 'log' || !this.listServers().includes(this.node.self)) return;
+    const text = formatOperationText(operation);
+    if (text === null) return;
+    const data = { value: truncateText(text, maxCommandTextLength) };
+    this.trace(serverInstanceName, { type: 'note', code: 'submitted', data });
   }
 
   /** Buffers the commands in a server's disk write, so that the UI can show them before they are committed. */

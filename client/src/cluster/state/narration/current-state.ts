@@ -1,5 +1,6 @@
 import type { Epoch, NodeId } from '@quorate/shared/core';
 import type { NodeInfo } from '../../../api/types.js';
+import { summarizeCommand } from './command-entry.js';
 import { isActingAsLeader } from './narration.js';
 import type { Narration } from './narration-state.js';
 
@@ -85,4 +86,13 @@ export function findLatestSubmission(narration: Narration): Submission | undefin
     ),
   ];
   return all.sort((a, b) => a.seenMs - b.seenMs).at(-1);
+}
+
+/** Returns when a command's author submitted it or, if that is unknown, when it first appeared. */
+export function findSubmissionMs({ notes }: Narration, { author, text, seenMs }: Submission): number {
+  const note = notes.findLast(
+    ({ node, code, data }) =>
+      code === 'submitted' && node === author && summarizeCommand(String(data['value'])) === text,
+  );
+  return Math.min(seenMs, note?.seenMs ?? seenMs);
 }

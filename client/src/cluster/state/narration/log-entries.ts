@@ -82,14 +82,6 @@ function findRetry(
   return { ...when, kind: 'retried', entry: other.epoch > entry.epoch ? other : entry };
 }
 
-/** Returns whether the client has retried this entry's command, which a later leader has appended again. */
-export function isEntryRetried({ events }: Narration, entry: CommandLogEntry): boolean {
-  return events.some(
-    (event) =>
-      event.kind === 'retried' && event.entry.epoch > entry.epoch && isSameRequest(event.entry, entry),
-  );
-}
-
 /** Returns whether the timeline reports the entry at this index as the result of a client's retry. */
 export function isReportedAsRetry({ events }: Narration, entry: CommandLogEntry): boolean {
   return events.some(

@@ -55,6 +55,8 @@ function applyCommonEvent(
       return applyWrittenEntries(rules, narration, event, when);
     case 'proposed':
       return applyProposal(narration, event, when);
+    case 'note':
+      return event.code === 'submitted' ? withNote(narration, event, when) : narration;
     case 'cuts': {
       const cuts = new Map(narration.cuts).set(event.node, event);
       const cut = findCutLinksReportedByMajority({ ...narration, cuts }) ?? narration.cut;

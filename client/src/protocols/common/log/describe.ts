@@ -3,13 +3,16 @@ import {
   type CommandLogEntry,
   hasLogEntry,
   isSameRequest,
+  type SubmittedCommand,
 } from '../../../cluster/state/narration/command-entry.js';
 import {
   findLatestLedEpoch,
   findLeaders,
+  findSubmissionMs,
   listReachable,
+  type Submission,
 } from '../../../cluster/state/narration/current-state.js';
-import { isEntryRetried, isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
+import { isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
 import type { Narration } from '../../../cluster/state/narration/narration-state.js';
 import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 import { localToClusterTime } from '../../../cluster/state/view-state/clock.js';
@@ -115,10 +118,9 @@ function findPending(
   rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
   narration: Narration,
 ): Pending | undefined {
-  const committed = [...narration.committed.values()];
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
     // A later leader may have committed the same command.
-    if (committed.some((each) => isSameRequest(each, entry))) return [];
+    if (hasCommitted(narration, entry)) return [];
     const leader = findLeaders(narration).find((node) => {
       const observation = narration.members.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
@@ -130,6 +132,10 @@ function findPending(
   return rules.findCommandsInVoting?.(narration).at(-1) ?? inLogs.at(-1);
 }
 
+function hasCommitted({ committed }: Narration, command: SubmittedCommand): boolean {
+  return [...committed.values()].some((each) => isSameRequest(each, command));
+}
+
 /** Counts the nodes that store the entry. A snapshot counts only if the entry is the committed one. */
 function countHolders({ members, committed }: Narration, entry: CommandLogEntry): number {
   return [...members.values()].filter(
@@ -139,11 +145,12 @@ function countHolders({ members, committed }: Narration, entry: CommandLogEntry)
 }
 
 /** Returns whether an event is an outcome that still holds. */
-function isOutcome({ members }: Narration, event: TimelineEvent): boolean {
+function isOutcome(narration: Narration, event: TimelineEvent): boolean {
   if (event.kind === 'elected') return event.untilMs === null;
-  if (event.kind !== 'overwritten') return event.kind === 'committed' || event.kind === 'deduplicated';
-  const observation = members.get(event.node)?.observation ?? null;
-  return observation !== null && hasLogEntry(observation, event.entry) === false;
+  if (event.kind !== 'overwritten') return event.kind === 'committed';
+  const observation = narration.members.get(event.node)?.observation ?? null;
+  const isGone = observation !== null && hasLogEntry(observation, event.entry) === false;
+  return isGone && !hasCommitted(narration, event.entry);
 }
 
 /** Describes the pending command, or the episode's latest outcome. Returns null if that is an election, or there is none. */
@@ -164,13 +171,18 @@ function describeCommand<Step extends string>(
       : last?.kind === 'overwritten' && isSameRequest(last.entry, command);
   if (pending !== undefined && !isOvertaken(pending)) return describePending(context, pending);
   if (last === undefined || !('entry' in last)) return null;
-  const entry = last.kind === 'deduplicated' ? last.original : last.entry;
+  const { entry } = last;
   const value = quoteUserText(entry.text);
-  if (last.kind === 'overwritten') {
-    const why = joinSentences(wording.overwrittenWhy, isEntryRetried(narration, entry) ? text.retried : '');
-    return { stage: 'changed', text: wording.overwritten(run.name(last.node), value), why };
-  }
-  const isRetry = last.kind === 'deduplicated' || isReportedAsRetry(narration, entry);
+  if (last.kind === 'overwritten')
+    return {
+      stage: 'changed',
+      text: wording.overwritten(run.name(last.node), value),
+      why: wording.overwrittenWhy,
+    };
+  const isRetry = isReportedAsRetry(narration, entry);
+  const duplicate = narration.events.find(
+    ({ kind, seenMs }) => kind === 'deduplicated' && seenMs >= entry.seenMs,
+  );
   // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
   const holders = Math.max(needed, countHolders(narration, entry));
   return {
@@ -181,10 +193,14 @@ function describeCommand<Step extends string>(
         : wording.committed(run.name(entry.author), value),
     why: joinSentences(
       explainDetour(run, entry),
-      explainOrder(run, entry) ??
-        explainDelay(context, entry) ??
+      explainDelay(context, entry) ??
+        explainOrder(run, entry) ??
         (isRetry ? '' : wording.committedWhy(holders, voters.length, needed)),
-      last.kind === 'deduplicated' ? text.deduplicatedWhy : isRetry ? wording.committedOnRetry : '',
+      duplicate?.kind === 'deduplicated'
+        ? text.deduplicatedWhy(quoteUserText(duplicate.entry.text))
+        : isRetry
+          ? wording.committedOnRetry
+          : '',
     ),
   };
 }
@@ -198,6 +214,8 @@ function describePending<Step extends string>(
   const { voters, needed } = run.quorum;
   const [value, submission] = [quoteUserText(command.text), describeSubmission(run, command)];
   if (leader !== undefined) {
+    if (leader === findAwaitedLeader(context, { ...command, seenMs }))
+      return { stage: 'working', text: submission, why: describeLeader(context, leader).why };
     const ledEpoch = findLatestLedEpoch(narration);
     return (narration.members.get(leader)?.epoch ?? 0) < ledEpoch
       ? {
@@ -240,24 +258,25 @@ function explainDetour(
   return wasCut ? logText.value.forwardedWhy(name(author), name(leader)) : '';
 }
 
+/** Returns the episode's new leader if a command has had to wait for it. */
+function findAwaitedLeader<Step extends string>(
+  { run, episode }: LogContext<Step>,
+  command: Submission,
+): NodeId | undefined {
+  const { narration } = run.state;
+  const [latest, previous] = narration.events.filter((event) => event.kind === 'elected').reverse();
+  if (previous === undefined || latest?.untilMs !== null) return undefined;
+  const isAwaited = latest.seenMs >= Math.max(episode.sinceMs, findSubmissionMs(narration, command));
+  return isAwaited && latest.node === findLeaders(narration)[0] ? latest.node : undefined;
+}
+
 /** Explains the change of leader for which a command had to wait. Returns null if there was none. */
-function explainDelay<Step extends string>(
-  { run, episode, rules, own }: LogContext<Step>,
-  entry: CommandLogEntry,
-): string | null {
-  const { events, proposals } = run.state.narration;
-  const [latest, previous] = events.filter((event) => event.kind === 'elected').reverse();
-  const proposal = [...proposals.values()].find(({ commands }) =>
-    commands.some((each) => isSameRequest(each, entry)),
+function explainDelay<Step extends string>(context: LogContext<Step>, entry: CommandLogEntry): string | null {
+  const leader = findAwaitedLeader(context, entry);
+  if (leader === undefined) return null;
+  return (
+    context.rules.explainLeadership?.(context.run, context.episode) ?? describeLeader(context, leader).why
   );
-  if (
-    previous === undefined ||
-    latest?.untilMs !== null ||
-    (proposal ?? entry).seenMs > latest.seenMs + concurrentMs
-  )
-    return null;
-  const reason = rules.explainLeadership?.(run, episode);
-  return reason ?? own.electedWhy(run.name(latest.node), latest.epoch, 0, run.quorum.voters.length);
 }
 
 /** Describes the wait for the replacement of a leader that cannot collect a quorum. Returns null if it can. */

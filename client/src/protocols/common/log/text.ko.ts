@@ -28,6 +28,8 @@ export const logFamily: typeof logFamilyText.value = {
       `${me}의 클라이언트가 결과를 받지 못해 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 재시도했습니다(인덱스 ${formatEventField(d, 'index')}).`,
     deduplicated: (me, d) =>
       `인덱스 ${formatEventField(d, 'index')}에 있는 ${me}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '은/는')} 중복이어서 다시 실행하지 않습니다.`,
+    'note:submitted': (me, d) =>
+      `${subject(me)} ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 보냈습니다.`,
     'note:committed': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수만큼 복제되었습니다(${summarizeNames(getNodeNamesFromField(d, 'holders', name))}).`,
     'note:read-by-lease': (me, d, name) => {
@@ -59,8 +61,7 @@ export const log: typeof logText.value = {
     `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
   orderWhy: (author, value, role) =>
     `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
-  retried: '클라이언트가 재시도했습니다.',
-  deduplicatedWhy: '재시도로 생긴 중복 엔트리는 실행하지 않습니다.',
+  deduplicatedWhy: (value) => `다시 보낸 ${topic(`“${value}”`)} 한 번만 실행됩니다.`,
   forwardedWhy: (author, leader) => `${author}–${leader} 링크가 끊겨 다른 노드가 대신 전달했습니다.`,
   voting: (missing) =>
     missing > 0

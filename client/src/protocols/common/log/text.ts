@@ -31,6 +31,7 @@ export const logFamilyText = defineText('logFamily', {
       `${me}’s client got no result and retried “${formatEventField(d, 'value')}”, now at index ${formatEventField(d, 'index')}.`,
     deduplicated: (me, d) =>
       `${me}’s “${formatEventField(d, 'value')}” at index ${formatEventField(d, 'index')} is a duplicate, so it is not executed again.`,
+    'note:submitted': (me, d) => `${me} submitted “${formatEventField(d, 'value')}”.`,
     'note:committed': (me, d, name) =>
       `${me} committed ${formatRangeFromFields(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,
     'note:read-by-lease': (me, d, name) => {
@@ -63,8 +64,7 @@ export const logText = defineText('log', {
     `${node} led ${older}, but saw the higher ${newer}, gave way and caught up.`,
   orderWhy: (author: string, value: string, role: string) =>
     `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
-  retried: 'The client has retried it.',
-  deduplicatedWhy: 'It was resent, but runs only once.',
+  deduplicatedWhy: (value: string) => `“${value}” was resent, but runs only once.`,
   forwardedWhy: (author: string, leader: string) =>
     `${author} has no link to ${leader}, so another node forwarded it.`,
   voting: (missing: number) =>
