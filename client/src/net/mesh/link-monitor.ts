@@ -82,7 +82,7 @@ export class LinkMonitor {
     if (idleMs > SILENT_AFTER_MS) this.markSilent();
     const isDue =
       pingIntervalMs === undefined
-        ? idleMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS
+        ? wasSuspended || idleMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS
         : idleMs >= pingIntervalMs;
     if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
       this.#lastToken = (this.#lastToken + 1) >>> 0;

@@ -35,12 +35,18 @@ class CatchUpMonitor {
   readonly #room: Room;
   readonly #traced: ReadonlyMap<NodeId, TraceEvent>;
   readonly #summarized: ReadonlyMap<NodeId, TraceEvent>;
+  /**
+   * The peers whose links have had no round trip since the page woke up. What a waking page receives first was buffered,
+   * and its sender may have fallen asleep since.
+   */
+  #unconfirmed = new Set<NodeId>();
   #cancelPoll: (() => void) | undefined;
 
   constructor(room: Room) {
     this.#room = room;
     this.#traced = followLatestEvents(room.trace.buffer);
     this.#summarized = followLatestEvents(room.trace.summaries);
+    room.onLinkChange((peer) => this.#unconfirmed.delete(peer));
     room.page.onVisibility(() => this.#poll(0, false));
     this.#poll(0, true);
     this.#detectSuspension();
@@ -51,7 +57,10 @@ class CatchUpMonitor {
     const dueMs = page.scheduler.now() + tickMs;
     page.scheduler.after(tickMs, () => {
       const lateMs = page.scheduler.now() - dueMs;
-      if (lateMs > silentAfterMs) this.wokeAtMs = page.wallMs();
+      if (lateMs > silentAfterMs) {
+        this.wokeAtMs = page.wallMs();
+        this.#unconfirmed = new Set(this.#room.reachability.peers);
+      }
       if (lateMs > missedAfterMs) this.#poll(0, false);
       this.#detectSuspension();
     });
@@ -73,6 +82,7 @@ class CatchUpMonitor {
     const { tabs, server } = this.#room.info();
     const hasWaited = waitedMs >= maxWaitMs.silent && server === 'online';
     return getRunMembership(runInView, null).voters.every((node) => {
+      if (this.#unconfirmed.has(node) && reachability.responds(node)) return false;
       const [tab, summary] = [tabs.find(({ id }) => id === node), this.#summarized.get(node)];
       // A large room repeats its summaries too rarely to wait for one.
       const isFresh = reachability.isLargeRoom || (summary !== undefined && !trace.isSummaryOverdue(node));
