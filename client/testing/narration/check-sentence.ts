@@ -149,7 +149,12 @@ const commandClaims: Claims = {
     ),
   '@ can’t get a quorum for it, because .*': ({ real, a }) => real.isStale(a),
   'It needs # more matching PREPAREs? from the backups': (parts) =>
-    countPrepares(parts).includes(parts.real.quorum - parts.n),
+    // A count rises by one at a time, but can do so several times between two snapshots.
+    parts.real.running.some((node) => {
+      const before = parts.real.snapshot.before?.filter(({ id }) => id === node.id) ?? [];
+      const [counts, claimed] = [countPrepares(parts, [...before, node]), parts.real.quorum - parts.n];
+      return Math.min(...counts) <= claimed && claimed <= Math.max(...counts);
+    }),
   'It is prepared, and the replicas exchange COMMITs': (parts) =>
     countPrepares(parts).some((count) => count >= parts.real.quorum),
   '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
@@ -330,8 +335,8 @@ function countCopies({ real, value }: Parts): readonly number[] {
   );
 }
 
-function countPrepares(parts: Parts): readonly number[] {
-  return parts.real.running.flatMap(({ slots, log }) =>
+function countPrepares(parts: Parts, nodes = parts.real.running): readonly number[] {
+  return nodes.flatMap(({ slots, log }) =>
     (slots?.shown ?? []).flatMap(({ sequence, phase, prepares }) =>
       phase !== 'executed' && log[sequence - 1]?.value === parts.value ? prepares : [],
     ),

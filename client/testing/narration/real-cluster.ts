@@ -83,6 +83,8 @@ export function getPlaygroundSource(
 /** What `RealCluster.read` has found. A crashed node has the state in which it was last read. */
 export type Snapshot = {
   readonly nodes: readonly RealNode[];
+  /** The nodes of the previous snapshot. */
+  readonly before?: readonly RealNode[];
   readonly faults: readonly Fault[];
   readonly eventCount: number;
 };
@@ -146,7 +148,7 @@ export class RealCluster {
       const log = this.#readLog(id, state, own);
       return { ...own, ...known, state, isUp: true, isLeader: leaderRoles.includes(own.role), log };
     });
-    this.snapshot = { ...this.snapshot, nodes };
+    this.snapshot = { ...this.snapshot, nodes, before: this.nodes };
     for (const { id, log, slots } of this.nodes) {
       for (const entry of log) this.held.add(`${id} ${entry?.value}`);
       for (const [i, entry] of log.entries()) if (entry !== undefined) this.#remember(i, entry);

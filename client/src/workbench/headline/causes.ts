@@ -3,6 +3,7 @@ import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/shared/faults';
 import { isNodeUp } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
+import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { maxTabs } from '../../room/tabs/roster.js';
 import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
@@ -48,7 +49,7 @@ const observations = new WeakMap<
 
 /** Returns the crashes, restarts and changes to the network that still describe the displayed cluster. */
 export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
-  return [...listOutages(stores, run), ...listCuts(run), ...listOtherFaults(stores, run)];
+  return [...listOutages(stores, run), ...listCuts(stores, run), ...listOtherFaults(stores, run)];
 }
 
 /** Returns the nodes' names for a sentence, or null if it is about the user's own node. */
@@ -135,22 +136,23 @@ function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
   });
 }
 
-function listCuts(run: NarratedRun): readonly Cause[] {
+function listCuts(stores: Stores, run: NarratedRun): readonly Cause[] {
   const { events, cut } = run.state.narration;
+  const classify = (links: CutLinks = []) => classifyPartition(links.toSorted(), run.quorum.voters);
+  const shape = classify(cut);
+  const isFault = shape.kind !== 'none';
   const [latest, before] = events.filter((event) => event.kind === 'cut').reverse();
-  const shape = classifyPartition(cut, run.quorum.voters);
-  const isFault = cut.length > 0;
+  const status = JSON.stringify(shape);
+  const change = stores.connection === null ? undefined : observe(stores, 'cuts', status);
+  // The trace has the exact time, but it can be late or incomplete.
+  const isTraced = JSON.stringify(classify(latest?.links)) === status;
+  const seenMs = (isTraced ? latest?.seenMs : undefined) ?? change?.seenMs;
   // The cut links may all lead to nodes that do not vote.
-  if (latest === undefined || (isFault && shape.kind === 'none')) return [];
-  const earlier = classifyPartition(before?.links ?? [], run.quorum.voters);
+  if (!isFault && (seenMs === undefined || cut.length > 0)) return [];
+  const earlier = classify((isTraced ? before : latest)?.links);
   const returned = earlier.kind === 'minority' ? earlier.nodes : run.quorum.voters;
   return [
-    {
-      text: describePartition(run, shape),
-      seenMs: latest.seenMs,
-      isFault,
-      returned: isFault ? [] : returned,
-    },
+    { text: describePartition(run, shape), seenMs: seenMs ?? 0, isFault, returned: isFault ? [] : returned },
   ];
 }
 

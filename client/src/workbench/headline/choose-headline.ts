@@ -1,7 +1,9 @@
+import { affectsLink } from '@quorate/shared/faults';
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { findLatestSubmission, findSubmissionMs } from '../../cluster/state/narration/current-state.js';
 import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
+import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
 import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
@@ -107,7 +109,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
 }
 
 /**
- * Returns the displayed run, corrected by the room's latest knowledge of the tabs. A node whose tab is silent counts as
+ * Returns the displayed run, corrected by the room's latest knowledge of the tabs and faults. A node whose tab is silent counts as
  * down, because its last report may no longer hold.
  */
 function getObservedRun(stores: Stores): NarratedRun {
@@ -115,7 +117,7 @@ function getObservedRun(stores: Stores): NarratedRun {
   if (stores.viewStore.past.shown.value !== null || stores.connection === null) return run;
   const when = { atMs: stores.viewStore.liveMs(), seenMs: stores.cluster.nowMs() };
   const silent = new Set<string>();
-  let { narration } = run.state;
+  let narration = { ...run.state.narration, cut: listCutLinks(stores, run) };
   for (const tab of stores.roster.tabs) {
     const member = narration.members.get(tab.id);
     // A page that has just opened or woken gets a locked phone's trace from another tab, long before its own link fails.
@@ -134,4 +136,15 @@ function getObservedRun(stores: Stores): NarratedRun {
       narration = { ...narration, members: new Map(narration.members).set(tab.id, { ...member, isUp }) };
   }
   return { ...run, state: { ...run.state, narration }, wasSilent: (node) => silent.has(node) };
+}
+
+/** Lists the cut links among the drawn nodes and the user's own, which may be only a client. */
+function listCutLinks({ cluster, roster }: Stores, { self }: NarratedRun): CutLinks {
+  const cuts = cluster.faults.value.flatMap(({ fault }) => (fault.kind === 'cut' ? fault : []));
+  const nodes = [...new Set(roster.nodes.value.concat(self ?? []))];
+  return nodes.flatMap((from) =>
+    nodes
+      .filter((to) => to !== from && cuts.some((cut) => affectsLink(cut, from, to)))
+      .map((to) => [from, to] as const),
+  );
 }

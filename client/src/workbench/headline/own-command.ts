@@ -1,7 +1,6 @@
-import { affectsLink } from '@quorate/shared/faults';
 import { formatValueText } from '@quorate/shared/store';
 import type { CommandResult } from '../../api/types.js';
-import { type Cluster, getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
+import { getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import { findLatestSubmission, type Submission } from '../../cluster/state/narration/current-state.js';
 import { describeMinority } from '../../protocols/common/quorum.js';
@@ -124,10 +123,7 @@ function describeWait(
   if (progress?.stage === 'blocked' && progress.text.includes(command)) return progress;
   if (progress?.stage === 'blocked' && getProtocolKind(cluster) === 'decision')
     return { ...progress, text: text.waits(command) };
-  const minority =
-    needsQuorum(cluster) && run.self !== null
-      ? describeMinority(withOwnCuts(cluster, run, run.self), run.self)
-      : null;
+  const minority = needsQuorum(cluster) && run.self !== null ? describeMinority(run, run.self) : null;
   if (minority !== null) return { ...minority, text: text.waits(command) };
   if (progress?.stage === 'electing')
     return { ...progress, text: text.awaitsLeader(command, run.text.wording.leader) };
@@ -135,17 +131,6 @@ function describeWait(
   const scale = (nodes[run.self ?? ''] ?? nodes[leader ?? ''])?.timeoutScale ?? 1;
   const why = scale >= noticeableTimeoutScale ? text.slowNetwork(Math.round(scale)) : text.onItsWay;
   return { stage: 'working', text: eventText.value.submitted(null, command), why };
-}
-
-/** Adds the cut links of the user's node, because the trace reports only those between servers. */
-function withOwnCuts({ faults }: Cluster, run: NarratedRun, self: string): NarratedRun {
-  const { narration } = run.state;
-  const own = run.quorum.voters
-    .filter((voter) =>
-      faults.value.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, self, voter)),
-    )
-    .map((voter) => [self, voter] as const);
-  return { ...run, state: { ...run.state, narration: { ...narration, cut: [...narration.cut, ...own] } } };
 }
 
 function describeResult(command: string, result: CommandResult): string | null {
