@@ -122,7 +122,7 @@ test('the timeline describes a leader’s crash, the new election and the restar
   const [first, ...reported] = currentNarration(sim).events;
   expect(first).toMatchObject({ kind: 'elected', node: leader.id });
   expect(reported).toMatchObject([
-    { kind: 'crashed', nodes: [leader.id], leader: leader.id },
+    { kind: 'crashed', nodes: [leader.id] },
     { kind: 'elected', node: next.id },
     { kind: 'restarted', node: leader.id },
   ]);

@@ -144,7 +144,7 @@ export function detectCommits(narration: Narration, when: EventTime): Narration 
     if (original === undefined)
       next = withTimelineEvent(next, { ...when, kind: 'committed', entry, count: 1 });
     else if (isReportedAsRetry(next, entry))
-      next = withTimelineEvent(next, { ...when, kind: 'deduplicated', entry, original });
+      next = withTimelineEvent(next, { ...when, kind: 'deduplicated', entry });
   }
   return next;
 }

@@ -75,9 +75,8 @@ function applyCommonEvent(
 export function markNodeCrashed(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member?.isUp !== true) return narration;
-  const leader = isActingAsLeader(member) ? node : null;
   const gone = withMember(narration, node, { ...member, isUp: false }, when);
-  return withTimelineEvent(gone, { ...when, kind: 'crashed', nodes: [node], leader });
+  return withTimelineEvent(gone, { ...when, kind: 'crashed', nodes: [node] });
 }
 
 function applyCrash(

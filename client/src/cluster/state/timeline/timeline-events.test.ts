@@ -4,23 +4,19 @@ import { appendTimelineEvent, type TimelineEvent } from './timeline-events.js';
 const crash = (node: string, seenMs: number): TimelineEvent => ({
   kind: 'crashed',
   nodes: [node],
-  leader: node === 'n2' ? node : null,
   atMs: seenMs / 20,
   seenMs,
 });
 const mergedCrashes = (...crashes: readonly TimelineEvent[]): unknown =>
   crashes
     .reduce<readonly TimelineEvent[]>(appendTimelineEvent, [])
-    .map((each) => each.kind === 'crashed' && [each.nodes.join(' '), each.leader]);
+    .map((each) => each.kind === 'crashed' && each.nodes.join(' '));
 
 test('merges simultaneous crashes into one event regardless of the order in which they are reported', () => {
-  const all = [['n1 n2 n3', 'n2']];
+  const all = ['n1 n2 n3'];
   expect(mergedCrashes(crash('n1', 0), crash('n2', 100), crash('n3', 150))).toEqual(all);
   expect(mergedCrashes(crash('n3', 0), crash('n2', 20), crash('n1', 90))).toEqual(all);
-  expect(mergedCrashes(crash('n3', 0), crash('n1', 5_000))).toEqual([
-    ['n3', null],
-    ['n1', null],
-  ]);
+  expect(mergedCrashes(crash('n3', 0), crash('n1', 5_000))).toEqual(['n3', 'n1']);
 });
 
 test('does not report a one-way cut between the restoration of a link’s two directions', () => {

@@ -18,11 +18,8 @@ export type TimelineEvent = EventTime &
         readonly epoch: number;
         readonly untilMs: number | null;
       }
-    /**
-     * Nodes crashed at about the same time. `nodes` is sorted, and `leader` is the one that was leader, if
-     * any.
-     */
-    | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
+    /** Nodes crashed at about the same time. `nodes` is sorted. */
+    | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[] }
     /** A node is up again. With `isReconnection`, it had only been unreachable and has kept its memory. */
     | { readonly kind: 'restarted'; readonly node: NodeId; readonly isReconnection?: true }
     /** The set of disconnected network links changed. `links` is the new set. */
@@ -33,8 +30,8 @@ export type TimelineEvent = EventTime &
     | { readonly kind: 'overwritten'; readonly entry: CommandLogEntry; readonly node: NodeId }
     /** A client sent a command again, and a leader appended it as the new `entry`. */
     | { readonly kind: 'retried'; readonly entry: CommandLogEntry }
-    /** A retry was committed as `entry`, but is not executed, because the `original` already was. */
-    | { readonly kind: 'deduplicated'; readonly entry: CommandLogEntry; readonly original: CommandLogEntry }
+    /** A retry was committed as `entry`, but is not executed, because the original already was. */
+    | { readonly kind: 'deduplicated'; readonly entry: CommandLogEntry }
     /** `node` started a new ballot. */
     | { readonly kind: 'prepare'; readonly node: NodeId; readonly epoch: number }
     /**
@@ -55,7 +52,7 @@ export type TimelineEvent = EventTime &
     /** `count` consecutive messages were broadcast. The last one is `text`, sent by `node`. */
     | { readonly kind: 'broadcast'; readonly node: NodeId; readonly text: string; readonly count: number }
     /** Every running node has delivered the broadcast. */
-    | { readonly kind: 'delivered-by-all'; readonly node: NodeId; readonly text: string }
+    | { readonly kind: 'delivered-by-all'; readonly text: string }
   );
 
 /** Maximum number of timeline events to keep, which is enough for a one-hour class. */
@@ -81,7 +78,7 @@ export function appendTimelineEvent(
   // Sort the nodes, because each page learns of simultaneous crashes in a different order.
   if (event.kind === 'crashed' && last?.kind === 'crashed' && event.seenMs - last.seenMs < simultaneousMs) {
     const nodes = [...new Set([...last.nodes, ...event.nodes])].sort();
-    return [...events.slice(0, -1), { ...event, nodes, leader: last.leader ?? event.leader }];
+    return [...events.slice(0, -1), { ...event, nodes }];
   }
   // One press cuts or restores the two directions of a link one after the other.
   if (

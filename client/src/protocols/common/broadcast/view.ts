@@ -75,7 +75,7 @@ function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTim
   if (known?.deliveredBy.has(node)) return { ...narration, broadcasts: next };
   const isDeliveredByAll = [...members].every(([id, { isUp }]) => !isUp || now.deliveredBy.has(id));
   const timelineEvent: TimelineEvent | null = isDeliveredByAll
-    ? { ...when, kind: 'delivered-by-all', node: origin, text }
+    ? { ...when, kind: 'delivered-by-all', text }
     : known === undefined
       ? { ...when, kind: 'broadcast', node: origin, text, count: 1 }
       : null;
