@@ -21,7 +21,7 @@ import { sparesText } from './text.js';
 /** Moves spare nodes to tabs of their own. */
 export const spares: Feature = {
   slots: {
-    nodeActions: (_, { member }) => <ActionButton action={moveToTab(member)} />,
+    nodeActions: (stores, { member }) => isAlone(stores) && <ActionButton action={moveToTab(member)} />,
     runButtons: (stores) => {
       const movable = getClusterMembers(stores).filter((member) =>
         isActionAvailable(moveToTab(member), stores),
