@@ -26,8 +26,8 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ V has yet to reach @': about(({ listsWaiting, sender }) => listsWaiting([sender])),
   'No node relays it|Every node that has it keeps it on disk, .*|Once the links are restored, .*': about(
     ({ real, sender, holders, unreached }) =>
-      (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every((from) =>
-        unreached.every((to) => real.isCut(from.id, to.id)),
+      (real.protocol === 'best-effort' ? [sender] : holders.filter(({ isUp }) => isUp)).every(
+        (from) => unreached.length > 0 && unreached.every((to) => real.isCut(from.id, to.id)),
       ),
   ),
   'V never reached @': about(
@@ -62,8 +62,9 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ sends (a copy to each node in turn|it to a few neighbours, which relay it)': about(({ lists, sender }) =>
     lists([sender]),
   ),
-  'The direct link from @ is cut, so .*': about(({ real, sender, unreached }) =>
-    unreached.every(({ id }) => real.isCut(sender.id, id)),
+  'The direct link from @ is cut, so .*': about(
+    ({ real, sender, unreached }) =>
+      unreached.length > 0 && unreached.every(({ id }) => real.isCut(sender.id, id)),
   ),
   '@ V reached (at least )?# of # nodes': about(
     ({ nodes, sender, holders, n }) => nodes[0] === sender && new Set([sender, ...holders]).size >= n,

@@ -64,7 +64,7 @@ const quorumClaims: Claims = {
 
 const leaderClaims: Claims = {
   '@ (is|are) (still )?the (new )?(leader|primary)': ({ real, a }) => a.isLeader && !real.isStale(a),
-  '@ is a stale (leader|primary): it is still in \\w+ #, and has not learned of \\w+ #': ({ real, a, n }) =>
+  '@ is a stale (leader|primary) in \\w+ #, and has not learned of \\w+ #': ({ real, a, n }) =>
     real.isStale({ ...a, isLeader: a.isLeader || (a.absence === 'asleep' && a.leader === a.id) }) &&
     a.epoch === n,
   'There is no (leader|primary)': ({ real }) =>
@@ -81,7 +81,14 @@ const leaderClaims: Claims = {
     !a.isLeader &&
     real
       .listEvents('note')
-      .some(({ data }) => data['to'] === a.id && String(data['reason']).startsWith('log-')),
+      .some(
+        ({ data }) =>
+          data['to'] === a.id &&
+          String(data['reason']).startsWith('log-') &&
+          !real
+            .listEvents('role', a.id)
+            .some(({ role, epoch }) => role === 'leader' && epoch === data['term']),
+      ),
   '@ tries to take over, but nodes that still get @ heartbeats refuse': ({ real, a, b }) =>
     a.role === 'preparing' && b.isLeader && real.isCut(a.id, b.id),
   'A quorum chose @: .*': ({ a }) => a.isLeader,

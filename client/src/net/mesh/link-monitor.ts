@@ -77,7 +77,10 @@ export class LinkMonitor {
   tick(wasSuspended: boolean): void {
     const { scheduler, sendPing, checkTurn, onChange, pingIntervalMs } = this.#context;
     const now = scheduler.now();
-    if (wasSuspended) this.#lastReceivedAtMs = now;
+    if (wasSuspended) {
+      this.#lastReceivedAtMs = now;
+      this.#ping = null;
+    }
     const idleMs = now - this.#lastReceivedAtMs;
     if (idleMs > SILENT_AFTER_MS) this.markSilent();
     const isDue =

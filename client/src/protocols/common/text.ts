@@ -25,7 +25,7 @@ export const wordingText = defineText('wording', {
       : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
   committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
   committedWhy: (holders: number, of: number, needed: number) =>
-    `It is in ${holders} of ${of} logs. A quorum of ${needed} is enough, so it survives crashes.`,
+    `It is in ${holders} of ${of} logs. A quorum of ${needed} makes it permanent.`,
   committedOnRetry: 'The old leader could not commit it, so it was resent to the new one.',
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,

@@ -81,7 +81,7 @@ export const ballotsText = defineText('paxosBallots', {
     boundWhy: (votes: number, of: number) =>
       `A promise reported it as accepted, so it may already be chosen. Accepted now by ${votes} of ${of}.`,
     accepted: (value: string) => `“${value}” has been accepted.`,
-    acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
+    acceptedWhy: 'No proposer is active. The next one asks a quorum what it has accepted.',
     outbidWhy: (winner: string, rival: string) =>
       `${winner} had a higher ballot (proposal number) than ${rival}, and acceptors reject lower ballots.`,
     adoptedWhy: (rival: string) =>

@@ -95,10 +95,12 @@ function explainStepDown({ state: { narration }, name }: NarratedRun, sinceMs: n
   const { reason, from } = stepDown?.data ?? {};
   if (stepDown === undefined || (reason !== 'no-quorum' && reason !== 'higher-term')) return null;
   const cause = text.steppedDown[reason](name(stepDown.node), name(String(from)));
-  const next = narration.events.findLast((event) => event.kind === 'elected');
+  const elections = narration.events.filter((event) => event.kind === 'elected');
+  const next = elections.at(-1);
   if (next?.untilMs !== null || next.seenMs < stepDown.seenMs) return cause;
   const loser = listRefusals(narration).find(
-    ({ seenMs, data }) => seenMs >= sinceMs && data['to'] !== next.node,
+    ({ seenMs, data }) =>
+      seenMs >= sinceMs && data['to'] !== next.node && !elections.some(({ epoch }) => epoch === data['term']),
   );
   return joinSentences(
     cause,

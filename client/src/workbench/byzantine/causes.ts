@@ -5,7 +5,6 @@ import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/p
 import { joinSentences } from '../../ui/text/sentence.js';
 import { type Announcement, listAnnouncements } from '../announcements.js';
 import { type Cause, listNames } from '../headline/causes.js';
-import { ownCommandText } from '../headline/text.js';
 import { describeAccusedNodes, findLatestAccusationMs } from '../safety/displayed-safety.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
@@ -109,7 +108,8 @@ function explainAttack(
   const { voters, needed } = run.quorum;
   const { events, members } = run.state.narration;
   // The messages so far concern the previous command if the user's own has not reached a node yet.
-  const isPrevious = progress.why === ownCommandText.value.onItsWay;
+  const own = stores.commands.visibleLastMessage;
+  const isPrevious = own?.outcome.type === 'waiting' && own.changedMs > submittedMs;
   const conflict =
     strategy === 'silent' || submittedMs < attack.seenMs || isPrevious
       ? null

@@ -2,6 +2,7 @@ import { getOwn } from '@quorate/shared/core';
 import { anyNodeWildcard } from '@quorate/shared/faults';
 import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
 import { formatCommandText } from '@quorate/shared/store';
+import { findConnectedComponents } from '../../api/connected-components.js';
 import { isLinkCut } from '../../api/majorities.js';
 import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
@@ -69,7 +70,8 @@ export function cutOrRestoreLinks(member: Member): Action {
   const findCuts = ({ cluster, roster }: Stores): readonly ActiveFault[] => {
     const faults = cluster.faults.value;
     const nodes = roster.nodes.value;
-    const side = nodes.filter((node) => node === id || !isLinkCut(faults, id, node));
+    const sides = findConnectedComponents(nodes, (from, to) => !isLinkCut(faults, from, to));
+    const side = sides.find((each) => each.includes(id)) ?? nodes;
     return canControl(cluster) && 2 * side.length <= nodes.length
       ? faults.filter(
           ({ fault }) => fault.kind === 'cut' && side.some((node) => [fault.from, fault.to].includes(node)),

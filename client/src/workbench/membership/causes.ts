@@ -135,7 +135,9 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change }: History):
   if (turnover === null) return [];
   const untilMs = (run.state.clock.segments[0]?.localMs ?? run.nowMs) + repeatMs;
   const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
-  return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain: () => ({ why }) }];
+  const explain: Cause['explain'] = (progress) =>
+    progress?.stage === 'decided' || progress?.stage === 'blocked' ? {} : { why };
+  return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain }];
 }
 
 /** Returns the sentence that says who has joined or, failing that, who is out. It is empty if nobody has. */

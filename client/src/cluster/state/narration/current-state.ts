@@ -89,10 +89,17 @@ export function findLatestSubmission(narration: Narration): Submission | undefin
 }
 
 /** Returns when a command's author submitted it or, if that is unknown, when it first appeared. */
-export function findSubmissionMs({ notes }: Narration, { author, text, seenMs }: Submission): number {
+export function findSubmissionMs(
+  { notes, committed }: Narration,
+  { author, text, seenMs }: Submission,
+): number {
   const note = notes.findLast(
     ({ node, code, data }) =>
       code === 'submitted' && node === author && summarizeCommand(String(data['value'])) === text,
   );
-  return Math.min(seenMs, note?.seenMs ?? seenMs);
+  const notedMs = Math.min(seenMs, note?.seenMs ?? seenMs);
+  // A submission at full speed has no note, so this one may belong to an earlier command with the same text.
+  const isEarlier = (each: Submission): boolean =>
+    each.author === author && each.text === text && each.seenMs >= notedMs && each.seenMs < seenMs;
+  return [...committed.values()].some(isEarlier) ? seenMs : notedMs;
 }

@@ -179,7 +179,11 @@ function describeCommand<Step extends string>(
       text: wording.overwritten(run.name(last.node), value),
       why: wording.overwrittenWhy,
     };
-  const isRetry = isReportedAsRetry(narration, entry);
+  const isRetry =
+    isReportedAsRetry(narration, entry) &&
+    [...narration.uncommitted.values()].some(
+      (each) => isSameRequest(each, entry) && each.epoch < entry.epoch,
+    );
   const duplicate = narration.events.find(
     ({ kind, seenMs }) => kind === 'deduplicated' && seenMs >= entry.seenMs,
   );
@@ -194,13 +198,9 @@ function describeCommand<Step extends string>(
     why: joinSentences(
       explainDetour(run, entry),
       explainDelay(context, entry) ??
-        explainOrder(run, entry) ??
-        (isRetry ? '' : wording.committedWhy(holders, voters.length, needed)),
-      duplicate?.kind === 'deduplicated'
-        ? text.deduplicatedWhy(quoteUserText(duplicate.entry.text))
-        : isRetry
-          ? wording.committedOnRetry
-          : '',
+        (isRetry ? wording.committedOnRetry : explainOrder(run, entry)) ??
+        wording.committedWhy(holders, voters.length, needed),
+      duplicate?.kind === 'deduplicated' ? text.deduplicatedWhy(quoteUserText(duplicate.entry.text)) : '',
     ),
   };
 }
@@ -283,7 +283,7 @@ function explainDelay<Step extends string>(context: LogContext<Step>, entry: Com
 function describeFailingLeader<Step extends string>(context: LogContext<Step>): Progress | null {
   const { run, episode } = context;
   const [leader = ''] = findLeaders(run.state.narration);
-  if (hasQuorum(run, episode, leader)) return null;
+  if (hasQuorum(run, episode, leader) || isAwaitingReports(run)) return null;
   return describeWaitForLeader(context, logText.value.unsupported(run.text.wording.leader));
 }
 
@@ -341,7 +341,7 @@ function describeLeader<Step extends string>(
   const returnMs = localToClusterTime(run.state.clock, episode.sinceMs - concurrentMs);
   const isUnreported = (node: NodeId): boolean =>
     narration.members.get(node)?.role === '' || (run.state.tracedUntilMs.get(node) ?? 0) < returnMs;
-  if (returned.some(isUnreported)) return say('idle', 'is', '');
+  if (returned.some(isUnreported) || isAwaitingReports(run)) return say('idle', 'is', '');
   const behind = returned.filter((node) => {
     const reported = narration.members.get(node)?.observation;
     return reported?.leader !== leader || reported.commitIndex < (observation?.commitIndex ?? 0);

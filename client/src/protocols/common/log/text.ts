@@ -52,7 +52,7 @@ export const logText = defineText('log', {
   },
   unsupported: (role: string) => `The ${role} has no quorum.`,
   staleWhy: (node: string, role: string, older: string, newer: string) =>
-    `${node} is a ${role}: it is still in ${older}, and has not learned of ${newer}.`,
+    `${node} is a ${role} in ${older}, and has not learned of ${newer}.`,
   stuck: (value: string) => `“${value}” is stuck at a stale leader.`,
   stuckWhy: (node: string, newer: string) =>
     `${node} can’t get a quorum for it, because a majority has moved to ${newer}.`,
