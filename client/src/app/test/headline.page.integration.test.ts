@@ -208,3 +208,12 @@ test.each(['raft', 'zab'])(
     );
   },
 );
+
+test('ends a broadcast across a healed partition with how the isolated node has caught up', async () => {
+  const { sim, quorate, phones, student, other, pass } = await openPhones('gossip');
+  await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
+  other.stores.commands.sendMessage('tea');
+  await pass(10_000);
+  await sim.waitFor(quorate.faults.clear());
+  await other.shows(/has healed\. All delivered .+ gets what it missed/, 30_000);
+});

@@ -28,6 +28,7 @@ const maxSearched = 64;
 const maxReservedRows = 5;
 /** Maximum number of columns in which only one other node has entries. */
 const maxLead = 4;
+const recentColumns = 3;
 const maxRowHeight = logRowHeight + 6;
 
 /** Returns the height that `clusterLogs` needs for this many nodes. */
@@ -245,12 +246,14 @@ function describeColumn(rows: ClusterLogs['rows'], index: number, length: number
   const hasValue = cells.some(({ tone }) => typeof tone === 'number');
   const textWidth = Math.max(0, ...cells.map(({ text = '' }) => estimateWidth(text))) + 9;
   const isConflicting = cells.some((cell) => cell.isConflicting);
+  // A new leader's no-op would look like a gap without its text.
+  const isRecent = index > length - recentColumns && !cells.some((cell) => cell.memberChanges);
   const minWidth = isTight && !isConflicting ? widths.shortText : widths.text;
   const maxWidth = isConflicting || !hasValue ? widths.longText : widths.text;
   return {
     index,
     width: clamp(textWidth, minWidth, maxWidth) + (isOverwritten ? overwrittenWidth : 0),
-    priority: [hasValue, differs, isConflicting, index === length].lastIndexOf(true),
+    priority: [hasValue || isRecent, differs, isConflicting, index === length].lastIndexOf(true),
   };
 }
 

@@ -1,15 +1,22 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isNodeUp } from '../../api/availability.js';
+import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { listReachable } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../protocol-view.js';
 import { quorumText } from './text.js';
 
+/** How long a new run may take to restart a node that has crashed in the previous one, in real ms. */
+const restartMs = 2_000;
+
 /** Returns whether a voter's tab is up, but this page does not know the state of its node yet. */
-export function isAwaitingReports({ quorum, state, tabOf }: NarratedRun): boolean {
+export function isAwaitingReports({ quorum, state, tabOf, nowMs }: NarratedRun): boolean {
+  const isNew = nowMs - (state.clock.segments[0]?.localMs ?? nowMs) < restartMs;
   return quorum.voters.some((voter) => {
     const tab = tabOf(voter);
-    return !state.narration.members.has(voter) && (tab === undefined || isNodeUp(tab));
+    return (
+      !state.narration.members.has(voter) &&
+      (tab === undefined || (isNew ? isTabResponding(tab) : isNodeUp(tab)))
+    );
   });
 }
 

@@ -82,6 +82,6 @@ export const paxosBallots: typeof ballotsText.value = {
     adoptedWhy: (rival) =>
       `${rival}의 제안 번호가 더 컸지만, 이미 수락된 값이 있어 그 값을 그대로 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>
-      `${of}개 중 ${votes}개가 수락해 정족수를 채웠습니다. 이후 어떤 제안도 이 값을 바꾸지 못합니다.`,
+      `${of}개 중 ${votes}개가 수락했습니다. 이후의 제안자는 먼저 과반수에게 물어야 하므로 이 값을 따르게 됩니다.`,
   },
 };

@@ -87,6 +87,6 @@ export const ballotsText = defineText('paxosBallots', {
     adoptedWhy: (rival: string) =>
       `${rival} had a higher ballot, but had to propose this value too, because a node had already accepted it.`,
     chosenWhy: (votes: number, of: number) =>
-      `${votes} of ${of} accepted it, and a majority is enough. Later proposals can’t change it.`,
+      `${votes} of ${of} accepted it: a majority. Later proposers ask a majority first, so they must adopt it.`,
   },
 });

@@ -17,7 +17,8 @@ export const reliableText = defineText('reliable', {
   description: 'all correct nodes deliver, or none does',
   spreadsWhy: (by: string) =>
     `${by} sends a copy to each node in turn. After a crash, its receivers would take over.`,
-  senderCrashedWhy: 'In reliable broadcast, a node that suspects the sender relays the sender’s messages.',
+  senderCrashedWhy:
+    'In reliable broadcast, a receiver relays a message once its sender seems to have crashed.',
   partitionedWhy: 'Every node that has it keeps it on disk, and sends it once the links are restored.',
   catchUpWhy: 'A node that reconnects compares its log with the others’, and gets what it missed.',
   timers: {

@@ -24,6 +24,7 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
   const shown =
     active.find(({ node }) => node === run.self) ??
     active.find(({ node }) => isLeading(run, node)) ??
+    active.find(({ strategy }) => strategy !== 'silent') ??
     active[0];
   if (shown === undefined) return [...ended, ...listAccusations(stores)];
   const isAlike = active.every(({ strategy }) => strategy === shown.strategy);
@@ -134,7 +135,7 @@ function explainAttack(
     if (strategy === 'colluding' && effect === '' && limit !== null)
       return { why: joinSentences(limit, text.submitAgain) };
     if (limit !== null && toleratesByzantine(stores.cluster))
-      return { why: joinSentences(effect, text.lucky(faulty)) };
+      return { why: joinSentences(effect, text.lucky(needed, faulty)) };
     const isReplaced = events.some(({ kind, seenMs }) => kind === 'elected' && seenMs > submittedMs);
     const reason = isReplaced
       ? text.replaced(run.text.wording.leader)

@@ -116,8 +116,8 @@ export const behaviourText = defineText('behaviour', {
     manual: conjugate('is Byzantine', 'are Byzantine'),
   },
   ended: conjugate('follows the protocol again', 'follow the protocol again'),
-  submit: 'That is a Byzantine fault. Submit a command to see its effect.',
-  submitThere: 'That is a Byzantine fault. Send a value from that node to see its effect.',
+  submit: 'A Byzantine node breaks the rules. Submit a command to see its effect.',
+  submitThere: 'A Byzantine node breaks the rules. Send a value from that node to see its effect.',
   needsColluders: (needed: number) =>
     `The attack starts once ${needed} nodes collude, because PBFT tolerates fewer.`,
   submitAgain: 'Submit again: a colluding primary can break agreement.',
@@ -129,7 +129,8 @@ export const behaviourText = defineText('behaviour', {
   unknown: 'another request',
   tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
   replaced: (role: string) => `A new ${role} took over after a timeout.`,
-  lucky: (faulty: number) => `With ${faulty} faulty nodes, that was not guaranteed.`,
+  lucky: (needed: number, faulty: number) =>
+    `It still got ${needed} votes, but ${faulty} faulty nodes could have stopped it.`,
   tooMany: 'Too many faults: nothing is guaranteed.',
   limit: (of: number, tolerated: number, faulty: number) =>
     `${of} replicas tolerate ${formatCount(tolerated, 'faulty node')}, not ${faulty}.`,

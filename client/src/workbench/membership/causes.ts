@@ -107,7 +107,8 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
     return canRestart ? { ...say(text.noQuorum, text.awaitsRestart), isStalled: true } : say('');
   }
   // A new run replaces empty logs, so no leader is needed.
-  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0)) return say('');
+  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0))
+    return say('', joined.length > 0 ? text.awaitsNodes : '');
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
     return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : say('');
@@ -136,7 +137,7 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change }: History):
   const untilMs = (run.state.clock.segments[0]?.localMs ?? run.nowMs) + repeatMs;
   const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
   const explain: Cause['explain'] = (progress) =>
-    progress?.stage === 'decided' || progress?.stage === 'blocked' ? {} : { why };
+    ['working', 'blocked', 'decided'].includes(progress?.stage ?? '') ? {} : { why };
   return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain }];
 }
 

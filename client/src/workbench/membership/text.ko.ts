@@ -52,6 +52,7 @@ export const membership: typeof membershipText.value = {
     keptLog: 'Raft는 구성 변경도 로그에 기록하므로 명령이 사라지지 않습니다.',
     restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
     fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,
-    startedAgain: '빈 로그로 새로 시작했습니다.',
+    awaitsNodes: '새 노드가 연결되면 구성이 바뀌고, 참가자가 예비 노드를 대신합니다.',
+    startedAgain: '구성이 바뀌어 빈 로그로 새로 시작했습니다.',
   },
 };

@@ -60,6 +60,7 @@ export const membershipText = defineText('membership', {
     restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
     fixedMembers: (protocol: string) =>
       `${protocol} has fixed members, so it started a new run with empty logs.`,
-    startedAgain: 'That started a new run with empty logs.',
+    awaitsNodes: 'The voters change once the new nodes have connected. People replace the spare nodes.',
+    startedAgain: 'The change of members has started a new run with empty logs.',
   },
 });

@@ -51,11 +51,12 @@ export function describeBroadcast(
     readCount(state, origin, 'incarnation') > originIncarnation;
   const spread = { ...broadcast, run, own, id, missing, hasSenderCrashed };
   const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(state, node));
-  if (waiting.length === 0) return describeDelivery(spread);
-  const isSenderIntact = !hasSenderCrashed && members.get(origin)?.role !== '';
+  if (waiting.length === 0) return describeDelivery(spread, episode);
+  // A sender that has just returned may or may not have kept its memory.
+  if (isRunning(state, origin) && members.get(origin)?.role === '') return null;
   const sources = nodes
     .filter((node) => isRunning(state, node) && !waiting.includes(node))
-    .filter((node) => (node === origin ? isSenderIntact || isLogged : !isNeverRelayed));
+    .filter((node) => (node === origin ? !hasSenderCrashed || isLogged : !isNeverRelayed));
   return describeWait(spread, episode, waiting, sources, isNeverRelayed);
 }
 
@@ -116,7 +117,7 @@ function describeWait(
 }
 
 /** Describes a broadcast that no running node is known to lack. */
-function describeDelivery(spread: Spread): Progress {
+function describeDelivery(spread: Spread, { returned, sinceMs }: Episode): Progress {
   const { run, own, origin, deliveredBy, missing, hasSenderCrashed } = spread;
   const [text, sender, value] = [broadcastText.value, run.name(origin), quoteUserText(spread.text)];
   // A node's report is untrusted, and could put any text in the headline.
@@ -154,8 +155,13 @@ function describeDelivery(spread: Spread): Progress {
   const other = findReordered(spread);
   if (other !== undefined)
     return { stage: 'changed', text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy };
+  const hasCaughtUp = returned.some((node) => (deliveredBy.get(node)?.seenMs ?? sinceMs) > sinceMs);
   const why = relays.length === 0 ? text.directWhy(sender) : text.relayedWhy(hops);
-  return { stage: 'decided', text: text.allDelivered(sender, value), why };
+  return {
+    stage: 'decided',
+    text: text.allDelivered(sender, value),
+    why: hasCaughtUp ? own.catchUpWhy : why,
+  };
 }
 
 /** Returns a different value that all nodes have delivered, some before this broadcast and some after it. */
