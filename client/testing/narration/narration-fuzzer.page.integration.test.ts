@@ -12,7 +12,23 @@ const fixedSeeds = Array.from({ length: isFull ? 40 : 9 }, (_, i) => i);
 
 test.each(
   listSeeds(
-    [...fixedSeeds, 463201060, 57223514, 17547321, 1055, 1168, 1259, 1388, 1532, 2041, 2168, 2312],
+    [
+      ...fixedSeeds,
+      463201060,
+      57223514,
+      17547321,
+      1055,
+      1168,
+      1259,
+      1388,
+      1532,
+      2041,
+      2168,
+      2312,
+      3055,
+      3100,
+      3227,
+    ],
     20,
   ),
 )('seed %i: every sentence is true, and every action has an outcome', fuzzNarration);

@@ -28,6 +28,7 @@ export class RoomTruth {
   /** Taps every runtime until the test ends. A spy would retain the arguments of every call. */
   constructor(readonly room: PhoneRoom) {
     const [runtimes, events, strategies] = [this.#runtimes, this.#events, this.#strategies];
+    const takeSnapshot = (run: string): void => this.#takeSnapshot(this.#runs.get(run));
     const { record } = TraceRecorder.prototype;
     const { startRun, setByzantine } = Runtime.prototype;
     TraceRecorder.prototype.record = function (run, instance, atMs, body) {
@@ -36,6 +37,8 @@ export class RoomTruth {
       if (!events.has(run)) events.set(run, []);
       if (isKept) events.get(run)?.push({ ...body, run, instance, atMs, node, incarnation } as TraceEvent);
       record.call(this, run, instance, atMs, body);
+      // A role may last for less than the interval between two calls of `read`.
+      if (body.type === 'role') takeSnapshot(run);
     };
     Runtime.prototype.startRun = function (spec, ready) {
       runtimes.set(this.self, this);
@@ -67,7 +70,11 @@ export class RoomTruth {
     );
     if (!this.#runs.has(run))
       this.#runs.set(run, this.#follow(run, protocol, witness.quorate.status().voters));
-    const { real } = this;
+    this.#takeSnapshot(this.real);
+  }
+
+  #takeSnapshot(real: RealCluster | undefined): void {
+    if (real === undefined) return;
     real.read();
     this.#history.push({ atMs: this.room.clock.now(), real, snapshot: real.snapshot });
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { isNodeUp, isTabResponding } from '../../api/availability.js';
+import { getAvailability, isNodeUp } from '../../api/availability.js';
 import { listReachable } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../protocol-view.js';
@@ -12,11 +12,9 @@ const restartMs = 2_000;
 export function isAwaitingReports({ quorum, state, tabOf, nowMs }: NarratedRun): boolean {
   const isNew = nowMs - (state.clock.segments[0]?.localMs ?? nowMs) < restartMs;
   return quorum.voters.some((voter) => {
-    const tab = tabOf(voter);
-    return (
-      !state.narration.members.has(voter) &&
-      (tab === undefined || (isNew ? isTabResponding(tab) : isNodeUp(tab)))
-    );
+    const [tab, member] = [tabOf(voter), state.narration.members.get(voter)];
+    if (isNew && tab && getAvailability(tab) === 'crashed') return !member?.hasReportedCrash;
+    return member === undefined && (tab === undefined || isNodeUp(tab));
   });
 }
 

@@ -77,8 +77,7 @@ export const paxosBallots: typeof ballotsText.value = {
       `약속에 담겨 온 값이라 이미 선택되었을 수 있습니다. 지금 ${of}개 중 ${votes}개가 수락했습니다.`,
     accepted: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 노드가 있습니다.`,
     acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
-    outbidWhy: (winner, rival) =>
-      `${winner}의 제안 번호(ballot)가 ${rival}의 것보다 컸고, 수락자는 더 작은 번호를 거절합니다.`,
+    outbidWhy: (_, rival) => `${rival}의 제안 번호(ballot)는 더 작았고, 수락자는 작은 번호를 거절합니다.`,
     adoptedWhy: (rival) =>
       `${rival}의 제안 번호가 더 컸지만, 이미 수락된 값이 있어 그 값을 그대로 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>

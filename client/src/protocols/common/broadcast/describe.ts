@@ -166,13 +166,13 @@ function describeDelivery(spread: Spread, { returned, sinceMs }: Episode): Progr
 
 /** Returns a different value that all nodes have delivered, some before this broadcast and some after it. */
 function findReordered({ run: { state }, ...latest }: Spread): string | undefined {
-  const orders = [...latest.deliveredBy.keys()].map(
+  const orders = [latest.origin, ...latest.deliveredBy.keys()].map(
     (node) => state.deliveries.get(node)?.shown.map(({ id }) => id) ?? [],
   );
   return [...state.narration.broadcasts].findLast(
     ([id, { text }]) =>
       text !== latest.text &&
-      orders.every((order) => order.includes(id)) &&
+      orders.every((order) => order.includes(id) && order.includes(latest.id)) &&
       new Set(orders.map((order) => order.indexOf(id) < order.indexOf(latest.id))).size > 1,
   )?.[1].text;
 }
