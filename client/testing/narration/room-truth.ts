@@ -21,6 +21,7 @@ export class RoomTruth {
   readonly #events = new Map<string, TraceEvent[]>();
   readonly #strategies = new Map<string, readonly string[]>();
   readonly #faults = new Map<string, readonly Fault[]>();
+  readonly #unlinked = new Set<string>();
   readonly #runs = new Map<string, RealCluster>();
   readonly #history: { readonly atMs: number; readonly real: RealCluster; readonly snapshot: Snapshot }[] =
     [];
@@ -71,6 +72,22 @@ export class RoomTruth {
     if (!this.#runs.has(run))
       this.#runs.set(run, this.#follow(run, protocol, witness.quorate.status().voters));
     this.#takeSnapshot(this.real);
+    this.#recordUnlinked();
+  }
+
+  /** A phone that has turned off its radio is still absent after it is unlocked, until it has new links. */
+  #recordUnlinked(): void {
+    const { real, room } = this;
+    const awake = room.nodeTabs.filter(({ isOpen, isFrozen }) => isOpen && !isFrozen);
+    for (const tab of room.nodeTabs) {
+      if (tab.isFrozen) this.#unlinked.add(tab.id);
+      else if (!tab.isOpen || awake.every(({ id }) => id === tab.id || tab.room.reachability.peers.has(id)))
+        this.#unlinked.delete(tab.id);
+    }
+    if (!awake.some(({ id }) => this.#unlinked.has(id))) return;
+    const asleep = { isUp: false, isLeader: false, absence: 'asleep' } as const;
+    const nodes = real.nodes.map((node) => (this.#unlinked.has(node.id) ? { ...node, ...asleep } : node));
+    this.#history.push({ atMs: room.clock.now(), real, snapshot: { ...real.snapshot, nodes } });
   }
 
   #takeSnapshot(real: RealCluster | undefined): void {
