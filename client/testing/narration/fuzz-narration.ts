@@ -250,8 +250,11 @@ class NarratedTable {
     else {
       phone.awakeSinceMs = this.#nowMs;
       this.#delays.push({ fromMs: this.#nowMs, toMs: this.#nowMs + noticeMs });
-      if (tab.isFrozen) this.#room.unlock(tab);
-      else {
+      if (tab.isFrozen) {
+        this.#room.unlock(tab);
+        // The node resumes in the state in which it fell asleep.
+        this.#readTruth();
+      } else {
         tab.open();
         phone.stores = this.#openPage(tab);
       }
@@ -312,11 +315,15 @@ class NarratedTable {
   async #pass(durationMs: number): Promise<void> {
     for (let ms = 0; ms < durationMs; ms += turnMs) {
       await this.#advance();
-      const [witness] = this.#awake.toSorted((a, b) => a.awakeSinceMs - b.awakeSinceMs);
-      if (witness !== undefined) this.#truth.read(witness.tab);
+      this.#readTruth();
       for (const check of this.#dueChecks.splice(0)) check();
       for (const phone of this.#awake) this.#check(phone);
     }
+  }
+
+  #readTruth(): void {
+    const [witness] = this.#awake.toSorted((a, b) => a.awakeSinceMs - b.awakeSinceMs);
+    if (witness !== undefined) this.#truth.read(witness.tab);
   }
 
   async #advance(): Promise<void> {
