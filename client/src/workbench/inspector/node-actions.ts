@@ -72,10 +72,13 @@ export function cutOrRestoreLinks(member: Member): Action {
     const nodes = roster.nodes.value;
     const sides = findConnectedComponents(nodes, (from, to) => !isLinkCut(faults, from, to));
     const side = sides.find((each) => each.includes(id)) ?? nodes;
+    // A partition also assigns each client to a side.
+    const isBorder = (from: string, to: string): boolean =>
+      side.includes(from) ||
+      side.includes(to) ||
+      (sides.length === 2 && roster.clients.includes(from) && nodes.includes(to));
     return canControl(cluster) && 2 * side.length <= nodes.length
-      ? faults.filter(
-          ({ fault }) => fault.kind === 'cut' && side.some((node) => [fault.from, fault.to].includes(node)),
-        )
+      ? faults.filter(({ fault }) => fault.kind === 'cut' && isBorder(fault.from, fault.to))
       : findActiveFaultsBetween(faults, 'cut', id, anyNodeWildcard);
   };
   const isCut = (stores: Stores): boolean => findCuts(stores).length > 0;
