@@ -82,7 +82,8 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
   // A stale leader does not regain its office when its successor crashes.
   const leader = (members.get(newest)?.epoch ?? -1) >= findLatestLedEpoch(narration) ? newest : undefined;
   // A node that has just returned may be the leader.
-  if (leader === undefined && [...members.values()].some(({ isUp, role }) => isUp && role === ''))
+  const ledEpoch = members.get(leader ?? '')?.epoch ?? -1;
+  if ([...members.values()].some(({ isUp, role, epoch }) => isUp && role === '' && epoch > ledEpoch))
     return null;
   const change = rules.findLeaderChange(narration, quorum);
   const explain = (progress: Progress, step?: Step): Progress => ({
