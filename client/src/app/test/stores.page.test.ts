@@ -102,9 +102,9 @@ test('keeps showing the error of a failed action after a synchronous action is p
     { label, perform: controlRun((_, run) => Promise.reject(new Error(`${run} failed`))) },
     stores,
   );
-  await vi.waitFor(() => expect(stores.commands.actionError.value).toBe('first failed'));
+  await vi.waitFor(() => expect(stores.commands.actionError.value).toBe('Test: first failed'));
   performAction({ label, perform: () => undefined }, stores);
-  expect(stores.commands.actionError.value).toBe('first failed');
+  expect(stores.commands.actionError.value).toBe('Test: first failed');
   performAction({ label, perform: async () => undefined }, stores);
   expect(stores.commands.actionError.value).toBeNull();
 });
