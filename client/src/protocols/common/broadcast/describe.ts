@@ -43,6 +43,8 @@ export function describeBroadcast(
     return { stage: 'idle', text: isKnown ? text.nothing : text.prompt, why: text.nothingWhy };
   }
   const { origin, originIncarnation, deliveredBy } = broadcast;
+  // Until a Byzantine sender has reported the original, the known copy may be an altered one.
+  if (run.isKnownByzantine(origin) && isRunning(state, origin) && !deliveredBy.has(origin)) return null;
   const missing = nodes.filter(
     (node) => node !== origin && !deliveredBy.has(node) && run.tabOf(node)?.presence !== 'left',
   );
@@ -170,8 +172,9 @@ function findReordered({ run: { state }, ...latest }: Spread): string | undefine
     (node) => state.deliveries.get(node)?.shown.map(({ id }) => id) ?? [],
   );
   return [...state.narration.broadcasts].findLast(
-    ([id, { text }]) =>
+    ([id, { text, deliveredBy }]) =>
       text !== latest.text &&
+      deliveredBy.size >= latest.deliveredBy.size &&
       orders.every((order) => order.includes(id) && order.includes(latest.id)) &&
       new Set(orders.map((order) => order.indexOf(id) < order.indexOf(latest.id))).size > 1,
   )?.[1].text;

@@ -62,7 +62,9 @@ function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTim
   const { node, origin, originIncarnation, relayedBy, preview: text } = event;
   const { members, broadcasts } = narration;
   const name = formatBroadcastId(event);
-  const known = broadcasts.get(name);
+  const first = broadcasts.get(name);
+  // The sender's own copy is the original, even if an altered one was reported first.
+  const known = node === origin && first?.text !== text && !first?.deliveredBy.has(node) ? undefined : first;
   // Ignore a message that the node already delivered in an earlier incarnation, unless that delivery's trace was late.
   const isRepeated = when.seenMs >= (known?.deliveredBy.get(node)?.seenMs ?? Number.POSITIVE_INFINITY);
   if (known === undefined ? event.isRecovered : isRepeated) return narration;
