@@ -78,7 +78,10 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ suspects? @': (parts) =>
     parts.real.running.some(({ detail: { suspects } }) =>
       listsGroups(parts, [
-        parts.real.running.filter(({ detail }) => detail['suspects'] === suspects),
+        // A page may not know of every node that has this suspicion.
+        parts.real.running.filter(
+          (node) => node.detail['suspects'] === suspects && (parts.n > 0 || parts.nodes.includes(node)),
+        ),
         parts.real.nodes.filter(({ id }) => String(suspects).split(' ').includes(id)),
       ]),
     ),

@@ -171,7 +171,7 @@ class NarratedTable {
     const { commands } = stores;
     const others = real.voters.filter((node) => node !== tab.id);
     const own = (predicate: string) => ({
-      mention: new RegExp(`(${tab.name}|You).*(${predicate})|All nodes are down`),
+      mention: new RegExp(`(${tab.name}|You|^\\d nodes).*(${predicate})|All nodes are down`),
     });
     const leaving = this.#awake.length > 2 ? (['close', 'lock'] as const) : [];
     const network =

@@ -34,7 +34,10 @@ export class RoomTruth {
     const { startRun, setByzantine } = Runtime.prototype;
     TraceRecorder.prototype.record = function (run, instance, atMs, body) {
       const { node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'> = Reflect.get(this, 'options');
-      const isKept = body.type === 'sent' ? strategies.get(run + node)?.length : keptTypes.has(body.type);
+      const isKept =
+        body.type === 'sent'
+          ? body.info.entries > 0 || strategies.get(run + node)?.length
+          : keptTypes.has(body.type);
       if (!events.has(run)) events.set(run, []);
       if (isKept) events.get(run)?.push({ ...body, run, instance, atMs, node, incarnation } as TraceEvent);
       record.call(this, run, instance, atMs, body);

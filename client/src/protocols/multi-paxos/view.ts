@@ -1,9 +1,10 @@
 import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { joinSentences } from '../../ui/text/sentence.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
-import { hasQuorum } from '../common/quorum.js';
+import { describeMinority, hasQuorum } from '../common/quorum.js';
 import type { Episode, NarratedRun, ProtocolView } from '../protocol-view.js';
 import { multiPaxosFigure } from './figure.js';
 import { multiPaxosText } from './text.js';
@@ -14,12 +15,15 @@ function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null 
   return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: false };
 }
 
-/** Says why a proposer that has lost its link to a working leader cannot replace it. */
-function explainRejectedProposer(run: NarratedRun, episode: Episode): string | null {
+/** Says why a proposer cannot win: it has too few links, or the other nodes still have a leader. */
+function explainRejectedProposer(run: NarratedRun, episode: Episode, step?: 'phase-1'): string | null {
   const { narration } = run.state;
   const [leader = ''] = findLeaders(narration);
   const [proposer] = findLeaderChange(narration)?.nodes ?? [];
-  if (proposer === undefined || !hasQuorum(run, episode, leader)) return null;
+  if (proposer === undefined) return null;
+  const minority = step && describeMinority(run, proposer);
+  if (minority) return joinSentences(minority.text, minority.why);
+  if (!hasQuorum(run, episode, leader)) return null;
   const reached = listReachable(narration, proposer, run.quorum.voters);
   return reached.includes(leader) || !hasQuorum(run, episode, proposer)
     ? null

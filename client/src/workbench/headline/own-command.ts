@@ -70,7 +70,8 @@ export function describeOwnCommand(
   const command = quoteUserText(sent.text);
   switch (outcome.type) {
     case 'waiting': {
-      if (getProtocolKind(stores.cluster) === 'decision' && progress?.stage === 'decided')
+      const kind = getProtocolKind(stores.cluster);
+      if (kind === 'decision' && progress?.stage === 'decided')
         return progress.text.includes(command) ? null : { ...progress, why: text.final(command) };
       // The reply follows the commit by one message delay.
       const isCommitted = [...run.state.narration.committed.values()].some(
@@ -78,7 +79,7 @@ export function describeOwnCommand(
       );
       const isNamed =
         (isCommitted && describeMinority(run, run.self ?? '') === null) ||
-        (getProtocolKind(stores.cluster) !== 'log' && progress?.stage !== 'decided') ||
+        (kind !== 'log' && progress?.stage !== (kind === 'decision' ? 'blocked' : 'decided')) ||
         progress?.text.includes(command) ||
         progress?.stage === 'electing';
       const isNarrated = isNamed && isTraced(sent, findLatestSubmission(run.state.narration), run.self);

@@ -25,7 +25,7 @@ export function isSilentOutage(
  * Returns whether a node is alone in an epoch, while several others report earlier ones. It cannot have been elected
  * then, because a quorum enters an epoch before it has a leader.
  */
-function isAloneInEpoch(members: Narration['members'], node: NodeId, epoch: Epoch): boolean {
+export function isAloneInEpoch(members: Narration['members'], node: NodeId, epoch: Epoch): boolean {
   let behind = 0;
   for (const [other, member] of members) {
     if (other === node) continue;

@@ -9,6 +9,7 @@ import {
   findLatestLedEpoch,
   findLeaders,
   findSubmissionMs,
+  isAloneInEpoch,
   listReachable,
   type Submission,
 } from '../../../cluster/state/narration/current-state.js';
@@ -86,6 +87,11 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
   if ([...members.values()].some(({ isUp, role, epoch }) => isUp && role === '' && epoch > ledEpoch))
     return null;
   const change = rules.findLeaderChange(narration, quorum);
+  // A follower learns of an epoch from another node, whose trace is then late.
+  const isAhead = [...members].some(
+    ([node, { isUp, epoch }]) => isUp && isAloneInEpoch(members, node, epoch),
+  );
+  if (leader === undefined && change === null && isAhead) return null;
   const explain = (progress: Progress, step?: Step): Progress => ({
     ...progress,
     why: rules.explainLeadership?.(given.run, episode, step) ?? progress.why,
