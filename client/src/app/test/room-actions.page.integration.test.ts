@@ -100,7 +100,7 @@ test.each(isFull ? ['raft', 'multi-paxos', 'zab'] : ['raft'])(
     const stores = await openScreen(protocol, 4);
     const [leader] = findLeaders(narrationOf(stores));
     await press(stores, crashOrRestart(getMember(stores, leader)));
-    expect(await waitForEvent(stores, 'crashed')).toMatchObject({ leader });
+    expect(await waitForEvent(stores, 'crashed')).toMatchObject({ nodes: [leader] });
     await advanceTimeUntilFound('another node leads', () =>
       findLeaders(narrationOf(stores)).some((node) => node !== leader),
     );
