@@ -33,7 +33,7 @@ export const broadcastClaims: Record<string, Claim> = {
   'V never reached @': about(
     ({ real, listsWaiting, hasCrashed }) => real.protocol === 'best-effort' && hasCrashed && listsWaiting(),
   ),
-  '@ crash erased the unsent copies for good': about(
+  '@ crash permanently erased the unsent copies': about(
     ({ lists, sender, hasCrashed }) => hasCrashed && lists([sender]),
   ),
   'None of the responding nodes has it, .*': about(({ real, holders, sender, hasCrashed }) =>
