@@ -71,7 +71,7 @@ export type NarratedRun = {
   readonly nowMs: number;
   readonly quorum: QuorumConfig;
   /** The voters and the nodes' latest summaries. They describe the present, whichever time is displayed. */
-  readonly status: Pick<ClusterStatus, 'voters' | 'nodes'>;
+  readonly status: Pick<ClusterStatus, 'voters' | 'nodes' | 'options'>;
   readonly nameOf: (node: NodeId) => string;
   /** Returns a node's name with the markup that a sentence needs. */
   readonly name: (node: NodeId) => string;

@@ -217,3 +217,24 @@ test('ends a broadcast across a healed partition with how the isolated node has 
   await sim.waitFor(quorate.faults.clear());
   await other.shows(/has healed\. All delivered .+ gets what it missed/, 30_000);
 });
+
+test.each(['raft', 'zab', 'multi-paxos'])('%s: counts down to the first timeout', async (protocol) => {
+  const { sim, quorate, leader, student, pass } = await openPhones(protocol);
+  const countFollowers = () =>
+    [...student.stores.viewStore.now.value.narration.members.values()].filter(
+      ({ role }) => role === followerRole,
+    ).length;
+  await pass(10_000);
+  const followerRole = student.stores.viewStore.now.value.narration.members.get(student.id)?.role;
+  // After a crash or a cut, ZAB's followers would not wait.
+  await sim.waitFor(quorate.byzantine.add(leader.id, 'silent'));
+  await sim.waitFor(quorate.reveal(leader.id));
+  // The last heartbeat is still in flight.
+  await pass(1_000);
+  const seconds = Number(/(\d)\ss\b/.exec(student.explain())?.[1]);
+  expect(seconds).toBeGreaterThan(0);
+  await pass(1_000 * (seconds - 1));
+  expect(countFollowers()).toBe(3);
+  await pass(1_500);
+  expect(countFollowers()).toBeLessThan(3);
+});

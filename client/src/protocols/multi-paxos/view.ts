@@ -44,5 +44,9 @@ export const multiPaxosView: ProtocolView = createLogView({
   },
   figure: multiPaxosFigure,
   hasElectionTimeout: true,
-  headline: { findLeaderChange, timer: 'election', explainLeadership: explainRejectedProposer },
+  headline: {
+    findLeaderChange,
+    findTimeoutMs: ({ timers }) => timers['election']?.dueMs,
+    explainLeadership: explainRejectedProposer,
+  },
 });

@@ -44,7 +44,7 @@ export const pbftView: ProtocolView = createLogView({
   headline: {
     findLeaderChange,
     findCommandsInVoting: computePbftPrepareProgress,
-    timer: 'view',
+    findTimeoutMs: ({ timers }) => timers['view']?.dueMs,
     explainLeadership: (run, _, step) => (step === undefined ? describeLoneViewChange(run) : null),
   },
 });

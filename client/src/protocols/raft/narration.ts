@@ -24,7 +24,7 @@ export function keepElectionNotes(narration: Narration, event: TraceEvent, when:
 }
 
 export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
-  timer: 'election',
+  findTimeoutMs: ({ timers }) => timers['election']?.dueMs,
   findLeaderChange: (narration, quorum) => {
     const election = findNodesInRole(narration, 'candidate');
     if (election === null) {

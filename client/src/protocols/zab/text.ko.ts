@@ -48,7 +48,8 @@ export const zab: typeof zabText.value = {
   },
   electedWhy: (node) =>
     `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 투표한 노드 중 히스토리가 가장 최신이며, 같으면 노드 ID로 정합니다.`,
-  noLeaderWhy: '타임아웃된 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
+  noLeaderWhy: '리더를 잃은 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
+  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 팔로워가 타임아웃되어 새 리더에게 투표합니다.`,
   blockedElection: (names) =>
     `정족수와 연결되지 않은 노드(${summarizeNames(names)})에 표가 몰리면 선거가 끝나지 않습니다.`,
   leaderChanges: {

@@ -51,7 +51,9 @@ export const zabText = defineText('zab', {
   },
   electedWhy: (node: string) =>
     `A quorum chose ${node}: none of its voters has a later history, and node ids break ties.`,
-  noLeaderWhy: 'Once the nodes time out, they vote for the one with the most up-to-date history.',
+  noLeaderWhy: 'A node that loses its leader votes for the node with the most up-to-date history.',
+  countdown: (seconds: number) =>
+    `Without heartbeats, a follower times out in ${seconds}\u00a0s and votes for a new leader.`,
   blockedElection: (names: readonly string[]) =>
     `No election can succeed while the votes go to a node without links to a quorum: ${summarizeNames(names)}.`,
   leaderChanges: {

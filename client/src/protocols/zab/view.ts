@@ -1,6 +1,7 @@
 import type { Observation } from '@quorate/shared/core';
 import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import type { NodeView } from '../../cluster/state/view-state/state.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import { countSupporters, hasQuorum } from '../common/quorum.js';
@@ -26,6 +27,18 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
   const leaders = running.filter(({ role }) => role === 'leading');
   const isReplacing = leaders.length > 0 && leaders.every((leader) => isAbandonedLeader(leader, running));
   return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing };
+}
+
+/** Returns the first tick at which a follower's leader will have been silent for more than `syncLimit` ticks. */
+function findTimeoutMs({ id, observation, timers: { tick } }: NodeView, { state, status }: NarratedRun) {
+  const lastMs = state.completed.findLast(
+    ({ from, to, end }) => from === observation?.leader && to === id && end === 'delivered',
+  )?.endMs;
+  const syncLimit = (status.options as { readonly syncLimit?: number } | null)?.syncLimit;
+  if (observation?.role !== 'following' || !tick || !lastMs || !syncLimit) return undefined;
+  // The timer's length includes the factor by which a slow network stretches timeouts.
+  const tickMs = Math.max(1, tick.dueMs - tick.setMs);
+  return tick.dueMs + tickMs * (Math.floor((lastMs - tick.dueMs) / tickMs) + syncLimit + 1);
 }
 
 /** Names the nodes whose candidacy would reach a quorum through others, although they could not lead it. */
@@ -57,5 +70,5 @@ export const zabView: ProtocolView = createLogView({
     },
   },
   figure: zabFigure,
-  headline: { findLeaderChange, explainLeadership: explainBlockedElection },
+  headline: { findLeaderChange, findTimeoutMs, explainLeadership: explainBlockedElection },
 });

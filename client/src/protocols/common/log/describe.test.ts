@@ -19,7 +19,7 @@ function narrate(narration: Narration, protocol: keyof typeof protocolViews = 'r
       state: { ...emptyViewState('run'), narration },
       nowMs: 0,
       quorum: { voters: [...narration.members.keys()], needed: 2 },
-      status: { voters, nodes: {} },
+      status: { voters, nodes: {}, options: null },
       nameOf: String,
       name: String,
       self: null,

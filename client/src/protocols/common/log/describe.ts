@@ -35,8 +35,8 @@ export type LogText<Step extends string> = ConsensusText & {
   readonly noOpWhy?: (node: string, epoch: number) => string;
   /** Explains how the next leader will be found. */
   readonly noLeaderWhy: string;
-  /** Says what happens when the first node's `HeadlineRules.timer` expires. */
-  readonly countdown?: (seconds: number) => string;
+  /** Says what happens when the first node times out. */
+  readonly countdown: (seconds: number) => string;
   readonly leaderChanges: {
     readonly [step in Step]: {
       readonly text: (names: readonly string[]) => string;
@@ -305,11 +305,16 @@ function describeCountdown<Step extends string>({
   rules,
   own,
 }: LogContext<Step>): string | null {
-  const { nodes, clock } = run.state;
+  const { nodes, clock, narration } = run.state;
+  // Every heartbeat would restart the countdown. PBFT has none: its timer waits for a request.
+  const senders = rules.findCommandsInVoting ? [] : findLeaders(narration).slice(0, 1);
+  const receivesHeartbeats = (node: NodeId): boolean =>
+    listReachable(narration, node, senders).some((leader) => !episode.withholding.includes(leader));
   const dueMs = run.quorum.voters
-    .filter((node) => hasQuorum(run, episode, node))
-    .flatMap((node) => nodes.get(node)?.timers[rules.timer ?? '']?.dueMs ?? []);
-  if (dueMs.length === 0 || own.countdown === undefined) return null;
+    .filter((node) => hasQuorum(run, episode, node) && !receivesHeartbeats(node))
+    .flatMap((node) => nodes.get(node) ?? [])
+    .flatMap((node) => rules.findTimeoutMs(node, run) ?? []);
+  if (dueMs.length === 0) return null;
   const realMs = (Math.min(...dueMs) - localToClusterTime(clock, run.nowMs)) / clock.speed;
   return own.countdown(Math.max(1, Math.ceil(realMs / 1_000)));
 }

@@ -2,13 +2,14 @@ import type { NodeId } from '@quorate/shared/core';
 import type { QuorumConfig } from '../../../cluster/state/membership/voters.js';
 import type { SubmittedCommand } from '../../../cluster/state/narration/command-entry.js';
 import type { Narration } from '../../../cluster/state/narration/narration-state.js';
+import type { NodeView } from '../../../cluster/state/view-state/state.js';
 import type { Episode, NarratedRun } from '../../protocol-view.js';
 
 /** What the headline needs to know about one protocol. `Step` is the union of its leader election steps. */
 export type HeadlineRules<Step extends string = string> = {
   readonly findLeaderChange: (narration: Narration, quorum: QuorumConfig) => LeaderChange<Step> | null;
-  /** The timer after which a node tries to replace the leader. */
-  readonly timer?: string;
+  /** Returns the cluster time at which a node will try to replace the leader, if it is waiting for a timeout. */
+  readonly findTimeoutMs: (node: NodeView, run: NarratedRun) => number | undefined;
   /** Returns how many votes for a leader this tab has seen. */
   readonly countVotes?: (narration: Narration, leader: NodeId, epoch: number) => number;
   /** Returns the commands that must collect votes before they enter the log, oldest first. */
