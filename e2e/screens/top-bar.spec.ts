@@ -40,6 +40,20 @@ test('the protocol changes in two taps, or after a warning if that erases work',
   await expect(page.getByLabel('Protocol: Gossip')).toBeVisible();
 });
 
+test('a press on a protocol counts although a command arrives during it', async ({ page }) => {
+  await open(page, 'page=lobby&tabs=4');
+  await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
+  await expect(getNodeRows(page).filter({ hasText: /term [1-9]/ })).toHaveCount(4);
+  await page.getByLabel('Protocol: Raft').click();
+  const item = page.getByRole('button', { name: 'PBFT' });
+  await item.hover();
+  await page.mouse.down();
+  await getActionBar(page).getByRole('button', { name: 'tea' }).dispatchEvent('click');
+  await expect(item).toHaveAttribute('aria-expanded', 'false');
+  await page.mouse.up();
+  await expect(page.getByRole('button', { name: 'Erase and start PBFT' })).toBeVisible();
+});
+
 test('a notice names who started a new run, and moves nothing', async ({ page }) => {
   await open(page, 'host=0&slow=20&commands=0');
   const before = await page.locator('.cluster-view').boundingBox();

@@ -62,28 +62,30 @@ const OpenSubmenu = createContext<readonly [id: string | null, setId: (id: strin
   () => undefined,
 ]);
 
-/** A menu item that replaces the menu's content with its children. Submenus cannot be nested. */
-export function Submenu({
-  title,
-  children,
-}: {
+type SubmenuProps = {
   readonly title: string;
+  /** Makes it an ordinary item while it is closed. Replacing the item instead would lose a press that has begun. */
+  readonly onChoose?: (() => void) | undefined;
   readonly children: ComponentChildren;
-}) {
+};
+
+/** A menu item that replaces the menu's content with its children. Submenus cannot be nested. */
+export function Submenu({ title, onChoose, children }: SubmenuProps) {
   const id = useId();
   const [openId, setOpenId] = useContext(OpenSubmenu);
   const isOpen = openId === id;
+  const isOrdinary = !isOpen && onChoose !== undefined;
   useLayoutEffect(() => (isOpen ? () => setOpenId(null) : undefined), [isOpen]);
   return (
     <div class={isOpen ? 'submenu open' : 'submenu'}>
       <button
         type="button"
-        class="button keeps-menu-open"
-        aria-expanded={isOpen}
-        onClick={() => setOpenId(isOpen ? null : id)}
+        class={isOrdinary ? 'button' : 'button keeps-menu-open'}
+        aria-expanded={isOrdinary ? undefined : isOpen}
+        onClick={isOrdinary ? onChoose : () => setOpenId(isOpen ? null : id)}
       >
         {title}
-        <span aria-hidden="true">{isOpen ? '‹' : '›'}</span>
+        {!isOrdinary && <span aria-hidden="true">{isOpen ? '‹' : '›'}</span>}
       </button>
       {isOpen && children}
     </div>

@@ -39,8 +39,10 @@ export async function openTable(browser: Browser, url: string, size: number): Pr
 export async function switchProtocol(page: Page, protocol: keyof typeof protocolNames): Promise<number> {
   const name = protocolNames[protocol];
   await page.getByLabel(/^Protocol: /).click();
+  // The item asks for confirmation until the page knows that the run has no commands.
   const clickedAtMs = await page
     .getByRole('button', { name, exact: true })
+    .and(page.locator(':not([aria-expanded])'))
     .evaluate((button: HTMLElement) => {
       button.click();
       return Date.now();

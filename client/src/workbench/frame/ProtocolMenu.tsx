@@ -1,9 +1,9 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
-import { Menu, Submenu } from '../../ui/Menu.js';
-import { ActionButton, isActionAvailable } from '../actions/action.js';
+import { Menu } from '../../ui/Menu.js';
 import { actionText } from '../actions/action.text.js';
+import { ErasingItem } from '../actions/ErasingItem.js';
 import { hasSharedWork, switchProtocol } from '../actions/switch-protocol.js';
 import { useStores } from '../stores/index.js';
 import { getAssignment } from '../stores/room.js';
@@ -45,14 +45,5 @@ export function ProtocolMenu() {
 }
 
 function ProtocolItem({ protocol, label }: { readonly protocol: string; readonly label: string }) {
-  const stores = useStores();
-  const action = switchProtocol(protocol);
-  if (!isActionAvailable(action, stores)) return null;
-  if (!hasSharedWork(stores)) return <ActionButton action={action}>{label}</ActionButton>;
-  return (
-    <Submenu title={label}>
-      <p role="alert">{actionText.value.erases}</p>
-      <ActionButton action={{ ...action, kind: () => 'main' }} />
-    </Submenu>
-  );
+  return <ErasingItem action={switchProtocol(protocol)} title={label} erases={hasSharedWork(useStores())} />;
 }

@@ -5,8 +5,8 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { rotateVoters } from '../../cluster/state/membership/voters.js';
 import { Submenu } from '../../ui/Menu.js';
-import { ActionButton, isActionAvailable } from '../actions/action.js';
-import { actionText } from '../actions/action.text.js';
+import { ActionButton } from '../actions/action.js';
+import { ErasingItem } from '../actions/ErasingItem.js';
 import { useStores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
 import {
@@ -62,19 +62,17 @@ export function ContinueWithoutItem({ member }: { readonly member: Member }) {
   const stores = useStores();
   const { cluster, room, roster } = stores;
   const action = continueWithout(member);
-  if (!isActionAvailable(action, stores)) return null;
   const hasQuorum = findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) === null;
   const { group, excluded = [] } = getRoomInfo(room) ?? {};
   const others = group?.members.filter((id) => id !== member.id && !excluded.includes(id)) ?? [];
   const isPresent = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabResponding(tab));
   const keepsRun = hasQuorum || !canFormQuorum(others, isPresent);
-  if (supportsReconfiguration(cluster) && keepsRun) return <ActionButton action={action} />;
   return (
-    <Submenu title={action.label(stores)}>
-      <p role="alert">{actionText.value.erases}</p>
-      <ActionButton action={{ ...action, kind: () => 'main' }}>
-        {membershipText.value.startWithout(member.name)}
-      </ActionButton>
-    </Submenu>
+    <ErasingItem
+      action={action}
+      title={action.label(stores)}
+      erases={!supportsReconfiguration(cluster) || !keepsRun}
+      confirmation={membershipText.value.startWithout(member.name)}
+    />
   );
 }
