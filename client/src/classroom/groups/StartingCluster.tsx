@@ -5,7 +5,7 @@ import { parseRoute } from '../../ui/platform/routes.js';
 import { ClusterScene, ClusterView } from '../../workbench/ClusterView.js';
 import { Headline } from '../../workbench/headline/Headline.js';
 import { pictureText } from '../../workbench/picture/text.js';
-import { StartingMembers } from '../../workbench/picture/use-picture.js';
+import { StartingMembers, toStartingMember } from '../../workbench/picture/use-picture.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getAssignment } from '../../workbench/stores/room.js';
 
@@ -29,18 +29,7 @@ export function StartingCluster() {
 function listStartingMembers({ room, roster }: Stores): readonly Member[] {
   const route = parseRoute();
   const activity = getAssignment(room)?.activity;
-  const create = (name: string, tab?: NodeInfo): Member => ({
-    id: tab?.id ?? name,
-    name: tab ? roster.nameOf(tab.id) : name,
-    tab,
-    node: undefined,
-    look: 'unknown',
-    membershipRole: 'voter',
-    byzantineStrategies: null,
-    pastStrategies: [],
-    clockRate: 1,
-    isSelf: tab?.self === true,
-  });
+  const create = (name: string, tab?: NodeInfo) => toStartingMember(tab ? roster.nameOf(tab.id) : name, tab);
   const joined = roster.tabs.filter(({ holder }) => !holder).map((tab) => create(tab.name, tab));
   const founder = { ...create('name' in route ? route.name : ''), id: 'founder', isSelf: true };
   const people = joined.length > 0 ? joined : [founder];

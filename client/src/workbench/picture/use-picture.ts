@@ -1,9 +1,10 @@
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import type { NodeInfo } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { emptyViewState, type TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Panel, Places } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource, markConflicts } from '../../figure/parts/cluster-logs.js';
@@ -23,8 +24,24 @@ const minDisplayMs = 1_300;
 const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted', isUnknown: true }) };
 const emptyLog: LogSource = { length: 0, getCell: () => ({}) };
 
-/** The nodes to draw while a cluster's first run has not started yet. */
+/** The nodes to draw in place of the displayed run, while another run starts. */
 export const StartingMembers = createContext<readonly Member[] | undefined>(undefined);
+
+/** Returns a voter that has no state yet. It has no `tab` before it has joined. */
+export function toStartingMember(name: string, tab?: NodeInfo): Member {
+  return {
+    id: tab?.id ?? name,
+    name,
+    tab,
+    node: undefined,
+    look: 'unknown',
+    membershipRole: 'voter',
+    byzantineStrategies: null,
+    pastStrategies: [],
+    clockRate: 1,
+    isSelf: tab?.self === true,
+  };
+}
 
 /** Returns the picture of the displayed run. */
 export function usePicture(): Picture {
@@ -35,7 +52,10 @@ export type Picture = ReturnType<typeof getPicture>;
 
 /** Returns the picture of the displayed run. It reads signals. */
 export function getPicture(stores: Stores, starting?: readonly Member[]) {
-  const source = { ...getSource(stores), ...(starting && { members: starting, isStarting: true }) };
+  const source = {
+    ...getSource(stores),
+    ...(starting && { members: starting, isStarting: true, state: emptyViewState(null), faults: [] }),
+  };
   const { members, figure, state } = source;
   const logs = members.map((member) => {
     const report = findReport(member);

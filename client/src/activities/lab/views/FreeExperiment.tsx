@@ -3,6 +3,7 @@ import { ClusterView } from '../../../workbench/ClusterView.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
+import { StartingNodes } from './StartingNodes.js';
 import './lab.css';
 
 /** Shows the cluster without a goal, for a group that has finished the lab. */
@@ -20,13 +21,7 @@ export function FreeExperiment({ view, onLeave }: LabViewProps & { readonly onLe
           onConfirm={() => act(() => driver.startFreeRun(progress))}
         />
       </div>
-      {progress.run === null ? (
-        <p class="lab-text muted" role="status">
-          {text.settingUp}
-        </p>
-      ) : (
-        <ClusterView />
-      )}
+      {progress.run === null ? <StartingNodes view={view} /> : <ClusterView />}
     </>
   );
 }

@@ -13,6 +13,7 @@ import { createLabView, type LabSource, type LabViewProps } from './lab-view.js'
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Result } from './Result.js';
+import { StartingNodes } from './StartingNodes.js';
 import './lab.css';
 
 /** The page of a lab: for a member, a learner who plays alone, a teacher who has opened a group, or the projector. */
@@ -50,19 +51,16 @@ export function LabPage(source: LabSource) {
 }
 
 function Phase({ view }: LabViewProps) {
-  const text = labsText.value;
   const { progress, round } = view;
   switch (progress.phase) {
     case 'predict':
       return <Prediction view={view} />;
     case 'setUp':
       return (
-        <main class="lab-text">
-          <p class="lab-goal">{round.text().goal}</p>
-          <p class="muted" role="status">
-            {round.setUp !== undefined && text.settingUp}
-          </p>
-        </main>
+        <>
+          <p class="lab-sentence lab-goal-bar">{round.text().goal}</p>
+          {round.setUp !== undefined && <StartingNodes view={view} />}
+        </>
       );
     case 'play':
       return <Play view={view} />;
