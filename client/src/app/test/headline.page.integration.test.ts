@@ -238,3 +238,12 @@ test.each(['raft', 'zab', 'multi-paxos'])('%s: counts down to the first timeout'
   await pass(1_500);
   expect(countFollowers()).toBeLessThan(3);
 });
+
+test('says who suspects a node that is isolated after a reliable broadcast', async () => {
+  const { sim, quorate, phones, student, other, pass } = await openPhones('reliable', 1 / 4);
+  student.stores.commands.sendMessage('tea');
+  await student.shows(/All delivered/, 10_000);
+  await pass(1_000);
+  await sim.waitFor(quorate.faults.set(isolate(other.id, phones)));
+  await student.shows(/ suspect /, 15_000);
+});

@@ -19,6 +19,8 @@ export type TraceRules = EventLogRules & {
    * retry creates no second entry.
    */
   readonly isRetry?: (one: CommandLogEntry, other: CommandLogEntry) => boolean;
+  /** The codes of the notes that the narration keeps, so that the headline can explain later states. */
+  readonly keptNotes?: readonly string[];
   /** Updates the narration with an event of a node's server, after the reducer has applied that event. */
   readonly narrate?: (narration: Narration, event: TraceEvent, when: EventTime) => Narration;
   /** Returns the event log item for a change between two states of one node, or null to log nothing. */

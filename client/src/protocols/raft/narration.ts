@@ -1,27 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
 import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
-import { withNote } from '../../cluster/state/narration/narration.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
-import type { EventTime } from '../../cluster/state/timeline/timeline-events.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { findNodesInRole, type HeadlineRules, type LeaderChange } from '../common/log/headline-rules.js';
 import { hasQuorum } from '../common/quorum.js';
 import type { Episode, NarratedRun } from '../protocol-view.js';
 import { type RaftElectionStep, raftText } from './text.js';
 
-/** The codes of the `note` trace events that are kept so that the headline can explain an election. */
-const electionNotes = ['vote-granted', 'vote-refused', 'timeout-now', 'stepped-down'];
-
 /** More elections than this rarely fail in a row by chance. */
 const maxUsualFailures = 3;
-
-export function keepElectionNotes(narration: Narration, event: TraceEvent, when: EventTime): Narration {
-  return event.type === 'note' && electionNotes.includes(event.code)
-    ? withNote(narration, event, when)
-    : narration;
-}
 
 export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   findTimeoutMs: ({ timers }) => timers['election']?.dueMs,

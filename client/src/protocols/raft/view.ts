@@ -1,7 +1,7 @@
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { raftFigure } from './figure.js';
-import { keepElectionNotes, raftHeadlineRules } from './narration.js';
+import { raftHeadlineRules } from './narration.js';
 import { raftText } from './text.js';
 
 export const raftView: ProtocolView = {
@@ -20,7 +20,7 @@ export const raftView: ProtocolView = {
         'note:pre-vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
         'note:pre-vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
       },
-      narrate: keepElectionNotes,
+      keptNotes: ['vote-granted', 'vote-refused', 'timeout-now', 'stepped-down'],
     },
     figure: raftFigure,
     hasElectionTimeout: true,

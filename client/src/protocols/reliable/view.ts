@@ -18,7 +18,18 @@ const broadcastView = createBroadcastView({
 
 export const reliableView: ProtocolView = {
   ...broadcastView,
-  describeRun: (run, episode) => describeSuspicions(run) ?? broadcastView.describeRun(run, episode),
+  describeRun(run, episode) {
+    const { broadcasts, members } = run.state.narration;
+    const latest = [...broadcasts.values()].at(-1);
+    // A fault concerns only the failure detector if it follows a complete broadcast and spares the sender.
+    const isOver =
+      latest === undefined ||
+      (members.get(latest.origin)?.isUp &&
+        [...members.keys()].every(
+          (node) => (latest.deliveredBy.get(node)?.seenMs ?? Infinity) < episode.sinceMs,
+        ));
+    return (isOver && describeSuspicions(run)) || broadcastView.describeRun(run, episode);
+  },
 };
 
 /** Returns the nodes that a node's failure detector suspects. */
@@ -27,9 +38,8 @@ export function getSuspects(observation: Observation | null | undefined): readon
   return typeof suspects === 'string' ? suspects.split(' ') : [];
 }
 
-/** Says who suspects whom. Returns null if no node is suspected, or if there is a broadcast to describe instead. */
+/** Says who suspects whom. Returns null if no node is suspected. */
 function describeSuspicions({ state, name, quorum }: NarratedRun): Progress | null {
-  if (state.narration.broadcasts.size > 0) return null;
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();

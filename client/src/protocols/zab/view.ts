@@ -30,12 +30,18 @@ function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'syn
 }
 
 /** Returns the first tick at which a follower's leader will have been silent for more than `syncLimit` ticks. */
-function findTimeoutMs({ id, observation, timers: { tick } }: NodeView, { state, status }: NarratedRun) {
-  const lastMs = state.completed.findLast(
-    ({ from, to, end }) => from === observation?.leader && to === id && end === 'delivered',
+function findTimeoutMs({ id, observation, timers: { tick } }: NodeView, run: NarratedRun) {
+  const { narration, completed } = run.state;
+  const leader = observation?.leader ?? '';
+  // A follower whose link to the leader has closed does not wait.
+  const isLinked = run.wasSilent(leader) || listReachable(narration, id, [leader]).length > 0;
+  const lastMs = completed.findLast(
+    ({ from, to, end, info }) =>
+      from === leader && to === id && end === 'delivered' && info.kind !== 'Notification',
   )?.endMs;
-  const syncLimit = (status.options as { readonly syncLimit?: number } | null)?.syncLimit;
-  if (observation?.role !== 'following' || !tick || !lastMs || !syncLimit) return undefined;
+  if (!isLinked || observation?.detail['phase'] !== 'broadcast' || !tick || !lastMs) return undefined;
+  const syncLimit = (run.status.options as { readonly syncLimit?: number } | null)?.syncLimit;
+  if (syncLimit === undefined) return undefined;
   // The timer's length includes the factor by which a slow network stretches timeouts.
   const tickMs = Math.max(1, tick.dueMs - tick.setMs);
   return tick.dueMs + tickMs * (Math.floor((lastMs - tick.dueMs) / tickMs) + syncLimit + 1);

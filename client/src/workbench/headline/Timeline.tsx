@@ -56,7 +56,7 @@ export function Timeline() {
       class="timeline"
       style={{
         '--steps': shown.length,
-        '--track': formatTrack(computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+        '--track': formatTrack(computeLeadershipSpans(timelineEvents, nowMs), first, end),
       }}
     >
       {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
@@ -117,13 +117,12 @@ function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks
   }
 }
 
-/** Returns the CSS gradient of the timeline's track, which is darker while there is a leader. */
-function formatTrack(spans: readonly LeadershipSpan[]): string {
-  const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
+/** Returns the CSS background of the track between two positions. It is darker while there is a leader. */
+function formatTrack(spans: readonly LeadershipSpan[], first: number, end: number): string {
   const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
+  // A browser moves a colour stop up to the preceding one, which merges overlapping spans.
   const stops = spans.map(
-    ({ from, to, epochs }) =>
-      `${epochs.length === 0 ? 'var(--line)' : 'var(--faint)'} ${percent(from)} ${percent(to)}`,
+    ({ from, to }) => `var(--line) 0 ${percent(from)}, var(--faint) 0 ${percent(to)}, `,
   );
-  return `linear-gradient(to right, ${stops.join(', ')})`;
+  return `linear-gradient(to right, ${stops.join('')}var(--line) 0 100%)`;
 }

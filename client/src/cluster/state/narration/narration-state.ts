@@ -66,7 +66,7 @@ export type Narration = {
   readonly internalEntries: ReadonlyMap<Index, ReadonlyMap<Epoch, InternalLogEntryKind>>;
   /** The proposals that nodes have accepted from a leader, if the protocol reports them. */
   readonly proposals: AcceptedProposals;
-  /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */
+  /** The most recent notes that the protocol has chosen to keep, oldest first. */
   readonly notes: readonly StoredTraceNote[];
   /** The most recent messages of a broadcast protocol, keyed by a string that identifies each message. */
   readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;

@@ -56,7 +56,9 @@ function applyCommonEvent(
     case 'proposed':
       return applyProposal(narration, event, when);
     case 'note':
-      return event.code === 'submitted' ? withNote(narration, event, when) : narration;
+      return event.code === 'submitted' || rules.keptNotes?.includes(event.code)
+        ? withNote(narration, event, when)
+        : narration;
     case 'cuts': {
       const cuts = new Map(narration.cuts).set(event.node, event);
       const cut = findCutLinksReportedByMajority({ ...narration, cuts }) ?? narration.cut;

@@ -8,12 +8,8 @@ export const speedSteps: readonly number[] = [1000, 320, 160, 80, 40, 20, 10, 5,
  * steps.
  */
 export function speedToSliderPosition(speed: number): number {
-  let nearest = 0;
-  for (const [i, each] of speedSteps.entries()) {
-    if (Math.abs(Math.log(each / speed)) < Math.abs(Math.log((speedSteps[nearest] ?? 1) / speed)))
-      nearest = i;
-  }
-  return nearest;
+  const distances = speedSteps.map((each) => Math.abs(Math.log(each / speed)));
+  return distances.indexOf(Math.min(...distances));
 }
 
 export function sliderPositionToSpeed(position: number): number {

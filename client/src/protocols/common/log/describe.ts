@@ -307,9 +307,11 @@ function describeCountdown<Step extends string>({
 }: LogContext<Step>): string | null {
   const { nodes, clock, narration } = run.state;
   // Every heartbeat would restart the countdown. PBFT has none: its timer waits for a request.
-  const senders = rules.findCommandsInVoting ? [] : findLeaders(narration).slice(0, 1);
+  const [leader] = rules.findCommandsInVoting ? [] : findLeaders(narration);
   const receivesHeartbeats = (node: NodeId): boolean =>
-    listReachable(narration, node, senders).some((leader) => !episode.withholding.includes(leader));
+    leader !== undefined &&
+    !episode.withholding.includes(leader) &&
+    !narration.cut.some(([from, to]) => from === leader && to === node);
   const dueMs = run.quorum.voters
     .filter((node) => hasQuorum(run, episode, node) && !receivesHeartbeats(node))
     .flatMap((node) => nodes.get(node) ?? [])
