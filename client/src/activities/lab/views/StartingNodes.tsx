@@ -7,11 +7,17 @@ import type { LabViewProps } from './lab-view.js';
 import './lab.css';
 
 /** Draws a group's nodes and links while its run starts. It omits their state, which could reveal a secret role. */
-export function StartingNodes({ view: { present } }: LabViewProps) {
+export function StartingNodes({ view: { driver, progress, round, present } }: LabViewProps) {
   const roster = useRoster();
-  const members = roster.tabs
-    .filter(({ id, holder }) => present.includes(holder ?? id))
-    .map((tab) => toStartingMember(roster.nameOf(tab.id), tab));
+  const players = progress.phase === 'setUp' ? progress.players : present;
+  const spares = roster.tabs.filter(({ holder }) => holder && holder === players.at(-1));
+  // A spare has its place before it has joined, so that the others do not move.
+  const tabs = [...roster.tabs.filter(({ id }) => players.includes(id)), ...spares];
+  const length = Math.max(players.length, round.minPlayers ?? driver.lab.minPlayers);
+  const members = Array.from({ length }, (_, i) => {
+    const tab = tabs[i];
+    return tab ? toStartingMember(roster.nameOf(tab.id), tab) : { ...toStartingMember(''), id: `spare ${i}` };
+  });
   return (
     <main class="cluster-view">
       <header>
