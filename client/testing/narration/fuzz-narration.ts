@@ -19,7 +19,7 @@ import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
 import { createTabStores } from '../live/stores.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-import { RoomTruth } from './room-truth.js';
+import { noticeMs, RoomTruth } from './room-truth.js';
 
 const protocols = [
   'raft',
@@ -37,8 +37,6 @@ const stepCount = 16;
 const turnMs = 100;
 /** How old a page's knowledge may be. */
 const lagMs = 1_500;
-/** How long the other pages may take to notice that a phone has been locked, unlocked or reopened. */
-const noticeMs = 8_000;
 /** How long an action may take to reach its outcome. It covers several split votes or view changes. */
 const outcomeMs = 90_000;
 

@@ -12,6 +12,9 @@ import { RealCluster, type Snapshot } from './real-cluster.js';
 /** The events that `RealCluster` reads. */
 const keptTypes = new Set(['started', 'role', 'note', 'entryText', 'proposed', 'delivery', 'cuts']);
 
+/** How long the other pages may take to notice that a phone has been locked, unlocked or reopened. */
+export const noticeMs = 8_000;
+
 const denial = /\b(no|nothing|never|too many)\b/i;
 
 /** Records the real states of a simulated room's nodes, against which a page's late view of them is checked. */
@@ -21,7 +24,8 @@ export class RoomTruth {
   readonly #events = new Map<string, TraceEvent[]>();
   readonly #strategies = new Map<string, readonly string[]>();
   readonly #faults = new Map<string, readonly Fault[]>();
-  readonly #unlinked = new Set<string>();
+  /** When each phone that lacks its links was last seen locked. */
+  readonly #unlinked = new Map<string, number>();
   readonly #runs = new Map<string, RealCluster>();
   readonly #history: { readonly atMs: number; readonly real: RealCluster; readonly snapshot: Snapshot }[] =
     [];
@@ -78,13 +82,20 @@ export class RoomTruth {
     this.#recordUnlinked();
   }
 
-  /** A phone that has turned off its radio is still absent after it is unlocked, until it has new links. */
+  /** An unlocked phone is still absent until its messages get through, but for at most `noticeMs`. */
   #recordUnlinked(): void {
     const { real, room } = this;
     const awake = room.nodeTabs.filter(({ isOpen, isFrozen }) => isOpen && !isFrozen);
+    const reaches = (from: VirtualTab, to: VirtualTab): boolean =>
+      from.room.reachability.peers.has(to.id) && from.room.isResponding(to.id);
     for (const tab of room.nodeTabs) {
-      if (tab.isFrozen) this.#unlinked.add(tab.id);
-      else if (!tab.isOpen || awake.every(({ id }) => id === tab.id || tab.room.reachability.peers.has(id)))
+      const isOverdue = room.clock.now() - (this.#unlinked.get(tab.id) ?? 0) > noticeMs;
+      if (tab.isFrozen) this.#unlinked.set(tab.id, room.clock.now());
+      else if (
+        !tab.isOpen ||
+        isOverdue ||
+        awake.every((other) => other === tab || (reaches(tab, other) && reaches(other, tab)))
+      )
         this.#unlinked.delete(tab.id);
     }
     if (!awake.some(({ id }) => this.#unlinked.has(id))) return;

@@ -88,9 +88,10 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
     return null;
   const change = rules.findLeaderChange(narration, quorum);
   // A follower learns of an epoch from another node, whose trace is then late.
-  const isAhead = [...members].some(
-    ([node, { isUp, epoch }]) => isUp && isAloneInEpoch(members, node, epoch),
-  );
+  const isAhead = [...members].some(([node, { isUp, epoch, observation }]) => {
+    const followed = members.get(observation?.leader ?? '');
+    return isUp && (isAloneInEpoch(members, node, epoch) || (followed?.isUp && followed.epoch < epoch));
+  });
   if (leader === undefined && change === null && isAhead) return null;
   const explain = (progress: Progress, step?: Step): Progress => ({
     ...progress,
