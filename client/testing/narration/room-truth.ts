@@ -45,8 +45,8 @@ export class RoomTruth {
       if (!events.has(run)) events.set(run, []);
       if (isKept) events.get(run)?.push({ ...body, run, instance, atMs, node, incarnation } as TraceEvent);
       record.call(this, run, instance, atMs, body);
-      // A role may last for less than the interval between two calls of `read`.
-      if (body.type === 'role') takeSnapshot(run);
+      // A role or a suspicion may last for less than the interval between two calls of `read`.
+      if (body.type === 'role' || (body.type === 'note' && body.code.startsWith('node-'))) takeSnapshot(run);
     };
     Runtime.prototype.startRun = function (spec, ready) {
       runtimes.set(this.self, this);

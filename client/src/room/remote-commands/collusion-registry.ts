@@ -35,7 +35,13 @@ export class CollusionRegistry {
   ): void {
     const plans = this.#runs.get(run.id) ?? new Map<NodeId, number | null>();
     this.#runs.set(run.id, plans);
-    const eligible = members.filter((node) => run.servers.includes(node) && !removed.includes(node));
+    // A public colluder whose tab is closed cannot register with a new registry.
+    const announced = run.revealed.flatMap(({ node, strategy, ended }) =>
+      strategy === 'colluding' && !ended ? node : [],
+    );
+    const eligible = [...members, ...announced].filter(
+      (node) => run.servers.includes(node) && !removed.includes(node),
+    );
     const unknown = plan === null ? [] : eligible.filter((node) => !plans.has(node));
     const hasChanged = plans.get(from) !== plan || unknown.length > 0;
     for (const node of [from, ...unknown]) plans.set(node, plan);
