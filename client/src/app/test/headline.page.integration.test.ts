@@ -5,6 +5,7 @@ import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { performAction } from '../../workbench/actions/action.js';
+import { changeLink } from '../../workbench/actions/link-actions.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
 import { cutOrRestoreLinks } from '../../workbench/inspector/node-actions.js';
@@ -246,4 +247,13 @@ test('says who suspects a node that is isolated after a reliable broadcast', asy
   await pass(1_000);
   await sim.waitFor(quorate.faults.set(isolate(other.id, phones)));
   await student.shows(/ suspect /, 15_000);
+});
+
+test('does not report a repair when one fault replaces another', async () => {
+  const { host, phones, student, other, pass } = await openPhones('raft');
+  for (const change of ['delay', 'cut', 'delay'] as const) {
+    performAction(changeLink([student.id, other.id], change), host.stores);
+    await pass(3_000);
+    for (const { read } of phones) expect(read()).toMatch(change === 'cut' ? /is cut/ : /is slow/);
+  }
 });

@@ -44,7 +44,8 @@ export const pbftView: ProtocolView = createLogView({
   headline: {
     findLeaderChange,
     findCommandsInVoting: computePbftPrepareProgress,
-    findTimeoutMs: ({ timers }) => timers['view']?.dueMs,
+    findTimeoutMs: ({ timers, observation }) =>
+      observation?.role === 'primary' ? undefined : timers['view']?.dueMs,
     explainLeadership: (run, _, step) => (step === undefined ? describeLoneViewChange(run) : null),
   },
 });

@@ -15,6 +15,8 @@ export const reliable: typeof reliableText.value = {
   spreadsWhy: (by) =>
     `${appendKoreanParticle(by, '이/가')} 노드마다 차례로 사본을 보냅니다. 도중에 다운되면 받은 노드가 이어서 보냅니다.`,
   senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 송신자의 다운을 의심하는 노드가 대신 중계합니다.',
+  detourWhy: (by) =>
+    `${appendKoreanParticle(by, '과/와')} 이어진 링크가 끊겨, 노드끼리 주기적으로 메시지를 비교할 때까지 기다립니다.`,
   partitionedWhy: '받은 노드가 디스크에 보관했다가 링크가 복구되면 보냅니다.',
   catchUpWhy: '다시 연결된 노드는 다른 노드와 로그를 비교해 놓친 메시지를 받습니다.',
   timers: {

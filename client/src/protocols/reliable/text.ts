@@ -19,6 +19,8 @@ export const reliableText = defineText('reliable', {
     `${by} sends a copy to each node in turn. After a crash, its receivers would take over.`,
   senderCrashedWhy:
     'In reliable broadcast, a receiver relays a message once its sender seems to have crashed.',
+  detourWhy: (by: string) =>
+    `The direct link from ${by} is cut, so it waits for the nodes’ periodic comparison of messages.`,
   partitionedWhy: 'Every node that has it keeps it on disk, and sends it once the links are restored.',
   catchUpWhy: 'A node that reconnects compares its log with the others’, and gets what it missed.',
   timers: {

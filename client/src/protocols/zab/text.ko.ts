@@ -62,7 +62,7 @@ export const zab: typeof zabText.value = {
       text: (names) =>
         `동기화 단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} 히스토리를 보냅니다.`,
       why: (epoch, needed, of) =>
-        `정족수(${of}개 중 ${needed}개)가 이 히스토리를 받아들이면 에포크 ${appendKoreanParticle(formatNumber(epoch), '이/가')} 시작됩니다.`,
+        `정족수(${of}개 중 ${needed}개)가 예비 리더의 히스토리를 받아들이면 에포크 ${appendKoreanParticle(formatNumber(epoch), '이/가')} 시작됩니다.`,
     },
   },
   invariants: {

@@ -60,12 +60,12 @@ export const zabText = defineText('zab', {
     discovery: {
       text: (names: readonly string[]) => `Discovery: ${summarizeNames(names)} is the prospective leader.`,
       why: (_: number, needed: number, of: number) =>
-        `A quorum (${needed} of ${of}) must promise it a new epoch.`,
+        `A quorum (${needed} of ${of}) must accept the prospective leader’s new epoch.`,
     },
     synchronization: {
       text: (names: readonly string[]) => `Synchronization: ${summarizeNames(names)} sends its history.`,
       why: (epoch: number, needed: number, of: number) =>
-        `Epoch ${formatNumber(epoch)} starts once a quorum (${needed} of ${of}) has adopted that history.`,
+        `Epoch ${formatNumber(epoch)} starts once a quorum (${needed} of ${of}) has its leader’s history.`,
     },
   },
   invariants: createInvariantTexts({

@@ -143,9 +143,10 @@ function explainAttack(
     return effect === '' ? {} : { why: joinSentences(effect, reason) };
   }
   if (!toleratesByzantine(stores.cluster)) return {};
+  // Silent replicas take no part in a view change either, so no timeout can end the wait.
   if (progress.stage === 'blocked')
     return limit !== null && withholding.includes(node)
-      ? { why: joinSentences(effect, limit, progress.countdown ?? '') }
+      ? { why: joinSentences(effect, limit, (strategy !== 'silent' && progress.countdown) || '') }
       : {};
   if (limit !== null && (conflict !== null || progress.countdown || progress.stage === 'electing'))
     return {

@@ -38,6 +38,9 @@ type Outage = Pick<Cause, 'seenMs'> & {
 /** How long a page may take to notice that another tab has fallen silent or returned, in ms. */
 const detectionMs = 5_000;
 
+/** How far apart a page may see the end of a fault and the start of the one that replaces it, in ms. */
+const replacementMs = 1_500;
+
 /** The status of a node or a fault. If this page has seen it change, `seenMs` says when. */
 type Observed = { readonly status: string; readonly before?: string; readonly seenMs?: number };
 
@@ -49,7 +52,13 @@ const observations = new WeakMap<
 
 /** Returns the crashes, restarts and changes to the network that still describe the displayed cluster. */
 export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
-  return [...listOutages(stores, run), ...listCuts(stores, run), ...listOtherFaults(stores, run)];
+  const network = [...listCuts(stores, run), ...listOtherFaults(stores, run)];
+  // Cutting a slow link clears its delay, which is no repair.
+  const faultMs = Math.max(...network.flatMap(({ isFault, seenMs }) => (isFault ? seenMs : [])));
+  return [
+    ...listOutages(stores, run),
+    ...network.filter(({ isFault, seenMs }) => isFault || seenMs > faultMs + replacementMs),
+  ];
 }
 
 /** Returns the nodes' names for a sentence, or null if it is about the user's own node. */

@@ -100,6 +100,7 @@ export function describeOwnCommand(
     case 'chosen': {
       const value = formatValueText(outcome.choice.value);
       if (value === sent.text || progress?.stage !== 'decided') return null;
+      if (outcome.choice.by === run.self) return { ...progress, why: text.final(command) };
       const hasCompeted = run.state.narration.events.some(
         (each) => each.kind === 'prepare' && each.node === run.self,
       );

@@ -109,7 +109,7 @@ function describeWait(
   const reachable = waiting.filter((node) => linked.some((source) => isLinked(source, node)));
   if (reachable.every((node) => withholding.includes(node))) return working(text.neverAsksWhy);
   if (!sources.includes(origin)) return working(own.senderCrashedWhy);
-  if (!linked.includes(origin)) return working(text.detourWhy(sender));
+  if (!linked.includes(origin)) return working((own.detourWhy ?? text.detourWhy)(sender));
   const repair = narration.events.findLast(
     (event) => event.kind === 'cut' || (event.kind === 'restarted' && waiting.includes(event.node)),
   );
@@ -138,7 +138,8 @@ function describeDelivery(spread: Spread, { returned, sinceMs }: Episode): Progr
     ),
   }));
   const hasSenderFailed = hasSenderCrashed || !isRunning(run.state, origin);
-  if (relays.length > 0 && hasSenderFailed)
+  const isDeliveredSince = (node: NodeId): boolean => (deliveredBy.get(node)?.seenMs ?? sinceMs) > sinceMs;
+  if (hasSenderFailed && relays.some(({ to }) => isDeliveredSince(to)))
     return {
       stage: 'decided',
       text: text.rescued(relayers, value, hops[0]?.to ?? []),
@@ -157,12 +158,11 @@ function describeDelivery(spread: Spread, { returned, sinceMs }: Episode): Progr
   const other = findReordered(spread);
   if (other !== undefined)
     return { stage: 'changed', text: text.reordered(quoteUserText(other), value), why: text.reorderedWhy };
-  const hasCaughtUp = returned.some((node) => (deliveredBy.get(node)?.seenMs ?? sinceMs) > sinceMs);
   const why = relays.length === 0 ? text.directWhy(sender) : text.relayedWhy(hops);
   return {
     stage: 'decided',
     text: text.allDelivered(sender, value),
-    why: hasCaughtUp ? own.catchUpWhy : why,
+    why: returned.some(isDeliveredSince) ? own.catchUpWhy : why,
   };
 }
 
