@@ -27,6 +27,7 @@ export class RoomTruth {
   /** When each phone that lacks its links was last seen locked. */
   readonly #unlinked = new Map<string, number>();
   readonly #runs = new Map<string, RealCluster>();
+  readonly #lastRead = new Map<RealCluster, Snapshot>();
   readonly #history: { readonly atMs: number; readonly real: RealCluster; readonly snapshot: Snapshot }[] =
     [];
 
@@ -79,7 +80,18 @@ export class RoomTruth {
     if (!this.#runs.has(run))
       this.#runs.set(run, this.#follow(run, protocol, witness.quorate.status().voters));
     this.#takeSnapshot(this.real);
+    this.#recordNewFaults();
     this.#recordUnlinked();
+  }
+
+  /** Records the instant at which the faults have changed and no node has responded yet. It falls between two reads. */
+  #recordNewFaults(): void {
+    const { real, room } = this;
+    const { faults } = real.snapshot;
+    const before = this.#lastRead.get(real);
+    if (before !== undefined && before.faults.length !== faults.length)
+      this.#history.push({ atMs: room.clock.now(), real, snapshot: { ...before, faults } });
+    this.#lastRead.set(real, real.snapshot);
   }
 
   /** An unlocked phone is still absent until its messages get through, but for at most `noticeMs`. */

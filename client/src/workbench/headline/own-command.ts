@@ -100,14 +100,14 @@ export function describeOwnCommand(
     case 'chosen': {
       const value = formatValueText(outcome.choice.value);
       if (value === sent.text || progress?.stage !== 'decided') return null;
-      if (outcome.choice.by === run.self) return { ...progress, why: text.final(command) };
+      const by = outcome.choice.by === run.self ? null : run.name(outcome.choice.by);
       const hasCompeted = run.state.narration.events.some(
         (each) => each.kind === 'prepare' && each.node === run.self,
       );
       return {
         stage: 'decided',
-        why: hasCompeted ? progress.why : text.final(command),
-        text: text.notChosen(command, run.name(outcome.choice.by), quoteUserText(value)),
+        why: hasCompeted && by !== null ? progress.why : text.final(command),
+        text: text.notChosen(command, by, quoteUserText(value)),
       };
     }
   }

@@ -70,7 +70,7 @@ export const ownCommand: typeof ownCommandText.value = {
     `${appendKoreanParticle(`“${command}”`, '이/가')} 새 ${appendKoreanParticle(leader, '을/를')} 기다립니다.`,
   failed: (command) => `“${command}”의 결과를 받지 못했습니다.`,
   notChosen: (own, by, value) =>
-    `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+    `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by ?? '나'}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   final: (own) =>
     `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '은/는')} 선택될 수 없습니다.`,
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,

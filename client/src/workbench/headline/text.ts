@@ -77,7 +77,8 @@ export const ownCommandText = defineText('ownCommand', {
   slowNetwork: (times: number) => `The network is slow, so timeouts are now ${times}× as long.`,
   awaitsLeader: (command: string, leader: string) => `Your “${command}” waits for a new ${leader}.`,
   failed: (command: string) => `Your “${command}” got no result.`,
-  notChosen: (own: string, by: string, value: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
+  notChosen: (own: string, by: string | null, value: string) =>
+    `${by === null ? 'Your' : `${by}’s`} “${value}” is chosen, not your “${own}”.`,
   final: (own: string) => `A chosen value never changes, so “${own}” can’t replace it.`,
   returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
   notFound: (command: string) => `Your “${command}” found nothing.`,
