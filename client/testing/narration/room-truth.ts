@@ -36,7 +36,7 @@ export class RoomTruth {
     const [runtimes, events, strategies] = [this.#runtimes, this.#events, this.#strategies];
     const takeSnapshot = (run: string): void => this.#takeSnapshot(this.#runs.get(run));
     const { record } = TraceRecorder.prototype;
-    const { startRun, setByzantine } = Runtime.prototype;
+    const { startRun, stopRun, setByzantine } = Runtime.prototype;
     TraceRecorder.prototype.record = function (run, instance, atMs, body) {
       const { node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'> = Reflect.get(this, 'options');
       const isKept =
@@ -53,13 +53,17 @@ export class RoomTruth {
       runtimes.set(this.self, this);
       startRun.call(this, spec, ready);
     };
+    Runtime.prototype.stopRun = function (run) {
+      takeSnapshot(run);
+      stopRun.call(this, run);
+    };
     Runtime.prototype.setByzantine = function (run, spec) {
       strategies.set(run + this.self, spec?.strategies ?? []);
       setByzantine.call(this, run, spec);
     };
     onTestFinished(() => {
       Object.assign(TraceRecorder.prototype, { record });
-      Object.assign(Runtime.prototype, { startRun, setByzantine });
+      Object.assign(Runtime.prototype, { startRun, stopRun, setByzantine });
     });
   }
 
