@@ -10,7 +10,8 @@ const restartMs = 2_000;
 
 /** Returns whether a voter's tab is up, but this page does not know the state of its node yet. */
 export function isAwaitingReports({ quorum, state, tabOf, nowMs }: NarratedRun): boolean {
-  const isNew = nowMs - (state.clock.segments[0]?.localMs ?? nowMs) < restartMs;
+  const isNew =
+    state.narration.committed.size === 0 && nowMs - (state.clock.segments[0]?.localMs ?? nowMs) < restartMs;
   return quorum.voters.some((voter) => {
     const [tab, member] = [tabOf(voter), state.narration.members.get(voter)];
     if (isNew && tab && getAvailability(tab) === 'crashed') return !member?.hasReportedCrash;
