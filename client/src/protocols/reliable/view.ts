@@ -1,6 +1,7 @@
 import type { NodeId, Observation } from '@quorate/shared/core';
+import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
-import type { NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
+import type { Episode, NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
@@ -28,7 +29,7 @@ export const reliableView: ProtocolView = {
         [...members.keys()].every(
           (node) => (latest.deliveredBy.get(node)?.seenMs ?? Infinity) < episode.sinceMs,
         ));
-    return (isOver && describeSuspicions(run)) || broadcastView.describeRun(run, episode);
+    return (isOver && describeSuspicions(run, episode)) || broadcastView.describeRun(run, episode);
   },
 };
 
@@ -39,11 +40,17 @@ export function getSuspects(observation: Observation | null | undefined): readon
 }
 
 /** Says who suspects whom. Returns null if no node is suspected. */
-function describeSuspicions({ state, name, quorum }: NarratedRun): Progress | null {
+function describeSuspicions(
+  { state, name, quorum, self }: NarratedRun,
+  { returned, sinceMs }: Episode,
+): Progress | null {
+  // A page that has just woken up still has the reports from before its sleep.
+  const currentSinceMs = returned.join() === self ? localToClusterTime(state.clock, sinceMs) : -Infinity;
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
   for (const { id, nodeState, observation } of state.nodes.values()) {
+    if ((state.tracedUntilMs.get(id) ?? 0) < currentSinceMs) continue;
     // A node's report is untrusted, and could put any text in the headline.
     const suspects = getSuspects(observation).filter(
       (node) => state.nodes.has(node) || quorum.voters.includes(node),

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
+import { clusterToLocalTime } from '../../../cluster/state/view-state/clock.js';
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
@@ -38,7 +39,7 @@ export function describeBroadcast(
   const [id, broadcast] = [...broadcasts].at(-1) ?? [];
   if (id === undefined || broadcast === undefined) {
     const isKnown =
-      nodes.some((node) => hasAllDeliveries(state, node)) &&
+      nodes.some((node) => hasAllDeliveries(run, node)) &&
       !nodes.some((node) => readCount(state, node, 'delivered') > 0);
     return { stage: 'idle', text: isKnown ? text.nothing : text.prompt, why: text.nothingWhy };
   }
@@ -52,7 +53,8 @@ export function describeBroadcast(
     (!isRunning(state, origin) && !run.wasSilent(origin)) ||
     readCount(state, origin, 'incarnation') > originIncarnation;
   const spread = { ...broadcast, run, own, id, missing, hasSenderCrashed };
-  const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(state, node));
+  const sentMs = deliveredBy.get(origin)?.seenMs;
+  const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(run, node, sentMs));
   if (waiting.length === 0) return describeDelivery(spread, episode);
   // A sender that has just returned may or may not have kept its memory.
   if (isRunning(state, origin) && members.get(origin)?.role === '') return null;
@@ -180,12 +182,20 @@ function findReordered({ run: { state }, ...latest }: Spread): string | undefine
   )?.[1].text;
 }
 
-/** Returns whether this page has a trace of each of a node's incarnations, and as many deliveries as the node reports. */
-function hasAllDeliveries(state: ViewState, node: NodeId): boolean {
+/** Returns whether this page has a node's incarnations since a local time, and as many deliveries as the node reports. */
+function hasAllDeliveries(
+  { state, self }: NarratedRun,
+  node: NodeId,
+  sinceMs = Number.NEGATIVE_INFINITY,
+): boolean {
+  // The time is 0 if this page has not seen the node start, or has started together with it.
+  const startedMs = state.nodes.get(node)?.sinceMs ?? 0;
+  const wasRunning =
+    (startedMs > 0 || node === self) && clusterToLocalTime(state.clock, startedMs) + crashSettleMs < sinceMs;
   const { before = 0, shown = [] } = state.deliveries.get(node) ?? {};
   const incarnations = [...state.tallies.keys()].filter((key) => key.startsWith(`${node} `)).length;
   return (
-    incarnations >= readCount(state, node, 'incarnation') &&
+    (wasRunning || incarnations >= readCount(state, node, 'incarnation')) &&
     before + shown.length >= readCount(state, node, 'delivered')
   );
 }
