@@ -184,7 +184,11 @@ test('four friends change the protocol and admit a fifth without the founder, an
   await press(lea, 'Resume');
 
   const minji = await join('Minji');
-  await expect(minji.getByRole('heading', { name: /PBFT has fixed members/ })).toBeVisible(patiently);
+  for (const page of [minji, lea])
+    await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
+      'PBFT has fixed members, so it started a new run',
+      patiently,
+    );
   await expectVoters(minji, ['Ada', 'Jun', 'Kim', 'Lea', 'Minji']);
   await expect(getNodeRows(minji).filter({ hasText: 'backup' })).toHaveCount(3, patiently);
   await commit(minji, 'soup', 'Jun');

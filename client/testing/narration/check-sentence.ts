@@ -59,7 +59,11 @@ const quorumClaims: Claims = {
     n === real.quorum &&
     real.running.some((node) => node.isLeader && sentence.includes(`${countSupporters(real, node)} take`)),
   'The (leader|primary) has no quorum': ({ real }) =>
-    real.running.some((node) => node.isLeader && countSupporters(real, node) < real.quorum),
+    real.nodes.some((node) =>
+      node.absence === 'asleep'
+        ? node.leader === node.id && listVoting(real).length < real.quorum
+        : node.isLeader && countSupporters(real, node) < real.quorum,
+    ),
 };
 
 const leaderClaims: Claims = {
