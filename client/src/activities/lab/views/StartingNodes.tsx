@@ -4,6 +4,7 @@ import { StartingMembers, toStartingMember } from '../../../workbench/picture/us
 import { useRoster } from '../../../workbench/stores/index.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
+import '../../../workbench/cluster-view.css';
 import './lab.css';
 
 /** Draws a group's nodes and links while its run starts. It omits their state, which could reveal a secret role. */
