@@ -27,6 +27,7 @@ import {
   getCollusionPlanNumber,
   getEffectiveByzantineSpec,
   isSameByzantineSpec,
+  listPublicColluders,
   removeByzantineStrategy,
 } from './byzantine-specs.js';
 import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
@@ -62,6 +63,8 @@ export class ByzantineController {
   readonly #collusion: CollusionReporter;
   readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
   #isRevealingRole = false;
+  /** The active runs of the last document. */
+  #runs: readonly RunEntry[] = [];
 
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
@@ -381,6 +384,8 @@ export class ByzantineController {
     this.#inheritBehaviours(runs);
     this.#announcer.announceOwn();
     const active = runs.filter(({ running }) => running);
+    for (const run of active) this.#followPublicColluders(run);
+    this.#runs = active;
     for (const run of active) this.#revealRole(run);
     this.#registry.retain(active);
     this.#registry.purge(removed);
@@ -389,6 +394,20 @@ export class ByzantineController {
     const obsolete = this.#records.all.filter(({ run }) => ended.has(run));
     for (const { run, node } of obsolete) this.#records.delete(run, node);
     if (obsolete.length > 0) this.#save(logSaveError);
+  }
+
+  /** Applies a public change of this node's partners at once, because the registry's tab may be asleep. */
+  #followPublicColluders(run: RunEntry): void {
+    const { self } = this.#context;
+    const own = this.#records.get(run.id, self);
+    const before = listPublicColluders(this.#runs.find(({ id }) => id === run.id) ?? run);
+    const now = listPublicColluders(run);
+    // The document has no plan numbers, so it describes only the default plan.
+    if (!own?.spec || getCollusionPlanNumber(own.spec) !== 1 || before.join() === now.join()) return;
+    const secret = own.spec.colluders.filter((node) => !before.includes(node));
+    const members = [self, ...secret, ...now].filter((node) => !this.#document?.removed.includes(node));
+    this.#setOwn(run, own.by, { ...own.spec, colluders: [...new Set(members)].sort() });
+    this.#save(logSaveError);
   }
 
   /** Keeps nodes Byzantine in the runs that have started only because the table changed. */

@@ -55,6 +55,11 @@ export function getCollusionPlanNumber(spec: ByzantineSpec | null): number | nul
   return spec?.strategies.includes('colluding') === true ? spec.plan : null;
 }
 
+/** Returns the nodes that are publicly known to collude. */
+export function listPublicColluders({ revealed }: RunEntry): readonly NodeId[] {
+  return revealed.flatMap(({ node, strategy, ended }) => (strategy === 'colluding' && !ended ? node : []));
+}
+
 /**
  * Returns the Byzantine behaviour that a node should apply now. The `colluding` strategy is postponed until
  * there are more colluders than the protocol tolerates. A premature attack would fail and also spoil later

@@ -2,6 +2,7 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import type { RunEntry } from '../document/document.js';
 import type { DoneCallback } from '../tools/done.js';
+import { listPublicColluders } from './byzantine-specs.js';
 
 export type CollusionRegistration = Extract<ByzantineCommand, { readonly kind: 'collude' }>;
 
@@ -36,10 +37,7 @@ export class CollusionRegistry {
     const plans = this.#runs.get(run.id) ?? new Map<NodeId, number | null>();
     this.#runs.set(run.id, plans);
     // A public colluder whose tab is closed cannot register with a new registry.
-    const announced = run.revealed.flatMap(({ node, strategy, ended }) =>
-      strategy === 'colluding' && !ended ? node : [],
-    );
-    const eligible = [...members, ...announced].filter(
+    const eligible = [...members, ...listPublicColluders(run)].filter(
       (node) => run.servers.includes(node) && !removed.includes(node),
     );
     const unknown = plan === null ? [] : eligible.filter((node) => !plans.has(node));
