@@ -49,14 +49,14 @@ function describeSuspicions(
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
-  for (const { id, nodeState, observation } of state.nodes.values()) {
-    if ((state.tracedUntilMs.get(id) ?? 0) < currentSinceMs) continue;
+  for (const [id, { isUp, role, observation }] of state.narration.members) {
+    // A node that has just returned has no role until its next report.
+    if (!isUp || role === '' || (state.tracedUntilMs.get(id) ?? 0) < currentSinceMs) continue;
     // A node's report is untrusted, and could put any text in the headline.
     const suspects = getSuspects(observation).filter(
       (node) => state.nodes.has(node) || quorum.voters.includes(node),
     );
-    if (nodeState !== 'running' || state.narration.members.get(id)?.isUp === false || suspects.length === 0)
-      continue;
+    if (suspects.length === 0) continue;
     groups.set(suspects.join(), {
       suspects,
       observers: [...(groups.get(suspects.join())?.observers ?? []), id],
