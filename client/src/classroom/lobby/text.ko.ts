@@ -39,7 +39,7 @@ export const lobby: typeof lobbyText.value = {
     `${names.join(', ')}: 여기서 연결할 수 없습니다. 이 와이파이가 기기 간 통신을 막는 것 같습니다. 휴대폰 핫스팟을 쓰거나 서버를 --relay off 없이 시작하세요.`,
   someUnreached: (names) =>
     `${names.join(', ')}: 연결할 수 없습니다. 다른 탭은 연결되어 있으니 새로고침을 요청하세요.`,
-  meshLegend: ['채움: 투표 노드', '테두리: 비투표 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
+  meshLegend: ['채움: 투표 노드', '테두리: 비투표 노드', '회색: 연결 중', '굵은 선: 서버 경유'],
   tabs: (n) => `탭 ${n}개`,
   counts: (vote, watch, closed) =>
     [`투표 ${vote}`, `비투표 ${watch}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
@@ -75,7 +75,7 @@ export const lobby: typeof lobbyText.value = {
 };
 
 export const broadcastLobby: typeof broadcastLobbyText.value = {
-  meshLegend: ['채움: 코어 노드', '테두리: 일반 노드', '점선: 연결 중', '긴 점선: 서버 경유'],
+  meshLegend: ['채움: 코어 노드', '테두리: 일반 노드', '회색: 연결 중', '굵은 선: 서버 경유'],
   counts: (core, others, closed) =>
     [`코어 ${core}`, `일반 ${others}`, ...(closed === 0 ? [] : [`오프라인 ${closed}`])].join(', '),
   votes: '코어 노드',

@@ -31,7 +31,7 @@ export const lobbyText = defineText('lobby', {
     `Can’t reach ${names.join(', ')}: this Wi-Fi may isolate devices. Use a phone’s hotspot, or start the server without --relay off.`,
   someUnreached: (names: readonly string[]) =>
     `Can’t reach ${names.join(', ')}, although other tabs are connected. Ask them to reload.`,
-  meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
+  meshLegend: ['filled: voter', 'outlined: non-voter', 'grey: connecting', 'thick: relayed'],
   tabs: (n: number) => formatCount(n, 'tab'),
   counts: (vote: number, watch: number, closed: number) =>
     [
@@ -73,7 +73,7 @@ export const lobbyText = defineText('lobby', {
  * have no voters.
  */
 export const broadcastLobbyText = defineText('broadcastLobby', {
-  meshLegend: ['filled: core node', 'outlined: other node', 'dotted: connecting', 'dashed: relayed'],
+  meshLegend: ['filled: core node', 'outlined: other node', 'grey: connecting', 'thick: relayed'],
   counts: (core: number, others: number, closed: number) =>
     [
       formatCount(core, 'core node'),

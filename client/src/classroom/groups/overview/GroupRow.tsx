@@ -38,7 +38,7 @@ export function GroupRow({ activity, group, status }: Props & { readonly status:
   );
 }
 
-/** One disc for each member: filled for a voter, ringed for the leader, outlined for a client, and dashed if the node is not up. */
+/** One disc for each member: filled for a voter, ringed for the leader, outlined for a client, and grey if the node is not up. */
 function Nodes({ group: { members, report, isReporting } }: Pick<Props, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;

@@ -13,23 +13,18 @@ import { lobbyText } from '../text.js';
 import { computeLineEnds, layOutUnlabelledRing } from './geometry.js';
 import './mesh.css';
 
-type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
+type LinkLook = 'up' | 'relayed' | 'none';
 
-/**
- * Returns the display state of the link between two tabs, as far as this tab knows it. `isFull` means that
- * the room uses a full mesh.
- */
-function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
+/** Returns the display state of the link between two tabs, as far as this tab knows it. */
+function linkBetween(a: TabInfo, b: TabInfo): LinkLook {
   const other = a.self ? b : b.self ? a : null;
   if (other !== null) {
     if (other.link === 'direct') return 'up';
-    if (isWorkingLinkState(other.link)) return 'relayed';
-    return other.link === 'closed' || other.link === 'indirect' ? 'none' : 'forming';
+    return isWorkingLinkState(other.link) ? 'relayed' : 'none';
   }
-  if (a.links === undefined && b.links === undefined) return 'none';
   if (a.links?.includes(b.id) === true || b.links?.includes(a.id) === true)
     return getLinkPathBetween(a, b) === 'direct' ? 'up' : 'relayed';
-  return isFull ? 'forming' : 'none';
+  return 'none';
 }
 
 /** Draws the room's tabs in a ring, with the state of the link between each pair. */
@@ -42,7 +37,6 @@ export function MeshDiagram() {
   const tabs = getEligibleVoterTabs(getTabs(room));
   const unreached = getRoomInfo(room)?.unreachable ?? [];
   const there = tabs.filter(isTabReachable);
-  const isFull = tabs.every((tab) => tab.link !== 'indirect');
   const fontPx = rootFontPx();
   const disc = Math.max(8, Math.min(1.36 * fontPx, (0.9 * size.height) / tabs.length));
   const places = useMemo(
@@ -59,7 +53,7 @@ export function MeshDiagram() {
               tabs.slice(i + 1).map((b, j) => {
                 const from = places[i];
                 const to = places[i + 1 + j];
-                const look = linkBetween(a, b, isFull);
+                const look = linkBetween(a, b);
                 if (from === undefined || to === undefined || look === 'none') return null;
                 return (
                   <line
