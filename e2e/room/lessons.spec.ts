@@ -191,7 +191,7 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(getNextButton(teacher)).toBeDisabled();
-  await expect(teacher.locator('.scene')).toBeVisible();
+  await expect(teacher.locator('h2.scene-title')).toBeVisible();
   expect(await waitForStep(teacher)).toBe(3);
   await expect(student.getByText('Correct.')).toBeVisible();
   await chooseFromLessonMenu(teacher, 'Skip this step');
@@ -274,6 +274,22 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
     expect.stringContaining('"Lunch?","tea"'),
     expect.stringContaining(paxos.lesson.text.value.title),
   ]);
+});
+
+test('a lesson draws its nodes before it has reached its first step @full', async ({ context, server }) => {
+  const voters = names.slice(0, 3);
+  const { page } = getHostTab(await openRoom(context, server.url, voters));
+  await pickLesson(page, electionRestriction);
+  const hasDrawn = await page.evaluateHandle((expected) => {
+    const result = { value: false };
+    new MutationObserver(() => {
+      const text = document.querySelector('.scene:has(> [role=status]) svg')?.textContent ?? '';
+      result.value ||= expected.every((name) => text.includes(name));
+    }).observe(document.body, { subtree: true, childList: true });
+    return result;
+  }, voters);
+  await advanceTo(page, 1);
+  expect(await hasDrawn.jsonValue()).toEqual({ value: true });
 });
 
 test('a page recovers from a lesson that it cannot display @full', async ({ context, server }) => {

@@ -142,6 +142,7 @@ function TabLesson({ lesson }: Props) {
       <TaskPrompt lesson={lesson} />
       {isTeacher(room) && <InviteBack lesson={lesson} />}
       <LessonPollResult lesson={shown} />
+      {scene === undefined && shown.status === 'running' && <p>{entry.lesson.text.value.summary}</p>}
       {text !== undefined && <StepBody text={text} />}
       {scene !== undefined && isReviewing(lesson) && (
         <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />

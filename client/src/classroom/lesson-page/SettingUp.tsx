@@ -1,14 +1,19 @@
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
+import { playerText } from '../../activities/lesson/text.js';
+import { isRunActive } from '../../cluster/cluster.js';
+import { getLinkState } from '../../cluster/state/membership/link-state.js';
+import { FigureView } from '../../figure/FigureView.js';
+import type { Figure } from '../../figure/figure.js';
+import { cluster as clusterPanel } from '../../figure/parts/cluster.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
+import '../../activities/lesson/views/scene.css';
 import { QrCode } from '../../ui/QrCode.js';
 import { classroomText } from '../lesson/text.js';
 import { useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import './classroom.css';
 
-/**
- * The placeholder for the cluster diagram before a lesson's first step. It shows a QR code for joining the
- * room until the lesson starts running.
- */
+/** Stands in for a lesson's first figure: a QR code for joining the room, and then the nodes while they start. */
 export function SettingUp({
   entry,
   isRunning,
@@ -17,19 +22,38 @@ export function SettingUp({
   readonly isRunning: boolean;
 }) {
   const invite = useInvite();
+  const stores = useStores();
+  if (isRunning)
+    return (
+      <div class="panel scene">
+        <p class="scene-title" role="status">
+          {classroomText.value.settingUp}
+        </p>
+        <FigureView
+          getFigure={() => drawVoters(stores, entry.lesson.nodeCount)}
+          label={playerText.value.figure}
+        />
+      </div>
+    );
   return (
     <section class="panel setting-up">
       <p>{entry.lesson.text.value.summary}</p>
-      {isRunning ? (
-        <p class="muted" role="status">
-          {classroomText.value.settingUp}
-        </p>
-      ) : (
-        <>
-          <QrCode text={invite.link} label={invite.link} />
-          <p class="muted">{lobbyText.value.scan}</p>
-        </>
-      )}
+      <QrCode text={invite.link} label={invite.link} />
+      <p class="muted">{lobbyText.value.scan}</p>
     </section>
   );
+}
+
+/** Draws the voters and their real links. The `count` nodes have no names until the lesson has started a run. */
+function drawVoters({ cluster, roster }: Stores, count: number): Figure {
+  const voters = isRunActive(cluster) ? cluster.status.value.voters : [];
+  const tabs = voters.flatMap((voter) => roster.tabs.find(({ id }) => id === voter) ?? []);
+  const actors =
+    tabs.length > 0
+      ? tabs.map(({ id, self }) => ({ id, name: roster.nameOf(id), isSelf: self }))
+      : Array.from({ length: count }, (_, i) => ({ id: String(i), name: '', isSilent: true }));
+  const links = tabs.flatMap((a, i) =>
+    tabs.slice(i + 1).flatMap((b) => (getLinkState(a, b) === 'none' ? [] : { ends: [a.id, b.id] as const })),
+  );
+  return [clusterPanel({ actors, links })];
 }
