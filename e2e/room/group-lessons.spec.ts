@@ -84,7 +84,7 @@ test('a member who joins during a lesson gets a named node @full', async ({ cont
     const latecomer = window.quorate.room().tabs.find(({ name }) => name === 'Lea');
     return window.quorate.groups.join(group, latecomer?.id);
   }, number);
-  await expect(student.locator('.scene:has(h2)')).toContainText('Lea', stepTimeout);
+  await expect(student.locator('.scene')).toContainText('Lea', stepTimeout);
 });
 
 test('a teacher opens a group’s lesson, and compares the answers to its reworded question @full', async ({

@@ -281,6 +281,48 @@ describe('Byzantine commands', () => {
     expect(colludersOf(eve)).toEqual(['eve']);
   });
 
+  describe('public collusion', () => {
+    const subject = { run: 'pbft', node: mia.node, strategies: ['colluding'] } as const;
+    const [start, stop] = [
+      { ...subject, kind: 'reveal' },
+      { ...subject, kind: 'endByzantine' },
+    ] as const;
+    /** Gives Eve one document with all these changes. */
+    const publish = (...changes: Parameters<typeof signChange>[2][]): void => {
+      for (const change of changes) version = signChange(version, host, change);
+      controllerOf(eve).follow(version.document);
+    };
+
+    beforeEach(() => {
+      makeByzantine(eve, eve, 'colluding');
+      publish();
+    });
+
+    test.each([stop, { ...start, strategies: ['silent'] } as const])(
+      'starts, and stops after $kind, while the host is asleep',
+      (change) => {
+        lost.add(host.node);
+        publish(start);
+        expect(colludersOf(eve)).toEqual(['eve', 'mia']);
+        publish(change);
+        expect(applied.at(-1)).toBe('eve pbft correct');
+      },
+    );
+
+    test('stops at a node that has missed the announcement of its start', () => {
+      makeByzantine(mia, mia, 'colluding');
+      lost.add(host.node);
+      publish(start, stop);
+      expect(colludersOf(eve)).toEqual(['eve']);
+    });
+
+    test('is corrected by the host if the plans differ', () => {
+      makeByzantine(mia, mia, 'colluding', 2);
+      publish(start);
+      expect(colludersOf(eve)).toEqual(['eve']);
+    });
+  });
+
   describe('two colluding Byzantine nodes', () => {
     beforeEach(() => {
       for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');

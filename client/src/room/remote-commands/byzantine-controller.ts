@@ -400,14 +400,21 @@ export class ByzantineController {
   #followPublicColluders(run: RunEntry): void {
     const { self } = this.#context;
     const own = this.#records.get(run.id, self);
-    const before = listPublicColluders(this.#runs.find(({ id }) => id === run.id) ?? run);
-    const now = listPublicColluders(run);
-    // The document has no plan numbers, so it describes only the default plan.
-    if (!own?.spec || getCollusionPlanNumber(own.spec) !== 1 || before.join() === now.join()) return;
-    const secret = own.spec.colluders.filter((node) => !before.includes(node));
-    const members = [self, ...secret, ...now].filter((node) => !this.#document?.removed.includes(node));
+    const before = this.#runs.find(({ id }) => id === run.id) ?? run;
+    const findEntry = ({ revealed }: RunEntry, node: NodeId) =>
+      revealed.find((entry) => entry.node === node && entry.strategy === 'colluding');
+    const changed = run.servers.filter(
+      (node) => findEntry(before, node)?.ended !== findEntry(run, node)?.ended,
+    );
+    if (!own?.spec || getCollusionPlanNumber(own.spec) !== 1 || changed.length === 0) return;
+    const kept = own.spec.colluders.filter((node) => !changed.includes(node));
+    const members = [self, ...kept, ...listPublicColluders(run)].filter(
+      (node) => !this.#document?.removed.includes(node),
+    );
     this.#setOwn(run, own.by, { ...own.spec, colluders: [...new Set(members)].sort() });
     this.#save(logSaveError);
+    // The document lacks secret changes and plan numbers, so this list assumes the default plan until the registry corrects it.
+    this.#collusion.reportChange(run.id);
   }
 
   /** Keeps nodes Byzantine in the runs that have started only because the table changed. */
