@@ -68,7 +68,8 @@ export function measureProjectorFrameRate(url: string): Promise<number> {
     const frames = await projector.evaluateHandle(() => {
       const times: number[] = [];
       const count = (nowMs: number): void => {
-        if (times.length > 0 || document.querySelector('.figure svg') !== null) times.push(nowMs);
+        if (times.length > 0 || document.querySelector('.scene:has(h2) .figure svg') !== null)
+          times.push(nowMs);
         requestAnimationFrame(count);
       };
       requestAnimationFrame(count);

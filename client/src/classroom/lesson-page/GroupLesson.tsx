@@ -7,7 +7,7 @@ import { StoresProvider, useStores } from '../../workbench/stores/index.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 import { resolveGroupLesson } from '../lesson/group-lesson.js';
 import type { LessonSimulation } from '../lesson/simulation.js';
-import { SettingUp } from './SettingUp.js';
+import './classroom.css';
 
 /** The group's lesson that this page displays. The keyboard shortcuts act on it. */
 export const shownGroupLesson = signal<ClassLesson | null>(null);
@@ -44,7 +44,12 @@ function SimulatedPage({ info, entry, progress, Page }: Props) {
       shownGroupLesson.value = null;
     };
   }, [lesson]);
-  if (simulation === null || lesson === null) return <SettingUp entry={entry} isRunning />;
+  if (simulation === null || lesson === null)
+    return (
+      <p class="panel setting-up" role="status">
+        {entry.lesson.text.value.summary}
+      </p>
+    );
   return (
     <StoresProvider stores={simulation.stores}>
       <Page lesson={lesson} />

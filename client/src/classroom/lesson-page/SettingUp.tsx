@@ -1,6 +1,7 @@
+import { useState } from 'preact/hooks';
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
 import { playerText } from '../../activities/lesson/text.js';
-import { isRunActive } from '../../cluster/cluster.js';
+import { isTabResponding } from '../../api/availability.js';
 import { getLinkState } from '../../cluster/state/membership/link-state.js';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Figure } from '../../figure/figure.js';
@@ -23,6 +24,7 @@ export function SettingUp({
 }) {
   const invite = useInvite();
   const stores = useStores();
+  const [earlierRun] = useState(stores.cluster.status.value.run);
   if (isRunning)
     return (
       <div class="panel scene">
@@ -30,7 +32,7 @@ export function SettingUp({
           {classroomText.value.settingUp}
         </p>
         <FigureView
-          getFigure={() => drawVoters(stores, entry.lesson.nodeCount)}
+          getFigure={() => drawVoters(stores, entry.lesson.nodeCount, earlierRun)}
           label={playerText.value.figure}
         />
       </div>
@@ -45,15 +47,25 @@ export function SettingUp({
 }
 
 /** Draws the voters and their real links. The `count` nodes have no names until the lesson has started a run. */
-function drawVoters({ cluster, roster }: Stores, count: number): Figure {
-  const voters = isRunActive(cluster) ? cluster.status.value.voters : [];
+function drawVoters({ cluster, roster }: Stores, count: number, earlierRun: string | null): Figure {
+  const status = cluster.status.value;
+  const voters = status.run === earlierRun ? [] : status.voters;
   const tabs = voters.flatMap((voter) => roster.tabs.find(({ id }) => id === voter) ?? []);
   const actors =
     tabs.length > 0
-      ? tabs.map(({ id, self }) => ({ id, name: roster.nameOf(id), isSelf: self }))
+      ? tabs.map((tab) => ({
+          id: tab.id,
+          name: roster.nameOf(tab.id),
+          isSelf: tab.self,
+          isSilent: !isTabResponding(tab),
+        }))
       : Array.from({ length: count }, (_, i) => ({ id: String(i), name: '', isSilent: true }));
   const links = tabs.flatMap((a, i) =>
-    tabs.slice(i + 1).flatMap((b) => (getLinkState(a, b) === 'none' ? [] : { ends: [a.id, b.id] as const })),
+    tabs
+      .slice(i + 1)
+      .flatMap((b) =>
+        ['none', 'silent'].includes(getLinkState(a, b)) ? [] : { ends: [a.id, b.id] as const },
+      ),
   );
   return [clusterPanel({ actors, links })];
 }
