@@ -147,20 +147,27 @@ class NarratedTable {
     else await this.#pass(this.#pick([600, 1_500, 3_000]));
   }
 
-  /** Checks that no phone calls a departure a crash. The table fuzzer checks the membership change that follows. */
+  /** Checks that every phone reports a departure, and none as a crash. The table fuzzer checks the membership change that follows. */
   async leave(): Promise<void> {
     const { tab } = this.#awake.findLast((phone) => this.#truth.real.node(phone.tab.id).isUp) ?? {};
     if (tab === undefined || !this.#isQuiet) return;
     this.#note(`${tab.name} leaves`);
-    tab.room.leave();
+    // The others count a tab as present until it has also left the server.
+    tab.room.leave(() => this.#room.clock.after(turnMs, () => tab.close()));
+    const unaware = new Set(this.#awake.filter((each) => each.tab !== tab));
     const isCalledCrashed = new RegExp(`${tab.name}[^.]* crashed`);
-    for (let ms = 0; ms < 3_000; ms += turnMs) {
+    for (let ms = 0; ms < noticeMs; ms += turnMs) {
       await this.#advance();
       for (const phone of this.#awake.filter((each) => each.tab !== tab)) {
         const text = stripMarkup(chooseHeadline(phone.stores)?.text ?? '');
         if (isCalledCrashed.test(text)) this.#fail(`${phone.tab.name} reads “${text}”`);
+        if (/has left|All nodes are down/.test(text)) unaware.delete(phone);
+        phone.sentence = text;
       }
     }
+    const [late] = unaware;
+    if (late !== undefined && !this.#truth.real.hasDiverged)
+      this.#fail(`${late.tab.name} sees no departure, but “${late.sentence}”`);
   }
 
   #act(phone: Phone): Expectation {
