@@ -112,11 +112,13 @@ function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | un
     return before === undefined
       ? undefined
       : { node, kind: before === 'silent' ? 'back' : 'restarted', seenMs, sinceMs: seenMs };
-  const isBack = before !== 'crashed' && (event.isReconnection || member?.isReturning);
+  // The change that this page has observed may belong to an earlier outage.
+  const isObserved = event.seenMs <= seenMs + detectionMs;
+  const isBack = !(isObserved && before === 'crashed') && (event.isReconnection || member?.isReturning);
   return {
     node,
     kind: isBack ? 'back' : 'restarted',
-    seenMs: event.seenMs > seenMs + detectionMs ? event.seenMs : seenMs,
+    seenMs: isObserved ? seenMs : event.seenMs,
     sinceMs: event.seenMs,
   };
 }

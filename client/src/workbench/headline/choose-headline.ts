@@ -116,19 +116,20 @@ function getObservedRun(stores: Stores): NarratedRun {
   const run = { ...getNarratedRun(stores), ...(stores.navigation.isProjector && { self: null }) };
   if (stores.viewStore.past.shown.value !== null || stores.connection === null) return run;
   const when = { atMs: stores.viewStore.liveMs(), seenMs: stores.cluster.nowMs() };
+  const live = stores.room?.followed;
+  const wokeAtMs = (live && getCatchUpMonitor(live).wokeAtMs) ?? Number.NEGATIVE_INFINITY;
   const silent = new Set<string>();
   let narration = { ...run.state.narration, cut: listCutLinks(stores, run) };
   for (const tab of stores.roster.tabs) {
     const member = narration.members.get(tab.id);
     // A page that has just opened or woken gets a locked phone's trace from another tab, long before its own link fails.
-    const isOverdue =
-      member?.isUp && !member.isReturning && stores.room?.followed?.trace.isSummaryOverdue(tab.id);
+    const isOverdue = member?.isUp && !member.isReturning && live?.trace.isSummaryOverdue(tab.id);
     // A newcomer gets the traces of the nodes to which it has no link yet.
     const tracedMs = clusterToLocalTime(run.state.clock, run.state.tracedUntilMs.get(tab.id) ?? 0);
     const isUnlinked =
       ['connecting', 'backoff'].includes(tab.link) &&
       run.nowMs - tracedMs > recentTraceMs &&
-      (!(tab.id in run.status.nodes) || isOverdue);
+      (!(tab.id in run.status.nodes) || isOverdue || tracedMs < wokeAtMs);
     const isUp = isNodeUp(tab) && !(isUnlinked && member !== undefined);
     if (!isUp && !isKnownToBeDown(tab) && !member?.hasReportedCrash) silent.add(tab.id);
     if (isUp && run.state.down.has(tab.id)) narration = markNodeReachableAgain(narration, tab.id, when);
