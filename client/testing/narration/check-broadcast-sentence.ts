@@ -36,8 +36,12 @@ export const broadcastClaims: Record<string, Claim> = {
   '@ crash permanently erased the unsent copies': about(
     ({ lists, sender, hasCrashed }) => hasCrashed && lists([sender]),
   ),
-  'None of the responding nodes has it, .*': about(({ real, holders, sender, hasCrashed }) =>
-    holders.every((node) => !node.isUp || (node === sender && hasCrashed && real.protocol === 'gossip')),
+  'None of the responding nodes has it, .*': about(({ real, holders, sender, hasCrashed, value }) =>
+    holders.every(
+      (node) =>
+        !node.isUp ||
+        (real.protocol === 'gossip' && (node === sender ? hasCrashed : hasForgotten(real, node, value))),
+    ),
   ),
   '@ relayed V( to @)?': about(({ real, lists, relays }) => {
     const relayers = [...new Set(relays.values())].map((id) => real.node(id));
@@ -118,6 +122,14 @@ function readFacts(parts: Parts) {
         ]),
       ),
   };
+}
+
+/** Returns whether a node has not delivered a value since its latest start. */
+function hasForgotten(real: Parts['real'], { id }: RealNode, value: string): boolean {
+  const current = real.listEvents('started', id).at(-1)?.incarnation;
+  return !real
+    .listEvents('delivery', id)
+    .some(({ incarnation, preview }) => incarnation === current && isShownAs(preview, value));
 }
 
 /** Returns whether a sentence names exactly these groups in this order. It gives only the size of a large group. */

@@ -32,10 +32,10 @@ export type TrackedBroadcast = {
   readonly origin: NodeId;
   readonly originIncarnation: number;
   readonly text: string;
-  /** Each node's first delivery. `seenMs` is on this tab's clock. */
+  /** Each node's first delivery, and the last of its incarnations to deliver the message. `seenMs` is on this tab's clock. */
   readonly deliveredBy: ReadonlyMap<
     NodeId,
-    { readonly seenMs: number; readonly relayedBy: NodeId | undefined }
+    { readonly seenMs: number; readonly relayedBy: NodeId | undefined; readonly lastIncarnation: number }
   >;
 };
 

@@ -58,8 +58,10 @@ export function describeBroadcast(
   if (waiting.length === 0) return describeDelivery(spread, episode);
   // A sender that has just returned may or may not have kept its memory.
   if (isRunning(state, origin) && members.get(origin)?.role === '') return null;
+  const hasForgotten = (node: NodeId): boolean =>
+    !isLogged && (deliveredBy.get(node)?.lastIncarnation ?? Infinity) < (members.get(node)?.incarnation ?? 0);
   const sources = nodes
-    .filter((node) => isRunning(state, node) && !waiting.includes(node))
+    .filter((node) => isRunning(state, node) && !waiting.includes(node) && !hasForgotten(node))
     .filter((node) => (node === origin ? !hasSenderCrashed || isLogged : !isNeverRelayed));
   return describeWait(spread, episode, waiting, sources, isNeverRelayed);
 }

@@ -65,12 +65,15 @@ function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTim
   const first = broadcasts.get(name);
   // The sender's own copy is the original, even if an altered one was reported first.
   const known = node === origin && first?.text !== text && !first?.deliveredBy.has(node) ? undefined : first;
-  // Ignore a message that the node already delivered in an earlier incarnation, unless that delivery's trace was late.
-  const isRepeated = when.seenMs >= (known?.deliveredBy.get(node)?.seenMs ?? Number.POSITIVE_INFINITY);
-  if (known === undefined ? event.isRecovered : isRepeated) return narration;
+  if (known === undefined && event.isRecovered) return narration;
   // A Byzantine node has altered this copy.
   if (known !== undefined && known.text !== text) return narration;
-  const deliveredBy = new Map(known?.deliveredBy).set(node, { seenMs: when.seenMs, relayedBy });
+  // A restarted node may deliver a message again, and the traces of its incarnations may arrive in either order.
+  const before = known?.deliveredBy.get(node);
+  const deliveredBy = new Map(known?.deliveredBy).set(node, {
+    ...(before !== undefined && before.seenMs <= when.seenMs ? before : { seenMs: when.seenMs, relayedBy }),
+    lastIncarnation: Math.max(event.incarnation, before?.lastIncarnation ?? 0),
+  });
   const now: TrackedBroadcast = { origin, originIncarnation, text, deliveredBy };
   const next = new Map(broadcasts).set(name, now);
   evictOldest(next, maxBroadcasts);
