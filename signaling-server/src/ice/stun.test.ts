@@ -68,7 +68,8 @@ it('advertises no STUN server with --stun off', async () => {
 
 it('falls back to a free STUN port only if no port was configured explicitly', async () => {
   const taken = createSocket('udp4');
-  taken.bind(0, '0.0.0.0');
+  // The port must be free for TCP too, so it lies below the ephemeral ports that other tests' connections get.
+  taken.bind(20_000 + (process.pid % 10_000), '0.0.0.0');
   await once(taken, 'listening');
   onTestFinished(() => {
     taken.close();
