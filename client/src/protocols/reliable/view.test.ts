@@ -6,12 +6,14 @@ import { reliableView } from './view.js';
 
 it('names only suspects that are nodes of the run, because a report can be forged', () => {
   const observation = { detail: { suspects: 'jun forged' } };
-  const nodes = new Map<string, object>([
-    ['ada', { ...newNodeView('ada', 0), nodeState: 'running', observation }],
+  const nodes = new Map([
+    ['ada', newNodeView('ada', 0)],
     ['jun', newNodeView('jun', 0)],
   ]);
+  const empty = emptyViewState('run');
+  const members = new Map([['ada', { isUp: true, role: 'member', observation }]]);
   const run = {
-    state: { ...emptyViewState('run'), nodes },
+    state: { ...empty, nodes, narration: { ...empty.narration, members } },
     quorum: { voters: [] },
     name: (node: string) => node,
   };
