@@ -79,6 +79,8 @@ export type NarratedRun = {
   readonly self: NodeId | null;
   /** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */
   readonly wasSilent: (node: NodeId, atMs?: number) => boolean;
+  /** True if a room's present is displayed, so that the summaries in `status` apply to it. */
+  readonly isLive?: boolean;
   readonly tabOf: (node: NodeId) => NodeInfo | undefined;
   /** Returns whether the whole room knows that a node is Byzantine. */
   readonly isKnownByzantine: (node: NodeId) => boolean;

@@ -136,7 +136,7 @@ function getObservedRun(stores: Stores): NarratedRun {
     if (!isUp && member?.isUp)
       narration = { ...narration, members: new Map(narration.members).set(tab.id, { ...member, isUp }) };
   }
-  return { ...run, state: { ...run.state, narration }, wasSilent: (node) => silent.has(node) };
+  return { ...run, state: { ...run.state, narration }, isLive: true, wasSilent: (node) => silent.has(node) };
 }
 
 /** Lists the cut links among the drawn nodes and the user's own, which may be only a client. */

@@ -97,7 +97,15 @@ function describeWait(
       (event) => event.kind === 'crashed' && event.nodes.includes(origin),
     );
     const isInFlight = [...flights.values()].some(({ to, info }) => info.entries > 0 && waiting.includes(to));
-    if (isInFlight || (crash !== undefined && run.nowMs - crash.seenMs < crashSettleMs))
+    // A node's summary can report a delivery before its trace does.
+    const isTraceLate =
+      run.isLive &&
+      waiting.some(
+        (node) =>
+          Number(run.status.nodes[node]?.observation.detail['delivered']) >
+          readCount(run.state, node, 'delivered'),
+      );
+    if (isInFlight || isTraceLate || (crash !== undefined && run.nowMs - crash.seenMs < crashSettleMs))
       return working(own.senderCrashedWhy);
     if (!isNeverRelayed) return blocked(text.noHolderWhy);
     return hasSenderCrashed
