@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { emptyViewState, type TrackedMessage } from '../../cluster/state/view-state/state.js';
+import {
+  type EventLogItem,
+  emptyViewState,
+  type TrackedMessage,
+} from '../../cluster/state/view-state/state.js';
 import { listRecentArrows } from './message-rows.js';
 
 function track(kind: string, sentMs: number, end: 'delivered' | 'lost' = 'delivered'): TrackedMessage {
@@ -9,9 +13,13 @@ function track(kind: string, sentMs: number, end: 'delivered' | 'lost' = 'delive
   };
 }
 
-function list(completed: readonly TrackedMessage[], untilMs = 10_000): readonly string[] {
+function list(
+  completed: readonly TrackedMessage[],
+  untilMs = 10_000,
+  eventLog: EventLogItem[] = [],
+): readonly string[] {
   return listRecentArrows(
-    { ...emptyViewState('r'), completed },
+    { ...emptyViewState('r'), completed, eventLog },
     { nodes: ['a', 'b'], untilMs },
     (message) => ({
       ...message,
@@ -36,6 +44,28 @@ it('omits the retransmissions of a lost message until one arrives', () => {
 it('omits the copies of an idempotent message after its delivery', () => {
   const messages = [track('Commit', 0, 'lost'), track('Commit', 50), track('Commit', 100)];
   expect(list(messages)).toEqual(['0 lost', '50 delivered']);
+});
+
+it.each([{ reason: 'forged' }, { appliedFaults: ['duplicate'] }] as const)(
+  'keeps a copy with %j',
+  (fault) => {
+    expect(list([track('Commit', 0), { ...track('Commit', 50), ...fault }])).toHaveLength(2);
+  },
+);
+
+it('keeps the first copy that a restarted node receives', () => {
+  const restart = {
+    key: 1,
+    atMs: 40,
+    lastMs: 40,
+    node: 'b',
+    code: 'restarted',
+    data: {},
+    epoch: 0,
+    count: 1,
+  };
+  const messages = [0, 50, 100].map((ms) => track('Commit', ms));
+  expect(list(messages, 10_000, [restart])).toEqual(['0 delivered', '50 delivered']);
 });
 
 it('shows the messages as they were at an earlier time', () => {

@@ -16,11 +16,12 @@ const routine = new WeakSet<TrackedMessage>();
 
 /** Returns the latest messages, without heartbeats and without the retransmissions that fail again or change nothing. */
 export function listRecentArrows(
-  { completed, flights, held }: Pick<ViewState, 'completed' | 'flights' | 'held'>,
+  { completed, flights, held, eventLog }: Pick<ViewState, 'completed' | 'flights' | 'held' | 'eventLog'>,
   { nodes, untilMs }: Scope,
   toArrow: (message: TrackedMessage) => Arrow & { readonly isIdempotent?: boolean },
 ): readonly TimedArrow[] {
   const arrows: (TimedArrow & { readonly content: string | null })[] = [];
+  const restarts = eventLog.filter(({ code }) => code === 'restarted');
   for (const message of [...completed, ...flights.values(), ...held.values()].reverse()) {
     const { id, from, to, sentMs } = message;
     if (arrows.length === maxMessages) break;
@@ -33,7 +34,11 @@ export function listRecentArrows(
     )
       continue;
     const { isIdempotent, ...described } = toArrow(message);
-    const content = isIdempotent ? JSON.stringify([from, to, message.info]) : null;
+    // A copy matters if a fault has touched it, or if its receiver may have forgotten the original.
+    const isUntouched = !held.has(id) && message.reason !== 'forged' && message.appliedFaults.length === 0;
+    const incarnation = restarts.filter(({ node, atMs }) => node === to && atMs <= sentMs).length;
+    const content =
+      isIdempotent && isUntouched ? JSON.stringify([from, to, incarnation, message.info]) : null;
     const arrow = { ...described, content, sentMs, endMs: Math.min(message.endMs ?? untilMs, untilMs) };
     if (arrow.isFaint) routine.add(message);
     else if (held.has(id)) arrows.push({ ...arrow, fate: 'held', tracked: undefined });
