@@ -32,7 +32,12 @@ export function useClassExperiment(lesson: ClassLesson): ClassExperiment {
     [isShown, simulator, entry, stores],
   );
   const requested = useMemo(() => signal<LessonView['trial']>(), [experiment]);
-  const { index = -1, serial, isSkipped } = findLatestTrial(lesson, requested.value) ?? {};
+  const latest = findLatestTrial(lesson, requested.value);
+  // Once the room has caught up, it alone decides, even if a co-host then publishes a lower serial number.
+  useLayoutEffect(() => {
+    if (latest !== requested.peek()) requested.value = undefined;
+  });
+  const { index = -1, serial, isSkipped } = latest ?? {};
   const trialKey = [experiment, index, serial, formatVoterNames(stores)];
   useLayoutEffect(() => {
     stores.commands.actInBackground(async () => experiment?.choose(experiment.definition.values[index]));

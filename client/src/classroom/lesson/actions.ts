@@ -258,7 +258,7 @@ export function createExperimentControls(
     stores.commands.act(() =>
       setView(requireRoom(stores.room).api, lesson, { step: scenes.length, trial }).catch(
         (error: unknown) => {
-          requested.value = undefined;
+          if (requested.peek() === trial) requested.value = undefined;
           throw error;
         },
       ),
