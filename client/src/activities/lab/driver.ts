@@ -225,14 +225,14 @@ export class LabDriver {
     return this.store.answer({ node, question: attemptQuestion, choice: `${seen.attemptId}/${choice}` });
   }
 
-  /** Adds a rule to those that a member has broken in this round. */
+  /** Adds a rule to those that a member has broken in this round. The latest comes last. */
   recordMistake(node: NodeId, rule: number, seen = this.progress): Promise<void> {
     const question = getMistakesKey(seen.round);
     const earlier = this.store
       .read()
       .answers.find((each) => each.node === node && each.question === question);
-    const rules = new Set(earlier?.choice.split(',')).add(String(rule));
-    return this.store.answer({ node, question, choice: [...rules].join() });
+    const others = earlier?.choice.split(',').filter((each) => each !== String(rule)) ?? [];
+    return this.store.answer({ node, question, choice: [...others, rule].join() });
   }
 
   /** Starts a run without a goal, once the lab is finished. */
