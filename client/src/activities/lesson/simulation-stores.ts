@@ -29,7 +29,10 @@ export function createSimulationStores(
 
 type Nodes = Cluster['nodes']['value'];
 
-/** Returns a function that gives a simulation's nodes the current names of `namesakes`. The rest get example names. */
+/**
+ * Returns a function that gives a simulation's nodes the current names of `namesakes`. The rest keep their example
+ * names where possible, so that one more namesake does not move a name to another role.
+ */
 export function createRenamer(
   cluster: Cluster,
   namesakes: readonly string[],
@@ -42,10 +45,9 @@ export function createRenamer(
   // A subscription to the page's roster would keep every simulation in memory.
   const names = rankVoters(namesakes).map(findName);
   return (nodes) => {
-    const unused = nodes.map(({ name }) => name).filter((name) => !names.includes(name));
-    return nodes.map((node) => ({
-      ...node,
-      name: names[ranked.indexOf(node.id)] ?? unused.shift() ?? node.name,
-    }));
+    const getGiven = (id: string) => names[ranked.indexOf(id)];
+    const unused = nodes.filter(({ id, name }) => getGiven(id) !== undefined && !names.includes(name));
+    const getExample = (name: string) => (names.includes(name) ? (unused.shift()?.name ?? name) : name);
+    return nodes.map((node) => ({ ...node, name: getGiven(node.id) ?? getExample(node.name) }));
   };
 }

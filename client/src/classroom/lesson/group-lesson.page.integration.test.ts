@@ -5,6 +5,7 @@ import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { collectResults, loadQuestions } from '../groups/results/results.js';
 import { answerQuestion, createBackAction, createPrimaryAction, createRerunAction } from './actions.js';
 import { getShownLesson, isLastStep, isTextOutdated } from './class-lesson.js';
+import { listNamesakes } from './group-lesson.js';
 import { createLessonSimulation, simulateLesson } from './simulation.js';
 
 /** A lesson of five steps. Step 2 has a question, and step 4 the experiment. */
@@ -88,6 +89,16 @@ describe('a lesson in a group', () => {
     await group.next();
     expect(present[0]?.quorate.room().group?.members).toHaveLength(2);
     expect(group.lesson).toMatchObject({ formerVoters: members, result: { poll: { ownAnswer: 0 } } });
+  });
+
+  it('gives a latecomer a free role, and renames no other node', async () => {
+    const { entry, group } = (await startAndAnswer()).lesson;
+    const { listNodes } = await simulateLesson(entry);
+    const progress = group && { ...group, formerVoters: ['Kim'] };
+    const listNames = (...members: string[]) =>
+      listNodes(listNamesakes(entry.lesson, progress, members), (name) => name).map(({ name }) => name);
+    const before = listNames('Kim');
+    expect(listNames('Kim', 'Lea').filter((name, i) => name !== before[i])).toEqual(['Lea']);
   });
 
   it('goes back without losing its place or its answers', async () => {

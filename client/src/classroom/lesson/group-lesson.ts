@@ -18,16 +18,18 @@ export function findOpenQuestion(
 }
 
 /**
- * Returns the members after whom a group's simulated voters are named. They are fixed once the group has reached
- * a question, because a change would give the stored answers another meaning.
+ * Returns the members after whom a group's simulated voters are named. Once the group has reached a question, they
+ * keep their roles, because a change would give the stored answers another meaning. A latecomer can take a free role.
  */
 export function listNamesakes(
-  { steps }: Lesson,
+  { steps, rankVoters = (voters) => voters }: Lesson,
   progress: GroupLessonProgress | null | undefined,
   members: readonly string[] = [],
 ): readonly string[] {
   const reached = Object.values(steps).slice(0, progress?.furthestStep);
-  return reached.some(({ answer }) => answer !== undefined) ? (progress?.formerVoters ?? members) : members;
+  const fixed = reached.some(({ answer }) => answer !== undefined) ? (progress?.formerVoters ?? []) : [];
+  const ranked = rankVoters(members);
+  return rankVoters(fixed).every((node, i) => node === ranked[i]) ? members : fixed;
 }
 
 /** Returns a group's lesson as a page displays it. `scenes` are the steps that the page's simulation has reached. */
