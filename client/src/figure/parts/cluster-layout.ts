@@ -30,6 +30,7 @@ const levels: readonly DetailLevel[] = [
   { radius: 12, lines: 1, minCaptionWidth: 56 },
   { radius: 7, lines: 1, minCaptionWidth: 56 },
 ];
+const axes = ['rows', 'columns'] as const;
 const unlabelled: DetailLevel = { radius: 6, lines: 0, minCaptionWidth: 0 };
 
 /** Minimum distance between two circles that show values, which leaves space for an arrow. */
@@ -40,28 +41,29 @@ const maxCornerShift = 0.1;
 
 /** Returns the most detailed layout of `count` nodes that fits a panel. */
 export function layOutCluster(count: number, size: Size): ClusterLayout {
-  return listLayouts(count, size).reduce((best, each) => (each.clearance > best.clearance ? each : best));
-}
-
-/** Returns the one or two layouts that fit a panel with the most detail. */
-function listLayouts(count: number, size: Size): readonly ClusterLayout[] {
   for (const level of levels) {
-    const fitting = [arrange(count, size, level, 'rows'), arrange(count, size, level, 'columns')].filter(
-      ({ fits }) => fits,
-    );
-    if (fitting.length > 0) return fitting;
+    const [best] = axes
+      .map((axis) => arrange(count, size, level, axis))
+      .filter(({ fits }) => fits)
+      .sort((a, b) => b.clearance - a.clearance);
+    if (best !== undefined) return best;
   }
   const layout = arrange(count, size, unlabelled, 'rows');
   // Only the viewer has a caption. At the steep ends of an arc, it would cover the next node.
   const places = layout.places.map((place) =>
     Math.abs(place.x - 0.5) > 0.45 ? ({ ...place, side: place.x < 0.5 ? 'right' : 'left' } as const) : place,
   );
-  return [{ ...layout, places }];
+  return { ...layout, places };
 }
 
-/** Returns the layout whose places, in order, are closest to the given ones. */
+/** Returns the layout whose places, in order, are closest to the given ones. It may drop a caption's third line for that. */
 export function adoptPlaces(given: readonly Point[], size: Size): ClusterLayout {
-  return listLayouts(given.length, size)
+  const withValues = levels.filter(({ radius }) => radius >= minValueRadius);
+  const alternatives = axes.flatMap(
+    (axis) =>
+      withValues.map((level) => arrange(given.length, size, level, axis)).find(({ fits }) => fits) ?? [],
+  );
+  return [layOutCluster(given.length, size), ...alternatives]
     .map((layout) => matchPlaces(layout, given))
     .reduce((best, each) => (each.error < best.error ? each : best));
 }
