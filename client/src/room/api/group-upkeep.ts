@@ -11,9 +11,8 @@ import type { DocumentChange } from '../document/changes.js';
 import { checkDocumentChangePermission } from '../document/permissions.js';
 import { maxCoHosts } from '../document/signed.js';
 import { ClaimChecker } from '../groups/claim-checker.js';
-import { listPossibleSeats } from '../groups/seat-claims.js';
+import { listPossibleSeats, listStudents } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
-import { listStudents } from './groups.js';
 
 const checkEveryMs = 250;
 

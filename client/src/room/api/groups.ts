@@ -19,12 +19,11 @@ import type {
   GroupWork,
   LabProgress,
   SeatingOptions,
-  TabInfo,
 } from '../../api/types.js';
 import { checkProtocolOptions } from '../../api/validation.js';
 import { requireGroupWork } from '../document/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
-import { seemsToHaveSeat } from '../groups/seat-claims.js';
+import { listStudents, seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import { startGroupRun } from './new-run.js';
@@ -192,20 +191,4 @@ function checkActivity(activity: GroupActivity): GroupActivity {
   if (activity?.kind !== 'protocol') return activity;
   const protocol = requireProtocol(activity.protocol);
   return { ...activity, options: checkProtocolOptions(() => protocol.parseOptions(activity.options ?? {})) };
-}
-
-/** Returns the present tabs that belong in a group, in the order in which they joined. */
-export function listStudents(
-  room: Room,
-  { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
-): string[] {
-  // A study group's co-hosts are its members, and one who has left may come back.
-  const hasTeachers = !includesHost || groups.length !== 1;
-  const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
-    (host ? includesHost : !(coHost && hasTeachers) || replacedBy !== undefined) ||
-    findGroupOf(groups, id) !== undefined;
-  const tabs = room
-    .info()
-    .tabs.filter((tab) => !tab.watching && !tab.holder && tab.presence === 'here' && takesPart(tab));
-  return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }

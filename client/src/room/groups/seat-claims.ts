@@ -1,6 +1,7 @@
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type { TabInfo } from '../../api/types.js';
+import type { Room } from '../room.js';
 import { normalizeNameForComparison } from '../tabs/unique-names.js';
 
 export function findClaim({ claims }: GroupWork, node: string): SeatClaim | undefined {
@@ -49,4 +50,20 @@ export function seemsToHaveSeat(work: GroupWork, tabs: readonly TabInfo[], node:
   if (findGroupOf(work.groups, node)) return false;
   const claim = findClaim(work, node);
   return claim ? claim.seat !== null : listNamesakes(work, tabs, node).length > 0;
+}
+
+/** Returns the present tabs that belong in a group, in the order in which they joined. */
+export function listStudents(
+  room: Room,
+  { includesHost, groups }: Pick<GroupWork, 'includesHost' | 'groups'>,
+): string[] {
+  // A study group's co-hosts are its members, and one who has left may come back.
+  const hasTeachers = !includesHost || groups.length !== 1;
+  const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
+    (host ? includesHost : !(coHost && hasTeachers) || replacedBy !== undefined) ||
+    findGroupOf(groups, id) !== undefined;
+  const tabs = room
+    .info()
+    .tabs.filter((tab) => !tab.watching && !tab.holder && tab.presence === 'here' && takesPart(tab));
+  return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }
