@@ -60,8 +60,10 @@ const layers = {
     ['curriculum.ts'],
   ],
   'client/src/room/': [
-    ['tools', 'monitor'],
+    ['monitor'],
     ['document'],
+    ['changes'],
+    ['replication'],
     ['tabs'],
     ['admission', 'control-plane'],
     ['trace'],
@@ -69,7 +71,9 @@ const layers = {
     ['links'],
     ['data-plane', 'groups'],
     ['remote-commands'],
-    ['quotas', 'spares'],
+    ['byzantine', 'polls', 'quotas', 'spares'],
+    ['runs'],
+    ['upkeep'],
     ['api', 'browser'],
   ],
 };

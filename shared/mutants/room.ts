@@ -10,7 +10,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A student controls the run only if students have full permissions.',
     edits: [
       {
-        file: 'room/document/permissions',
+        file: 'room/changes/permissions',
         find: 'isController(version, node) || canEveryoneControl(version)',
         replace: "version.document.studentPermissions !== 'nothing'",
       },
@@ -21,14 +21,14 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'full-permissions-cross-groups',
     description: 'Full permissions give a student no control over another group.',
-    edits: [{ file: 'room/document/permissions', find: ' && !document.groupWork?.assignment', replace: '' }],
+    edits: [{ file: 'room/changes/permissions', find: ' && !document.groupWork?.assignment', replace: '' }],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },
   {
     name: 'switch-groups-at-work',
     description: 'A student cannot switch to another group once the groups have started.',
-    edits: [{ file: 'room/document/groups/group-changes', find: ' || isWorking)', replace: ')' }],
+    edits: [{ file: 'room/changes/group-changes', find: ' || isWorking)', replace: ')' }],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },
@@ -50,14 +50,14 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'exhaust-group-versions',
     description: "A member cannot use up the version numbers of its group's document.",
-    edits: [{ file: 'room/document/groups/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
+    edits: [{ file: 'room/replication/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
     maxSeeds: 300,
     foundBy: ['groups-restart'],
   },
   {
     name: 'co-hosts-appoint',
     description: 'Only the host appoints co-hosts.',
-    edits: [{ file: 'room/document/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" }],
+    edits: [{ file: 'room/changes/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" }],
     maxSeeds: 200,
     foundBy: ['rights'],
   },
@@ -66,7 +66,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Students without permissions cannot crash even their own node.',
     edits: [
       {
-        file: 'room/document/permissions',
+        file: 'room/changes/permissions',
         find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
         replace: 'return null;',
       },
@@ -79,7 +79,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Students can crash their own node unless the host has removed all their permissions.',
     edits: [
       {
-        file: 'room/document/permissions',
+        file: 'room/changes/permissions',
         find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
         replace: "return 'not-allowed';",
       },
@@ -105,7 +105,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A tab that signs a change for another tab checks that tab's permission.",
     edits: [
       {
-        file: 'room/document/document-replica',
+        file: 'room/replication/document-replica',
         find: 'checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change)',
         replace: 'checkDocumentChangePermission(whole, self, change)',
       },
@@ -117,7 +117,11 @@ export const roomMutants: readonly BaseMutant[] = [
     name: 'accept-without-signature',
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
-      { file: 'room/document/document-replica', find: 'if (!isValid) return', replace: 'if (false) return' },
+      {
+        file: 'room/replication/document-replica',
+        find: 'if (!isValid) return',
+        replace: 'if (false) return',
+      },
     ],
     maxSeeds: 200,
     foundBy: ['rights', 'monotonic-version'],
@@ -127,7 +131,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document that is older than the current one is ignored.',
     edits: [
       {
-        file: 'room/document/document-replica',
+        file: 'room/replication/document-replica',
         find: 'if (this.#version === null || this.compare(version, this.#version) > 0)',
         replace: 'if (this.#version !== version)',
       },
@@ -140,7 +144,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A change that a concurrent change has overwritten is applied again.',
     edits: [
       {
-        file: 'room/document/document-replica',
+        file: 'room/replication/document-replica',
         find: 'if (!isRestored(own)) this.#reapply(own, version);',
         replace: ';',
       },

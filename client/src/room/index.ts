@@ -4,9 +4,8 @@ export { promisify } from './api/async-commands.js';
 export { createConsoleApi } from './api/console.js';
 export { checkDisplayName } from './api/display-name.js';
 export { Quorate } from './api/quorate.js';
+export { ByzantineRecordsSchema, emptyByzantineRecords } from './byzantine/byzantine-records.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
-export { emptyStoredGroups, StoredGroupsSchema } from './document/groups/group-report.js';
-export { countSpares, spareNames } from './document/groups/spares.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export { WordingSchema } from './document/lesson.js';
 export {
@@ -18,8 +17,9 @@ export {
   type Signer,
   verifyDocumentSignatures,
 } from './document/signed.js';
-export { ByzantineRecordsSchema, emptyByzantineRecords } from './remote-commands/byzantine-records.js';
-export { emptyStoredAnswers, StoredPollAnswersSchema } from './remote-commands/stored-answers.js';
+export { countSpares, spareNames } from './document/spares.js';
+export { emptyStoredAnswers, StoredPollAnswersSchema } from './polls/stored-answers.js';
+export { emptyStoredGroups, StoredGroupsSchema } from './replication/group-report.js';
 export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState, SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';

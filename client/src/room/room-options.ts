@@ -4,15 +4,15 @@ import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '.
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredHolders } from './admission/ticket-holders.js';
+import type { ByzantineRecords } from './byzantine/byzantine-records.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
-import type { ChangeLoader } from './document/document-replica.js';
-import type { StoredGroups } from './document/groups/group-report.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
-import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
-import type { StoredPollAnswers } from './remote-commands/stored-answers.js';
+import type { DoneCallback } from './done-callback.js';
+import type { StoredPollAnswers } from './polls/stored-answers.js';
+import type { ChangeLoader } from './replication/document-replica.js';
+import type { StoredGroups } from './replication/group-report.js';
 import type { StoredRecovery } from './stored-recovery.js';
 import type { StoredTab } from './tabs/roster.js';
-import type { DoneCallback } from './tools/done.js';
 
 /**
  * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use

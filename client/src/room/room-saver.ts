@@ -1,9 +1,9 @@
 import type { TicketHolders } from './admission/ticket-holders.js';
-import type { StoredGroups } from './document/groups/group-report.js';
-import type { RoomDocuments } from './document/room-documents.js';
+import { createFailureLogger, type DoneCallback } from './done-callback.js';
+import type { StoredGroups } from './replication/group-report.js';
+import type { RoomDocuments } from './replication/room-documents.js';
 import type { PersistedRoomState, RoomOptions } from './room-options.js';
 import type { TabPresenceTracker } from './tabs/presence.js';
-import { createFailureLogger, type DoneCallback } from './tools/done.js';
 
 /** The part of the persisted state that is not shared with the whole room. */
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;

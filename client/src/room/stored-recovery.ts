@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { maxKeptRuns } from './data-plane/run-disks.js';
-import { StoredChangesSchema } from './document/own-changes.js';
 import { RunIdSchema } from './document/run-id.js';
+import { StoredChangesSchema } from './replication/own-changes.js';
 
 /** What a tab stores in case its version of a document loses a conflict. */
 export const StoredRecoverySchema = v.object({

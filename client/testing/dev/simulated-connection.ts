@@ -4,10 +4,10 @@ import { parseRoomCode } from '../../src/app/connection/validation.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
 import { runInRealTime } from '../../src/cluster/real-time.js';
 import { createCommands } from '../../src/room/api/commands.js';
-import { startMonitoring } from '../../src/room/api/monitoring.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
+import { startMonitoring } from '../../src/room/upkeep/upkeep.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../src/workbench/stores/connection.js';
 import {
   createSimulatedRoom,

@@ -1,10 +1,10 @@
 import { maxCounter, nextBoolean, pickRandom, type RandomState } from '@quorate/shared/core';
+import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
 import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
-import type { DocumentChange } from '../../src/room/document/changes.js';
 import { stopRuns } from '../../src/room/document/document.js';
-import { lowestRank, signGroupDocument } from '../../src/room/document/groups/group-document.js';
-import { getGeneration } from '../../src/room/document/groups/group-generation.js';
+import { lowestRank, signGroupDocument } from '../../src/room/document/group-document.js';
+import { getGeneration } from '../../src/room/document/group-generation.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 /**

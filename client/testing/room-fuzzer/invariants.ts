@@ -1,5 +1,5 @@
 import type { TabInfo } from '../../src/api/types.js';
-import { isRemovedFromRoom } from '../../src/room/document/permissions.js';
+import { isRemovedFromRoom } from '../../src/room/changes/permissions.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

@@ -1,20 +1,20 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { deriveNodeId } from '../../src/node/index.js';
+import { applyDocumentChange } from '../../src/room/changes/apply-change.js';
+import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { encodeBroadcast } from '../../src/room/control-plane/broadcast-codec.js';
 import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
-import { applyDocumentChange } from '../../src/room/document/apply-change.js';
-import type { DocumentChange } from '../../src/room/document/changes.js';
 import { createRoomDocument } from '../../src/room/document/document.js';
 import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/room/document/signed.js';
+import type { DoneCallback } from '../../src/room/done-callback.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
 import {
   encodeBroadcastStatement,
   type SignedBroadcast,
   toGossip,
 } from '../../src/room/tabs/signed-broadcast.js';
-import type { DoneCallback } from '../../src/room/tools/done.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 
 /*

@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { Listeners } from '../../src/net/index.js';
+import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
 import type { Poll } from '../../src/room/document/poll.js';
-import { emptyByzantineRecords } from '../../src/room/remote-commands/byzantine-records.js';
-import { PollAnswers, type PollAnswersDependencies } from '../../src/room/remote-commands/poll-answers.js';
-import { emptyStoredAnswers } from '../../src/room/remote-commands/stored-answers.js';
-import type { DoneCallback } from '../../src/room/tools/done.js';
+import type { DoneCallback } from '../../src/room/done-callback.js';
+import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
+import { emptyStoredAnswers } from '../../src/room/polls/stored-answers.js';
 import { createSigner, createTabRecord, openTestRoom } from './fixtures.js';
 
 /** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */

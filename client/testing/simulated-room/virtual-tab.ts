@@ -12,9 +12,8 @@ import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { createCommands } from '../../src/room/api/commands.js';
-import { startMonitoring } from '../../src/room/api/monitoring.js';
+import { authoring } from '../../src/room/changes/authoring.js';
 import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
-import { authoring } from '../../src/room/document/authoring.js';
 import { signFirstDocumentVersion } from '../../src/room/document/sign-document.js';
 import {
   compareDocumentVersions,
@@ -31,6 +30,7 @@ import {
   type StoredTab,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
+import { startMonitoring } from '../../src/room/upkeep/upkeep.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';

@@ -10,14 +10,14 @@ import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/si
 import type { RoomDocument } from '../../room/document/document.js';
 import { signFirstDocumentVersion } from '../../room/document/sign-document.js';
 import type { RoomDocumentVersion } from '../../room/document/signed.js';
+import { createFailureLogger } from '../../room/done-callback.js';
 import type { Room } from '../../room/index.js';
-import { createFailureLogger } from '../../room/tools/done.js';
 import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 
 export { issueTicket } from '../../room/admission/issue-ticket.js';
-export { authoring } from '../../room/document/authoring.js';
+export { authoring } from '../../room/changes/authoring.js';
 export { openWatcherSession } from './watcher-session.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */

@@ -1,5 +1,5 @@
 import type { ToWorkerMessage } from '../../node/worker/messages.js';
-import { filledClusterSize } from '../../room/document/groups/spares.js';
+import { filledClusterSize } from '../../room/document/spares.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 import { loadTranslations } from '../../ui/text/language.js';
 import { preloadRoom } from './preload-room.js';

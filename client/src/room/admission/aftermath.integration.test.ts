@@ -5,7 +5,7 @@ import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { changeRoomDocument } from '../api/async-commands.js';
-import type { DocumentChange } from '../document/changes.js';
+import type { DocumentChange } from '../changes/changes.js';
 import type { BreakpointEntry, RunEntry } from '../document/document.js';
 
 /** Opens a room in which students have full permissions. `request` sends a change from Eve, and may be refused. */

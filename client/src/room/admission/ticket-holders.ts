@@ -8,7 +8,7 @@ import {
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { RoomInfo } from '../../api/types.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 

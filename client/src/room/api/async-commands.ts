@@ -1,11 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
 import { getAvailability } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
+import type { DocumentChange } from '../changes/changes.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
-import type { DocumentChange } from '../document/changes.js';
 import { isParticipant } from '../document/document.js';
+import type { DoneCallback } from '../done-callback.js';
 import type { Room } from '../room.js';
-import type { DoneCallback } from '../tools/done.js';
 
 /** How long a new run waits for crashed non-voters to restart, in real ms. They can also join it later. */
 const nonVoterRestartMs = 1_000;

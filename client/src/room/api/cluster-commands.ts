@@ -14,21 +14,23 @@ import type {
 } from '../../api/types.js';
 import { parseSpeed, validateStepInput } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
+import { assertNothingRunning } from '../changes/activity-checks.js';
+import type { DocumentChange } from '../changes/changes.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
-import { assertNothingRunning } from '../document/activity-checks.js';
-import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
   isParticipant,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
-import { findSpare, spareNames } from '../document/groups/spares.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import { findSpare, spareNames } from '../document/spares.js';
 import type { ObservedRuns } from '../monitor/observed-runs.js';
 import { getRunMembership } from '../monitor/run-membership.js';
 import type { Room } from '../room.js';
+import { buildNewRunEntry } from '../runs/new-run.js';
+import { isFreeCluster } from '../runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import {
   changeRoomDocument,
@@ -38,11 +40,9 @@ import {
   sendNodeCommand,
 } from './async-commands.js';
 import { checkLessonData, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
-import { buildNewRunEntry } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
-import { isFreeCluster } from './table-voters.js';
 import { waitForLeader } from './wait-for-leader.js';
 
 /** Implements the top-level commands of `window.quorate`. */

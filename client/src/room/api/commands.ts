@@ -1,4 +1,5 @@
 import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { readClusterStatus } from '../runs/status.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { ClusterCommands } from './cluster-commands.js';
@@ -8,7 +9,6 @@ import { createMembersApi } from './members.js';
 import { RoomPollsApi } from './polls.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 import { RoomRequests } from './requests.js';
-import { readClusterStatus } from './status.js';
 
 export type Commands = ReturnType<typeof createCommands>;
 

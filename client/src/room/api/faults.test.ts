@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { createFakePageEnvironment } from '../../../testing/room/virtual-page.js';
-import type { DocumentChange } from '../document/changes.js';
+import type { DocumentChange } from '../changes/changes.js';
 import { createRoomDocument } from '../document/document.js';
+import type { DoneCallback } from '../done-callback.js';
 import type { Room } from '../room.js';
-import type { DoneCallback } from '../tools/done.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomApiPreconditions } from './preconditions.js';

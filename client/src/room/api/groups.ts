@@ -21,14 +21,14 @@ import type {
   SeatingOptions,
 } from '../../api/types.js';
 import { checkProtocolOptions } from '../../api/validation.js';
-import { requireGroupWork } from '../document/activity-checks.js';
-import { type DocumentChangeKind, DocumentChangeSchema } from '../document/changes.js';
+import { requireGroupWork } from '../changes/activity-checks.js';
+import { type DocumentChangeKind, DocumentChangeSchema } from '../changes/changes.js';
 import { listStudents, seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
+import { startGroupRun } from '../runs/new-run.js';
+import { isFreeCluster, listPeople } from '../runs/table-voters.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
-import { startGroupRun } from './new-run.js';
 import type { RoomApiPreconditions } from './preconditions.js';
-import { isFreeCluster, listPeople } from './table-voters.js';
 
 /** How long the start waits for students who are still connecting, in real ms. */
 const arrivalTimeoutMs = 5_000;

@@ -1,7 +1,7 @@
 import type { MemberInfo } from '../../api/types.js';
-import { findSpare, listSpares } from '../document/groups/spares.js';
-import { checkDocumentChangePermission } from '../document/permissions.js';
+import { checkDocumentChangePermission } from '../changes/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { findSpare, listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';
 
 function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: string): boolean {

@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi } from '../../api/types.js';
-import type { DocumentChange } from '../document/changes.js';
+import type { DocumentChange } from '../changes/changes.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';

@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
+import { createPermissionDeniedError } from '../changes/permissions.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
 import type { Room } from '../room.js';
 
 export type RoomWithDocument = { readonly room: Room; readonly document: RoomDocument };

@@ -13,16 +13,16 @@ import type {
   RoomInfo,
   SafetyReport,
 } from '../../api/types.js';
+import { createPermissionDeniedError } from '../changes/permissions.js';
 import { listActiveRuns } from '../document/document.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
 import { listDistrusted } from '../document/replaced-keys.js';
 import { ObservedRuns } from '../monitor/observed-runs.js';
 import type { Room } from '../room.js';
+import { readClusterStatus } from '../runs/status.js';
+import type { startMonitoring } from '../upkeep/upkeep.js';
 import type { Commands, createCommands } from './commands.js';
 import { listMembers } from './member-list.js';
-import type { startMonitoring } from './monitoring.js';
 import { RoomApiPreconditions } from './preconditions.js';
-import { readClusterStatus } from './status.js';
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { hashText } from '../hash-text.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
-import { hashText } from '../tools/hash.js';
 import type { ControlPlane } from './control-plane.js';
 import { type ControlMessage, maxBuckets } from './messages.js';
 import type { SignedRecords } from './signed-records.js';

@@ -6,8 +6,8 @@ import {
   type Scheduler,
   type Verdict,
 } from '../../net/index.js';
-import { getRoomRole } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { getRoomRole } from '../changes/permissions.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import { encodeBroadcastStatement, type SignedBroadcast } from '../tabs/signed-broadcast.js';
 import { measureBroadcast } from './broadcast-codec.js';

@@ -2,8 +2,8 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
-import type { RoomDocuments } from '../document/room-documents.js';
-import { rejectionNoticeRateLimits } from '../tools/rejection-limits.js';
+import { rejectionNoticeRateLimits } from '../replication/rejection-limits.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { BroadcastVerifierDependencies } from './broadcast-verifier.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {

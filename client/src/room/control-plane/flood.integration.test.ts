@@ -2,7 +2,7 @@ import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/share
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { changeRoomDocument } from '../api/async-commands.js';
-import type { DocumentChange } from '../document/changes.js';
+import type { DocumentChange } from '../changes/changes.js';
 import { controlPlaneVersion, encodeControlMessage } from './messages.js';
 
 /**

@@ -9,11 +9,11 @@ import {
   GroupKeySchema,
   type SignedGroupDocument,
   SignedGroupDocumentSchema,
-} from '../document/groups/group-document.js';
-import { GroupReportSchema } from '../document/groups/group-report.js';
+} from '../document/group-document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { type SignedDocument, SignedDocumentSchema } from '../document/signed.js';
 import { maxEvidencePerMessage } from '../monitor/evidence-log.js';
+import { GroupReportSchema } from '../replication/group-report.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';

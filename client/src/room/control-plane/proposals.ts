@@ -1,19 +1,19 @@
 import type { NodeId } from '@quorate/shared/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
-import { type GroupKey, isSameGroup } from '../document/groups/group-document.js';
-import { findSpare } from '../document/groups/spares.js';
-import { isController, listSigners } from '../document/permissions.js';
+import { isController, listSigners } from '../changes/permissions.js';
+import { type GroupKey, isSameGroup } from '../document/group-document.js';
+import { findSpare } from '../document/spares.js';
+import { hashText } from '../hash-text.js';
 import {
   type Proposal,
   type ProposalOutcome,
   proposalTimeoutMs,
   type Witnesses,
-} from '../document/proposal.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+} from '../replication/proposal.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
-import { hashText } from '../tools/hash.js';
 import type { ControlPlane } from './control-plane.js';
 import type { ControlMessage } from './messages.js';
 import type { PeerClocks } from './peer-clocks.js';

@@ -4,13 +4,13 @@ import { submissionSchema } from '@quorate/shared/protocols/custom';
 import { messageStepKinds } from '@quorate/shared/runtime';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { isControl } from '../document/change-rules.js';
-import { type DocumentChange, DocumentChangeSchema } from '../document/changes.js';
+import { isControl } from '../changes/change-rules.js';
+import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
 import { ServerIdListSchema } from '../document/document.js';
-import { SpareSlotSchema } from '../document/groups/spares.js';
 import { PollAnswerSchema } from '../document/poll.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
+import { SpareSlotSchema } from '../document/spares.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 

@@ -9,8 +9,8 @@ import {
   type RoomDocument,
   type RunEntry,
 } from '../document/document.js';
-import { listGroupNodes } from '../document/groups/spares.js';
 import { listDistrusted } from '../document/replaced-keys.js';
+import { listGroupNodes } from '../document/spares.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {

@@ -6,10 +6,11 @@ import type { Mesh, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { Admission } from '../admission/admission.js';
+import type { DocumentChange } from '../changes/changes.js';
+import { listControllers, listNodesWithControlPermission } from '../changes/permissions.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { findPendingBreakpoint, recordBreakpointHit } from '../document/breakpoints.js';
-import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
   findActiveRunForNode,
@@ -18,14 +19,13 @@ import {
   type RoomDocument,
   upsertRun,
 } from '../document/document.js';
-import { listControllers, listNodesWithControlPermission } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
+import type { DoneCallback } from '../done-callback.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
-import type { DoneCallback } from '../tools/done.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { applyDocumentToNode } from './apply-document.js';

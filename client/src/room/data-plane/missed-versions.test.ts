@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { DocumentReplica } from '../document/document-replica.js';
+import { DocumentReplica } from '../replication/document-replica.js';
 
 test('a paused node that misses a resume still reports the next pause', async () => {
   const sim = createSimulatedRoom(3, 1, { isFast: true });

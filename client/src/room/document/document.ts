@@ -14,13 +14,13 @@ import {
 import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';
-import { GroupWorkSchema } from './groups/group-work.js';
-import { findSpare, listGroupNodes, SpareSchema } from './groups/spares.js';
+import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { ReplacedKeysSchema } from './replaced-keys.js';
 import { RunIdSchema } from './run-id.js';
+import { findSpare, listGroupNodes, SpareSchema } from './spares.js';
 
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { GroupAnswer } from '../../api/groups.js';
-import { findSpare, type Spare } from './groups/spares.js';
+import { findSpare, type Spare } from './spares.js';
 
 /** Maximum number of replaced keys that a room remembers. An older one counts as removed by the teacher. */
 export const maxReplacedKeys = 128;

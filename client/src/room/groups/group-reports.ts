@@ -1,14 +1,14 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
+import { listSigners } from '../changes/permissions.js';
 import type { AntiEntropy } from '../control-plane/anti-entropy.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
-import type { GroupKey } from '../document/groups/group-document.js';
-import { getGeneration } from '../document/groups/group-generation.js';
-import { listSigners } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { GroupKey } from '../document/group-document.js';
+import { getGeneration } from '../document/group-generation.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';

@@ -2,19 +2,19 @@ import type { NodeId } from '@quorate/shared/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
+import { getRoomRole, isController, listSigners } from '../changes/permissions.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
-import { isSameGroup } from '../document/groups/group-document.js';
-import type { GroupDocumentReplica } from '../document/groups/group-replica.js';
-import { findSpare, listGroupNodes } from '../document/groups/spares.js';
-import { getRoomRole, isController, listSigners } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { isSameGroup } from '../document/group-document.js';
+import { findSpare, listGroupNodes } from '../document/spares.js';
+import { createFailureLogger } from '../done-callback.js';
+import { hashText } from '../hash-text.js';
+import type { GroupDocumentReplica } from '../replication/group-replica.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from '../tabs/acting-tab.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
-import { createFailureLogger } from '../tools/done.js';
-import { hashText } from '../tools/hash.js';
 
 /**
  * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of

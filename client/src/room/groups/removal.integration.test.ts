@@ -10,11 +10,11 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { initialProgress } from '../../activities/lab/progress.js';
 import type { GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
+import { requireGroup } from '../changes/activity-checks.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
-import { requireGroup } from '../document/activity-checks.js';
 import type { RoomDocument } from '../document/document.js';
-import { lowestRank, signGroupDocument } from '../document/groups/group-document.js';
-import { LabProgressSchema } from '../document/groups/lab.js';
+import { lowestRank, signGroupDocument } from '../document/group-document.js';
+import { LabProgressSchema } from '../document/lab.js';
 
 const lesson = { kind: 'lesson', id: 'leader-election' } as const;
 const firstStep = { revision: 1, move: 0, step: 1, furthestStep: 1, view: null };

@@ -9,8 +9,8 @@ import {
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { initialProgress } from '../../api/labs.js';
+import type { DocumentChange } from '../changes/changes.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
-import type { DocumentChange } from '../document/changes.js';
 import { findReturningStudent } from './seat-claims.js';
 
 async function startClass(activity = raftActivity) {

@@ -2,9 +2,9 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
+import type { DoneCallback } from '../done-callback.js';
 import { unusedLinkLingerMs } from '../tabs/link-limits.js';
 import { Reachability } from '../tabs/reachability.js';
-import type { DoneCallback } from '../tools/done.js';
 import { RoomLinks } from './room-links.js';
 import { RoomTopology } from './room-topology.js';
 

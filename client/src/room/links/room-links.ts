@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
-import { listGroupNodes } from '../document/groups/spares.js';
-import { listSigners } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { listSigners } from '../changes/permissions.js';
+import { listGroupNodes } from '../document/spares.js';
+import type { DoneCallback } from '../done-callback.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
-import type { DoneCallback } from '../tools/done.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './room-topology.js';

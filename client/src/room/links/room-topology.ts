@@ -1,7 +1,7 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
 import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
+import { hashText } from '../hash-text.js';
 import { maxFullMeshSize } from '../tabs/link-limits.js';
-import { hashText } from '../tools/hash.js';
 
 /**
  * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh

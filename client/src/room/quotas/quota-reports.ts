@@ -1,10 +1,10 @@
 import type { NodeId, QuotaOverrun } from '@quorate/shared/core';
 import type { QuotaReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
-import { findSpare } from '../document/groups/spares.js';
-import { listSigners } from '../document/permissions.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { listSigners } from '../changes/permissions.js';
+import { findSpare } from '../document/spares.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 
 /** A continuing overrun is reported again after this many real ms. */

@@ -4,7 +4,7 @@ import type { QuorateErrorCode } from '../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../net/index.js';
 import type { Deadline } from '../control-plane/peer-clocks.js';
 import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
-import type { DoneCallback } from '../tools/done.js';
+import type { DoneCallback } from '../done-callback.js';
 
 /** How long to wait for the reply to a remote command, in real ms. On a slow link, it may wait behind traces. */
 function computeReplyTimeoutMs(roundTripMs: number): number {

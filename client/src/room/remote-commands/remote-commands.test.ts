@@ -12,14 +12,14 @@ import {
 } from '../../../testing/room/fixtures.js';
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
+import { authoring } from '../changes/authoring.js';
+import type { DocumentChange } from '../changes/changes.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import { PeerClocks } from '../control-plane/peer-clocks.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import { RoomQuotas } from '../control-plane/room-quotas.js';
-import { authoring } from '../document/authoring.js';
-import type { DocumentChange } from '../document/changes.js';
-import { RoomDocuments } from '../document/room-documents.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
+import { RoomDocuments } from '../replication/room-documents.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';
 

@@ -6,6 +6,19 @@ import type { CodeOffer } from '../../api/types.js';
 import type { Mesh, Scheduler, SendOutcome } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RequestOutcome } from '../../node/index.js';
+import { isControl } from '../changes/change-rules.js';
+import type { DocumentChange } from '../changes/changes.js';
+import {
+  checkByzantinePermission,
+  checkControlPermission,
+  checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
+  checkLessonRules,
+  createPermissionDeniedError,
+  getRoomRole,
+  isActivityChange,
+  listSigners,
+} from '../changes/permissions.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { PeerClocks } from '../control-plane/peer-clocks.js';
 import {
@@ -20,28 +33,15 @@ import {
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
-import { isControl } from '../document/change-rules.js';
-import type { DocumentChange } from '../document/changes.js';
-import type { ChangeOptions } from '../document/document-replica.js';
-import { findSpare } from '../document/groups/spares.js';
-import {
-  checkByzantinePermission,
-  checkControlPermission,
-  checkCrashOrRestartPermission,
-  checkDocumentChangePermission,
-  checkLessonRules,
-  createPermissionDeniedError,
-  getRoomRole,
-  isActivityChange,
-  listSigners,
-} from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import { findSpare } from '../document/spares.js';
+import type { DoneCallback } from '../done-callback.js';
 import type { GroupSync } from '../groups/group-sync.js';
 import type { RoomLinks } from '../links/room-links.js';
+import type { ChangeOptions } from '../replication/document-replica.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';
-import type { DoneCallback } from '../tools/done.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { PendingCommands } from './pending-commands.js';
 

@@ -3,7 +3,7 @@ import { claimSeat, returnWithoutStorage, startGroups } from '../../../testing/s
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { promisify } from '../api/async-commands.js';
-import { checkControlPermission, checkDocumentChangePermission } from '../document/permissions.js';
+import { checkControlPermission, checkDocumentChangePermission } from '../changes/permissions.js';
 import { signNextDocumentVersion } from '../document/sign-document.js';
 import { registerSpare } from './registration.js';
 

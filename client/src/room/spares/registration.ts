@@ -3,12 +3,12 @@ import { deriveNodeId, findAdmissionRefusal, isHostOrCoHost, signalingLimits } f
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';
+import { createPermissionDeniedError, maxRemovedForTablemates } from '../changes/permissions.js';
 import type { SpareCommand } from '../control-plane/remote-command.js';
-import { filledClusterSize, findSpare, listSpares, spareNames } from '../document/groups/spares.js';
-import { createPermissionDeniedError, maxRemovedForTablemates } from '../document/permissions.js';
 import type { Signer } from '../document/signed.js';
+import { filledClusterSize, findSpare, listSpares, spareNames } from '../document/spares.js';
+import type { DoneCallback } from '../done-callback.js';
 import type { Room } from '../room.js';
-import type { DoneCallback } from '../tools/done.js';
 
 /** Spares never take more than a quarter of a room's places. */
 const maxSparesInRoom = signalingLimits.maxMembers / 4;

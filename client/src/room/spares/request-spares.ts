@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { listSpares } from '../document/groups/spares.js';
-import { proposalTimeoutMs } from '../document/proposal.js';
+import { listSpares } from '../document/spares.js';
+import type { DoneCallback } from '../done-callback.js';
+import { proposalTimeoutMs } from '../replication/proposal.js';
 import type { Room } from '../room.js';
-import type { DoneCallback } from '../tools/done.js';
 
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
 const waitMs = { check: 20, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;

@@ -1,9 +1,9 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
 import { isHostOrCoHost } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
+import { createPermissionDeniedError } from '../changes/permissions.js';
 import { isUnusedSpare } from '../document/document.js';
-import { listGroupNodes, listSpares, spareNames } from '../document/groups/spares.js';
-import { createPermissionDeniedError } from '../document/permissions.js';
+import { listGroupNodes, listSpares, spareNames } from '../document/spares.js';
 import type { Room } from '../room.js';
 import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
 

@@ -7,8 +7,8 @@ import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-r
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { maxGroupMembers } from '../../api/seating.js';
 import { promisify } from '../api/async-commands.js';
-import { listSpares } from '../document/groups/spares.js';
 import type { Signer } from '../document/signed.js';
+import { listSpares } from '../document/spares.js';
 import { registerSpare } from './registration.js';
 
 const listVoters = (tab: VirtualTab) => tab.quorate.status().voters;

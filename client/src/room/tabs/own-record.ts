@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { Mesh, MeshIdentityProvider, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
 import type { Reachability } from './reachability.js';
 import type { ProjectorField, Roster, TabRecord } from './roster.js';

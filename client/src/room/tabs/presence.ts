@@ -11,10 +11,10 @@ import type {
 import type { LinkInfo } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
+import { getRoomRole, isRemovedFromRoom } from '../changes/permissions.js';
 import { findActiveRunForNode } from '../document/document.js';
-import { findSpare, listGroupNodes, spareNames } from '../document/groups/spares.js';
-import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { findSpare, listGroupNodes, spareNames } from '../document/spares.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,

@@ -3,7 +3,7 @@ import type { Member } from '@quorate/shared/wire';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { RoomInfo } from '../../api/types.js';
 import { type LinkDownReason, type LinkInfo, type Mesh, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from './acting-tab.js';
 import { maxFullMeshSize } from './link-limits.js';
 import { maxClosedPages, maxTabs, type Roster, type TabRecord } from './roster.js';

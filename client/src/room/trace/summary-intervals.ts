@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 
 /** Many tabs that join within this interval share one broadcast. */

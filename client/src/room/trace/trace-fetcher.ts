@@ -1,6 +1,6 @@
 import { KeyedTokenBuckets, type NodeId, Throttle } from '@quorate/shared/core';
 import type { Scheduler } from '../../net/index.js';
-import { hashText } from '../tools/hash.js';
+import { hashText } from '../hash-text.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,

@@ -2,7 +2,7 @@ import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/cor
 import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster } from '../tabs/roster.js';

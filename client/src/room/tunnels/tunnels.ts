@@ -18,7 +18,7 @@ import {
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
-import type { RoomDocuments } from '../document/room-documents.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';

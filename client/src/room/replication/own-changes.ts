@@ -1,0 +1,77 @@
+import { CounterSchema, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { isControl } from '../changes/change-rules.js';
+import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
+
+/** Maximum number of this tab's changes that are remembered for each document. */
+export const maxOwnChanges = 64;
+
+export const StoredChangesSchema: v.GenericSchema<unknown, StoredChanges> = v.fallback(
+  v.pipe(
+    v.array(
+      v.object({
+        number: CounterSchema,
+        change: v.nullable(DocumentChangeSchema),
+        by: NodeIdSchema,
+        precondition: v.string(),
+        isAutomatic: v.boolean(),
+      }),
+    ),
+    v.maxLength(maxOwnChanges),
+  ),
+  [],
+);
+export type StoredChanges = readonly Omit<OwnChange, 'atMs'>[];
+
+export type OwnChange = {
+  /** The signer's counter in the version that made the change. */
+  readonly number: number;
+  /** Null for a control from before a reload, which is never reapplied. */
+  readonly change: DocumentChange | null;
+  readonly by: NodeId;
+  /** See `getPrecondition`. */
+  readonly precondition: string;
+  /** True if no user needs to know that the change was lost. */
+  readonly isAutomatic: boolean;
+  /** When the change was first requested, on this page's monotonic clock. */
+  readonly atMs: number;
+};
+
+/** The latest changes that this tab has signed in one document. They are stored on disk with it. */
+export class OwnChanges {
+  #changes: readonly OwnChange[];
+  #lastNumber: number;
+
+  constructor(stored: StoredChanges) {
+    this.#changes = stored.map((change) => ({ ...change, atMs: Number.NEGATIVE_INFINITY }));
+    this.#lastNumber = stored.at(-1)?.number ?? 0;
+  }
+
+  get stored(): StoredChanges {
+    return this.#changes.map(({ atMs: _, change, ...rest }) => ({
+      ...rest,
+      change: change === null || isControl(change) ? null : change,
+    }));
+  }
+
+  /**
+   * Returns the number of the next change to a version that has the counter `count`. No number is used twice,
+   * because two concurrent versions would then seem to include the same changes.
+   */
+  takeNumber(count: number): number {
+    this.#lastNumber = nextCounterValue(Math.max(count, this.#lastNumber));
+    return this.#lastNumber;
+  }
+
+  add(change: OwnChange): void {
+    this.#changes = [...this.#changes, change].slice(-maxOwnChanges);
+  }
+
+  /** Removes and returns the changes that are missing from a version that has the counter `count`. */
+  takeLost(count: number): readonly OwnChange[] {
+    const lost = this.#changes.filter(({ number }) => number > count);
+    this.#changes = this.#changes.filter(({ number }) => number <= count);
+    return lost;
+  }
+}

@@ -1,0 +1,37 @@
+import type { GroupKey, SignedGroupDocument } from '../document/group-document.js';
+import type { SignedDocument } from '../document/signed.js';
+
+/** How long a control waits for a witness, in real ms. No witness accepts it later. */
+export const proposalTimeoutMs = 6_000;
+
+/** A signed version that its author has not adopted yet. */
+export type Proposal = {
+  /** The group whose document it is, or null for the room document. */
+  readonly key: GroupKey | null;
+  /** The digest of the version that it follows. */
+  readonly base: string;
+  /** Null if the author only checks that `base` is current. */
+  readonly signed: SignedDocument | SignedGroupDocument | null;
+  /** On the clock of `Witnesses.now`. */
+  readonly deadlineMs: number;
+  /** Returns whether the author has adopted another version than `base`. */
+  readonly isOutdated: () => boolean;
+};
+
+/** `alone` means that the signaling server has replied, and every possible witness is away. */
+export type ProposalOutcome = 'accepted' | 'outdated' | 'alone' | 'unanswered';
+
+/** The other people's tabs, one of which must adopt a control before its author does. */
+export type Witnesses = {
+  /** Returns the page's monotonic time in ms. */
+  now(): number;
+  /** Returns whether no other tab can sign any document. This tab then needs no witness, because it cannot be outdated. */
+  isSoleSigner(): boolean;
+  propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void;
+};
+
+export const noWitnesses: Witnesses = {
+  now: () => 0,
+  isSoleSigner: () => true,
+  propose: (_, done) => done('alone'),
+};

@@ -1,0 +1,119 @@
+import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { GroupReport, GroupRunReport } from '../../api/types.js';
+import { isRunSecret } from '../document/breakpoints.js';
+import type { RunEntry } from '../document/document.js';
+import { tallyAnswers } from '../document/group-work.js';
+import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
+import type { Room } from '../room.js';
+
+type Condition = keyof GroupReport['durationsMs'];
+
+/**
+ * Builds the reports of this tab's group. It measures durations between calls, so every member calls `build`
+ * regularly, and can then take over the reporting.
+ */
+export class GroupReportBuilder {
+  readonly #room: Room;
+  readonly #observed: ObservedRuns;
+  /** The conditions that hold, with the time since which each has held in the same situation. */
+  readonly #onsets = new Map<Condition, { readonly situation: string; readonly atMs: number }>();
+
+  constructor(room: Room, observed: ObservedRuns) {
+    this.#room = room;
+    this.#observed = observed;
+  }
+
+  /** Returns null if this tab has no group. `fingerprint` stays the same while only time passes. */
+  build(): { readonly report: GroupReport; readonly fingerprint: string } | null {
+    const room = this.#room;
+    const { run: entry, document } = room;
+    if (document?.group === undefined) return null;
+    const { group, groupWork } = document;
+    const isFree = groupWork?.assignment?.activity.kind === 'protocol';
+    const run = entry && this.#describeRun(entry, isFree);
+    const members = group.members.map((id) => ({ id, availability: room.getAvailability(id) }));
+    const progress = {
+      lab: group.lab,
+      lesson: group.lesson,
+      picture: group.lab?.phase === 'result' ? room.groupReports.picture : null,
+      answers: tallyAnswers(group.answers),
+    };
+    const durationsMs = {
+      ...this.#measureStalls(run),
+      noRun: this.#measure('noRun', run === null, groupWork?.assignment),
+      call: this.#measure('call', group.isCalling, group.number),
+    };
+    const state = { members, run, ...progress };
+    const onsets = [...this.#onsets].map(([condition, { atMs }]) => [condition, atMs]);
+    return { report: { ...state, durationsMs }, fingerprint: JSON.stringify([state, onsets]) };
+  }
+
+  #describeRun(run: RunEntry, isFree: boolean): GroupRunReport {
+    const { id, protocol, paused, speed } = run;
+    const seen = this.#observed.of(id);
+    const { voters } = getRunMembership(run, seen);
+    const { leader = null, epoch = 0 } = seen?.clusterStatus(null) ?? {};
+    const proven = [...this.#room.trace.evidence.provenByzantineNodes(id)];
+    const revealed = run.revealed.flatMap(({ node, ended }) => (ended ? [] : node));
+    // As in the cluster view, evidence exposes its signer only once agreement is violated.
+    const exposed = run.isAgreementViolated ? [...revealed, ...proven] : revealed;
+    return {
+      ...{ id, protocol, paused, speed, voters, leader, epoch },
+      isElecting: this.#observe(id, voters).some((each) => each.leader === null),
+      hasFaults: run.faults.length > 0,
+      isAgreementViolated: isFree && run.isAgreementViolated,
+      hasEquivocation: isFree && proven.length > 0,
+      byzantineNodes: isFree ? voters.filter((node) => exposed.includes(node)) : [],
+      decided: isFree && !run.isAgreementViolated ? (seen?.decided() ?? []) : [],
+    };
+  }
+
+  #measureStalls(run: GroupRunReport | null): Omit<GroupReport['durationsMs'], 'noRun' | 'call'> {
+    const manifest = run && findManifest(run.protocol);
+    const { id = '', voters = [], leader = null, paused = false } = run ?? {};
+    const hasVotes = manifest?.kind === 'log' || manifest?.kind === 'decision';
+    const tolerated = manifest?.faultModel.maxCrashes?.(voters.length, manifest.parseOptions({}));
+    const quorum = voters.length - (tolerated ?? maxToleratedCrashes(voters.length));
+    const upCount = voters.filter((node) => this.#room.isUp(node)).length;
+    // The nodes of a secret run withhold their states.
+    const isLive = hasVotes && upCount >= quorum && !paused && !isRunSecret(this.#room.run);
+    const states = this.#observe(id, voters);
+    const isLed = leader !== null && states.filter((each) => each.leader === leader).length >= quorum;
+    // A node that lags behind may be waiting for a request that the others have committed.
+    const committed = Math.max(0, ...states.map(({ commitIndex }) => commitIndex));
+    const isPending = states.some((each) => each.commitIndex === committed && hasPendingRequest(each));
+    // Requests wait on purpose while PBFT's timers are held. In a secret run, the wait would also disclose this node's state.
+    const areTimersHeld =
+      this.#room.run?.breakpoints.some(
+        ({ breakpoint: { action, on } }) =>
+          action === 'hold' && on.event === 'timeout' && on.timer === 'view',
+      ) === true;
+    return {
+      noQuorum: this.#measure('noQuorum', hasVotes && upCount < quorum, id),
+      noLeader: this.#measure('noLeader', isLive && manifest?.kind === 'log' && !isLed, id),
+      pendingRequest: this.#measure('pendingRequest', isLive && isPending && !areTimersHeld, [id, committed]),
+    };
+  }
+
+  /** Returns the latest states of the voters that are up. */
+  #observe(run: string, voters: readonly string[]): readonly Observation[] {
+    const summaries = this.#observed.of(run)?.nodes() ?? {};
+    return voters.flatMap((node) => (this.#room.isUp(node) ? (summaries[node]?.observation ?? []) : []));
+  }
+
+  /** Returns for how long a condition has held without a change of `context`, or null if it does not hold. */
+  #measure(condition: Condition, holds: boolean, context: unknown): number | null {
+    if (!holds) {
+      this.#onsets.delete(condition);
+      return null;
+    }
+    const nowMs = this.#room.page.scheduler.now();
+    const situation = JSON.stringify(context);
+    const onset = this.#onsets.get(condition);
+    const atMs = onset?.situation === situation ? onset.atMs : nowMs;
+    this.#onsets.set(condition, { situation, atMs });
+    return Math.round(nowMs - atMs);
+  }
+}

@@ -1,0 +1,124 @@
+import { Throttle } from '@quorate/shared/core';
+import { listIssuers } from '@quorate/shared/wire';
+import {
+  addToStudyGroup,
+  dealToGroups,
+  findGroupOf,
+  formsStudyGroup,
+  getGroupCapacity,
+} from '../../api/seating.js';
+import type { DocumentChange } from '../changes/changes.js';
+import { checkDocumentChangePermission } from '../changes/permissions.js';
+import { maxCoHosts } from '../document/signed.js';
+import { listPossibleSeats, listStudents } from '../groups/seat-claims.js';
+import type { Room } from '../room.js';
+import { ClaimChecker } from './claim-checker.js';
+
+const checkEveryMs = 250;
+
+/**
+ * Makes the changes for which nobody presses a button. The acting host deals arriving students to groups. If it
+ * is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
+ */
+export function maintainGroups(room: Room): void {
+  const claims = new ClaimChecker(room);
+  room.lazyCommands.checkClaim = (change, by) => claims.check(change, by);
+  let isChanging = false;
+  const check = (): void => {
+    claims.recordTablemates();
+    const change = isChanging
+      ? null
+      : (declineObsoleteClaim(room) ??
+        seatArrivals(room) ??
+        revokeReplacedCoHost(room) ??
+        appointTablemate(room));
+    if (change === null) return;
+    isChanging = true;
+    room.change(
+      change,
+      (error) => {
+        isChanging = false;
+        if (error === null) checking.request();
+        else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
+      },
+      { isAutomatic: true },
+    );
+  };
+  const checking = new Throttle(check, () => checkEveryMs, room.page.scheduler);
+  room.onChange(() => {
+    if (room.document?.groupWork) checking.request();
+  });
+  checking.request();
+}
+
+/** A claim ends when the seat's student returns. It could otherwise be confirmed during their next reload. */
+function declineObsoleteClaim({ document, isActingHost, reachability }: Room): DocumentChange | null {
+  const claim = document?.groupWork?.claims?.find(
+    ({ seat }) => seat !== null && reachability.isConfirmed(seat) && !reachability.isLingering(seat),
+  );
+  return isActingHost && claim?.seat
+    ? {
+        kind: 'answerClaim',
+        claim: { ...claim, seat: claim.seat },
+        isConfirmed: false,
+        holders: [],
+        checkpoint: null,
+      }
+    : null;
+}
+
+function seatArrivals(room: Room): DocumentChange | null {
+  const work = room.document?.groupWork;
+  if (work?.seating !== 'dealt' || !room.isActingHost) return null;
+  const present = listStudents(room, work);
+  const { tabs } = room.info();
+  const arrivals = present.filter(
+    (node) =>
+      findGroupOf(work.groups, node) === undefined && listPossibleSeats(work, tabs, node).length === 0,
+  );
+  const size = work.assignment === null ? work.size : getGroupCapacity(work.size);
+  const groups = formsStudyGroup(work)
+    ? addToStudyGroup(work.groups, arrivals)
+    : dealToGroups({ size, groups: work.groups }, arrivals, (member) => present.includes(member));
+  const seats = arrivals.flatMap((node) => {
+    const group = findGroupOf(groups, node)?.number;
+    return group === undefined ? [] : { node, group };
+  });
+  if (seats.length > 0) return { kind: 'seat', seats };
+  // A lab still names a player who has left, so it gives up their seat only for somebody who is waiting.
+  const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
+  const isSeatFree = arrivals.length > 0 || work.assignment?.activity.kind === 'protocol';
+  return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
+}
+
+/** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */
+function revokeReplacedCoHost({ roomVersion, self, isActingHost, holders }: Room): DocumentChange | null {
+  if (!isActingHost || roomVersion === null) return null;
+  const { charter, document } = roomVersion;
+  for (const { node } of document.replaced) {
+    const dismissal = { kind: 'dismiss', node } as const;
+    if (charter.coHosts.includes(node)) {
+      if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
+        return { ...dismissal, holders: holders.listIds() };
+    } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
+      return { kind: 'remove', nodes: [node], holders: holders.listIds() };
+  }
+  return null;
+}
+
+function appointTablemate({
+  roomVersion,
+  self,
+  isActingHost,
+  reachability,
+  admission: { policy },
+}: Room): DocumentChange | null {
+  const work = roomVersion?.document.groupWork;
+  if (!isActingHost || !work?.includesHost || policy.charter.coHosts.length >= maxCoHosts) return null;
+  if (checkDocumentChangePermission(roomVersion, self, { kind: 'appoint' }) !== null) return null;
+  // A dismissed co-host is not appointed again.
+  const node = findGroupOf(work.groups, self)?.members.find(
+    (member) => reachability.isPresent(member) && !listIssuers(policy).includes(member),
+  );
+  return node === undefined ? null : { kind: 'appoint', node };
+}

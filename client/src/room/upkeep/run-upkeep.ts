@@ -1,0 +1,307 @@
+import { hasPendingRequest, isLeader, type NodeId, Throttle } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import { QuorateError } from '../../api/error.js';
+import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
+import type { DocumentChange } from '../changes/changes.js';
+import type { RoomDocument, RunEntry } from '../document/document.js';
+import { countSpares, findSpare, listSpares } from '../document/spares.js';
+import { catchQuorateError, type DoneCallback } from '../done-callback.js';
+import type { ObservedMembership, ObservedRun } from '../monitor/observed-run.js';
+import type { ObservedRuns } from '../monitor/observed-runs.js';
+import { getRunMembership } from '../monitor/run-membership.js';
+import type { Room } from '../room.js';
+import { startGroupRun } from '../runs/new-run.js';
+import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from '../runs/table-voters.js';
+import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+
+/** Durations in real ms. */
+const waitMs = {
+  check: 250,
+  retry: 2_000,
+  /** Friends who arrive together need only one change. */
+  arrival: 750,
+  /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
+  unseated: 6_000,
+  /** Time for a command's reply to arrive, and for its outcome to be read. */
+  outcome: 2_500,
+  /** The longest time for which a new run waits for a command in flight. */
+  command: 10_000,
+} as const;
+
+/** The difference between a run's voters and the table. */
+type Plan = {
+  readonly run: RunEntry;
+  readonly seen: ObservedRun | null;
+  readonly membership: ObservedMembership;
+  /** The people who should be voters now. One who cannot catch up would block the others, and is added later. */
+  readonly people: readonly NodeId[];
+  readonly joined: readonly NodeId[];
+  readonly left: readonly NodeId[];
+  /** The spares among the voters that are still needed. */
+  readonly spares: readonly NodeId[];
+  readonly missingSpares: number;
+};
+
+/**
+ * Keeps the voters of a group's free cluster equal to the people at its table. Raft changes its membership and keeps
+ * its log. A protocol with fixed members starts a new run.
+ *
+ * The coordinator takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
+ * member can therefore take over in the middle of a change.
+ */
+export class RunUpkeep {
+  readonly #room: Room;
+  readonly #observed: ObservedRuns;
+  readonly #checking: Throttle;
+  /** True while a change to the document or a request for spares is in progress. */
+  #isBusy = false;
+  #retryAtMs = 0;
+  /** The difference that this tab last saw, since when, and when it last saw a command in flight. */
+  #difference = { key: '', sinceMs: 0, pendingAtMs: 0 };
+  /** The latest request to the leader. */
+  #request: { readonly leadership: string; readonly voters: readonly NodeId[]; isDone: boolean } | null =
+    null;
+
+  constructor(room: Room, observed: ObservedRuns) {
+    this.#room = room;
+    this.#observed = observed;
+    this.#checking = new Throttle(
+      () => this.#check(),
+      () => waitMs.check,
+      room.page.scheduler,
+    );
+  }
+
+  start(): void {
+    const room = this.#room;
+    const follow = (): void => {
+      if (isFreeCluster(room.document)) this.#checking.request();
+    };
+    room.onChange(follow);
+    room.trace.summaries.on(follow);
+    follow();
+  }
+
+  #check(): void {
+    const room = this.#room;
+    const { document, run } = room;
+    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.coordinator !== room.self) return;
+    if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
+    if (document.runs.length === 0)
+      return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
+    if (run === null) return;
+    const excluded = listExcluded(room);
+    const changed = document.group?.members.find(
+      (node) => excluded.includes(node) !== run.excluded.includes(node),
+    );
+    if (changed !== undefined)
+      return this.#change({
+        kind: 'exclude',
+        run: run.id,
+        node: changed,
+        isExcluded: excluded.includes(changed),
+      });
+    const plan = this.#plan(run);
+    if (!this.#isDue(plan)) return;
+    if (!this.#needsNewRun(plan)) this.#reconfigure(plan);
+    else if (plan.joined.length + plan.left.length > 0) this.#restart(document, plan, plan.joined);
+    else {
+      // A run that is only short of spares is not worth replacing before they have started.
+      const added = this.#findSpares(plan)?.filter((node) => !plan.spares.includes(node));
+      if (added !== undefined) this.#restart(document, plan, added);
+    }
+  }
+
+  #plan(run: RunEntry): Plan {
+    const room = this.#room;
+    const seen = this.#observed.of(run.id);
+    const membership = getRunMembership(run, seen);
+    const voters = membership.incoming.length > 0 ? membership.incoming : membership.voters;
+    const leader = seen?.clusterStatus(null).leader ?? null;
+    const canChange = findManifest(run.protocol)?.voters.canChange === true;
+    const canCatchUp = (node: NodeId): boolean => room.isUp(node) && !isLinkCut(run.faults, leader, node);
+    const people = listPeople(room).filter(
+      (node) => voters.includes(node) || (isAtTable(room, node) && (!canChange || canCatchUp(node))),
+    );
+    const count = countSpares(run.protocol, people.length);
+    // Removing the leader would cost an election.
+    const rank = (node: NodeId): number => Number(node !== leader) + Number(!room.isUp(node));
+    const spares = listSpares(room.document, people)
+      .flatMap(({ node }) => (voters.includes(node) ? node : []))
+      .sort((a, b) => rank(a) - rank(b))
+      .slice(0, count);
+    return {
+      run,
+      seen,
+      membership,
+      people,
+      joined: people.filter((node) => !voters.includes(node)),
+      left: voters.filter((node) => !people.includes(node) && !findSpare(room.document, node)),
+      spares,
+      missingSpares: count - spares.length,
+    };
+  }
+
+  /** Returns whether the run differs from the table, and has done so for long enough. */
+  #isDue({ run, membership, people, joined, left, spares, missingSpares }: Plan): boolean {
+    const wanted = [...people, ...spares];
+    const present = [...listActiveServers(run), ...membership.learners, ...membership.incoming];
+    const isEqual =
+      missingSpares === 0 &&
+      areSameNodes(membership.voters, wanted) &&
+      wanted.every((node) => !run.retired.includes(node)) &&
+      membership.learners.length === 0 &&
+      present.every((node) => wanted.includes(node) || listPeople(this.#room).includes(node));
+    const key = isEqual || run.paused ? '' : [run.id, joined, left].join(' ');
+    if (key !== this.#difference.key)
+      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
+    if (key === '') return false;
+    this.#checking.request();
+    const isUnexplained = left.some((node) => !this.#hasDeparted(run, node));
+    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'unseated' : 'arrival'];
+  }
+
+  #hasDeparted({ excluded }: RunEntry, node: NodeId): boolean {
+    const room = this.#room;
+    return excluded.includes(node) || room.hasLeft(node) || room.document?.removed.includes(node) === true;
+  }
+
+  #needsNewRun({ run, seen, membership, joined, left, missingSpares }: Plan): boolean {
+    const room = this.#room;
+    if (findManifest(run.protocol)?.voters.canChange !== true) return true;
+    if (joined.length + left.length + missingSpares === 0 && membership.incoming.length === 0) return false;
+    const summaries = seen?.nodes() ?? {};
+    // Every committed entry is in the log of some member of a majority.
+    const isEmpty =
+      Object.values(summaries).every(({ observation }) => observation.lastIndex === 0) &&
+      findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && node in summaries) === null;
+    // A configuration that names a retired server is out of date, and says nothing about the quorum.
+    const isCurrent = [...membership.voters, ...membership.incoming].every(
+      (node) => !run.retired.includes(node),
+    );
+    const people = listPeople(room);
+    const mayReturn = (node: NodeId): boolean =>
+      people.includes(findSpare(room.document, node)?.holder ?? node);
+    const isQuorumLost =
+      isCurrent &&
+      findVoterSetWithoutMajority(membership, mayReturn) !== null &&
+      findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && mayReturn(node)) !== null;
+    return isEmpty || isQuorumLost;
+  }
+
+  #restart(document: RoomDocument, { run, left }: Plan, joined: readonly NodeId[]): void {
+    const room = this.#room;
+    const isDue = (): boolean =>
+      room.run !== null &&
+      !room.run.paused &&
+      this.#needsNewRun(this.#plan(room.run)) &&
+      !this.#awaitsCommand(run);
+    const next = { protocol: run.protocol, options: run.options, turnover: { joined, left } };
+    if (isDue()) this.#perform((done) => startGroupRun(room, document, next, done, isDue));
+  }
+
+  /** Returns whether a new run should still wait for a command that is in flight or has just completed. */
+  #awaitsCommand({ id }: RunEntry): boolean {
+    const [room, difference, nowMs] = [this.#room, this.#difference, this.#nowMs];
+    const summaries = Object.entries(this.#observed.of(id)?.nodes() ?? {});
+    if (summaries.some(([node, { observation }]) => room.isUp(node) && hasPendingRequest(observation)))
+      difference.pendingAtMs = nowMs;
+    return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.command;
+  }
+
+  /** Returns the spares that the run should have. If some are not running, it requests them and returns null. */
+  #findSpares({ people, spares, missingSpares }: Plan): readonly NodeId[] | null {
+    if (missingSpares === 0) return spares;
+    const room = this.#room;
+    const holder = findSpare(room.document, spares[0] ?? '')?.holder ?? chooseHolder(room, people);
+    const count = spares.length + missingSpares;
+    const all = [...new Set([...spares, ...listLinkedSpares(room, holder, count)])].slice(0, count);
+    if (all.length === count) return all;
+    this.#perform((done) => requestSpares(room, holder, count, done));
+    return null;
+  }
+
+  /** Takes the next step of a membership change: permit the new servers, ask the leader, or retire the old servers. */
+  #reconfigure(plan: Plan): void {
+    const { run, seen, membership, people } = plan;
+    const { voters, incoming, learners } = membership;
+    const { leader = null, epoch = 0 } = seen?.clusterStatus(null) ?? {};
+    // The leader completes joint consensus by itself.
+    if (leader === null || incoming.length > 0) return;
+    if (findVoterSetWithoutMajority(membership, (node) => this.#room.isUp(node)) !== null) return;
+    const spares = this.#findSpares(plan);
+    if (spares === null) return;
+    const target = [...people, ...spares];
+    const active = listActiveServers(run);
+    const added = target.filter((node) => !active.includes(node));
+    if (added.length > 0) return this.#change({ kind: 'addServers', run: run.id, servers: added });
+    // A request for the current voters cancels a change whose learner has gone down.
+    const isAbandoned = learners.some((node) => !target.includes(node));
+    const wanted = isAbandoned ? voters : target;
+    const leadership = `${run.id} ${leader} ${epoch}`;
+    const last = this.#request?.leadership === leadership ? this.#request : null;
+    if (last === null || !areSameNodes(last.voters, wanted)) {
+      if (last === null || last.isDone || isAbandoned) this.#askLeader(run, leader, leadership, wanted);
+    } else if (last.isDone) this.#retire(plan, target);
+  }
+
+  /** The leader's own client sends the request, because the coordinator's node may be crashed or partitioned. */
+  #askLeader({ id: run }: RunEntry, leader: NodeId, leadership: string, voters: readonly NodeId[]): void {
+    const request = { leadership, voters, isDone: false };
+    this.#request = request;
+    const action = { kind: 'reconfigure' as const, voters: [...voters] };
+    this.#room.sendCommand(leader, { kind: 'control', run, action }, (error) => {
+      if (this.#request !== request) return;
+      request.isDone = true;
+      if (error !== null) this.#request = null;
+      // The summaries that show the new configuration may arrive after this reply.
+      this.#retryAtMs = this.#nowMs + (error === null ? waitMs.arrival : waitMs.retry);
+      this.#checking.request();
+    });
+  }
+
+  /** Retires the former voters. Their removal is committed, so no quorum can need them again. */
+  #retire({ run, seen, membership: { voters, learners } }: Plan, target: readonly NodeId[]): void {
+    const room = this.#room;
+    const nodes = listActiveServers(run).filter((node) => ![...target, ...listPeople(room)].includes(node));
+    const isLeading = (node: NodeId): boolean => {
+      const observation = seen?.nodes()[node]?.observation;
+      return observation !== undefined && room.isUp(node) && isLeader(node, observation);
+    };
+    // Another request has changed the configuration since.
+    if (learners.length > 0 || !areSameNodes(voters, target)) this.#request = null;
+    // A removed leader first transfers its leadership.
+    else if (nodes.length > 0 && !nodes.some(isLeading))
+      this.#change({ kind: 'retireServers', run: run.id, nodes });
+  }
+
+  #change(change: DocumentChange): void {
+    this.#perform((done) => this.#room.change(change, done, { isAutomatic: true }));
+  }
+
+  #perform(step: (done: DoneCallback) => void): void {
+    this.#isBusy = true;
+    const done: DoneCallback = (error) => {
+      this.#isBusy = false;
+      if (error !== null) {
+        console.warn(`The voters could not be updated, and this will be repeated: ${error.message}`);
+        this.#retryAtMs = this.#nowMs + waitMs.retry;
+      }
+      this.#checking.request();
+    };
+    const refusal = catchQuorateError(() => step(done));
+    if (refusal instanceof QuorateError) done(refusal);
+  }
+
+  get #nowMs(): number {
+    return this.#room.page.scheduler.now();
+  }
+}
+
+function listActiveServers({ servers, retired }: RunEntry): NodeId[] {
+  return servers.filter((node) => !retired.includes(node));
+}
+
+function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
+  return a.length === b.length && a.every((node) => b.includes(node));
+}
