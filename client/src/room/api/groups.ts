@@ -16,7 +16,6 @@ import type {
   GroupActivity,
   GroupLessonProgress,
   GroupsApi,
-  GroupWork,
   LabProgress,
   SeatingOptions,
 } from '../../api/types.js';
