@@ -31,7 +31,7 @@ function describeStartupError(error: unknown, { port, host, stun }: CliOptions):
   return `The server could not start: ${error instanceof Error ? error.message : String(error)}`;
 }
 
-function loadCertificate({ https, cert, key }: CliOptions): Certificate | undefined {
+async function loadCertificate({ https, cert, key }: CliOptions): Promise<Certificate | undefined> {
   if (https) return loadOrCreateCertificate(path.join(homedir(), '.quorate', 'https.pem'));
   return cert === undefined && key === undefined ? undefined : readCertificate(cert, key);
 }
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
   // By default, pino adds the hostname to every line, and a hostname often contains its owner's name.
   const logger = pino({ level: options.logLevel, base: null }, stream);
   try {
-    const certificate = loadCertificate(options);
+    const certificate = await loadCertificate(options);
     const server = await createSignalingServer({
       port: options.port,
       host: options.host,

@@ -25,17 +25,17 @@ function fetchText(url: string, ca: string): Promise<string> {
 }
 
 it('serves HTTPS to a client that trusts the certificate', async () => {
-  const certificate = createSelfSignedCertificate();
+  const certificate = await createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   expect(url).toMatch(/^https:\/\/localhost:\d+$/);
   expect(await fetchText(`${url}/healthz`, certificate.cert)).toBe('ok\n');
-  await expect(fetchText(`${url}/healthz`, createSelfSignedCertificate().cert)).rejects.toThrow(
+  await expect(fetchText(`${url}/healthz`, (await createSelfSignedCertificate()).cert)).rejects.toThrow(
     'self-signed',
   );
 });
 
 it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport', async (transport) => {
-  const certificate = createSelfSignedCertificate();
+  const certificate = await createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   const socket = io(url, {
     ca: certificate.cert,
@@ -58,10 +58,10 @@ it('reads a certificate and its key, and rejects invalid files with an actionabl
   const [cert, key, otherKey, nowhere] = ['cert', 'key', 'other-key', 'nowhere'].map((name) =>
     path.join(folder, `${name}.pem`),
   ) as [string, string, string, string];
-  const made = createSelfSignedCertificate();
+  const made = await createSelfSignedCertificate();
   await writeFile(cert, made.cert);
   await writeFile(key, made.key);
-  await writeFile(otherKey, createSelfSignedCertificate().key);
+  await writeFile(otherKey, (await createSelfSignedCertificate()).key);
   expect(readCertificate(cert, key)).toEqual(made);
   expect(getCertificateDnsNames(made)).toEqual(['localhost']);
   expect(() => readCertificate(cert, undefined)).toThrow('Add --key.');
@@ -77,26 +77,34 @@ it('reuses the self-signed certificate across restarts until it is about to expi
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = path.join(folder, 'new/https.pem');
   const after = (days: number) => loadOrCreateCertificate(file, Date.now() + days * 86_400_000);
-  const first = after(0);
-  const { url } = await startServer({ certificate: after(0) });
+  const first = await after(0);
+  const { url } = await startServer({ certificate: await after(0) });
   expect(await fetchText(`${url}/healthz`, first.cert)).toBe('ok\n');
   // Windows has no POSIX file modes.
   if (path.sep === '/') expect((await stat(file)).mode & 0o077).toBe(0);
-  expect(after(350)).toEqual(first);
-  const second = after(360);
+  expect(await after(350)).toEqual(first);
+  const second = await after(360);
   expect(second).not.toEqual(first);
   // The second certificate was created with the clock a year ahead, so it is not valid yet.
-  expect(after(0)).not.toEqual(second);
+  expect(await after(0)).not.toEqual(second);
 
-  expect(() => loadOrCreateCertificate(path.join(file, 'https.pem'))).toThrow('or use --cert and --key.');
+  await expect(loadOrCreateCertificate(path.join(file, 'https.pem'))).rejects.toThrow(
+    'or use --cert and --key.',
+  );
   await writeFile(file, 'torn');
-  expect(() => after(0)).toThrow('Delete it to generate a new one.');
+  await expect(after(0)).rejects.toThrow('Delete it to generate a new one.');
 });
 
-it('generates a certificate that iOS accepts: DNS name, serverAuth, P-256 and at most 398 days', () => {
-  const made = new X509Certificate(createSelfSignedCertificate().cert);
+it('generates a certificate that iOS accepts: DNS name, serverAuth, P-256 and at most 398 days', async () => {
+  const made = new X509Certificate((await createSelfSignedCertificate()).cert);
   expect(made.subjectAltName).toBe('DNS:localhost');
   expect(made.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);
   expect(made.publicKey.asymmetricKeyDetails).toEqual({ namedCurve: 'prime256v1' });
   expect(Date.parse(made.validTo) - Date.parse(made.validFrom)).toBeLessThanOrEqual(398 * 86_400_000);
+});
+
+it('gives each certificate another serial number, as Firefox requires', async () => {
+  const createSerialNumber = async () =>
+    new X509Certificate((await createSelfSignedCertificate()).cert).serialNumber;
+  expect(await createSerialNumber()).not.toBe(await createSerialNumber());
 });

@@ -1,5 +1,15 @@
-import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
+// The certificate library needs this polyfill before it loads.
+import 'reflect-metadata';
+import { KeyObject, webcrypto } from 'node:crypto';
+import {
+  ExtendedKeyUsage,
+  ExtendedKeyUsageExtension,
+  SubjectAlternativeNameExtension,
+  X509CertificateGenerator,
+} from '@peculiar/x509';
 import type { Certificate } from './certificate.js';
+
+const dayMs = 86_400_000;
 
 /**
  * Validity period. Apple systems reject certificates valid for more than 825 days, and browsers those valid
@@ -7,59 +17,29 @@ import type { Certificate } from './certificate.js';
  */
 const daysValid = 365;
 
-/** Encodes a DER element (X.690) as tag, length and contents. */
-function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
-  const { length } = Buffer.concat(parts);
-  const size =
-    length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
-  return Buffer.concat([Buffer.from([tag, ...size]), ...parts]);
-}
-
-const sequence = (...parts: readonly Uint8Array[]): Buffer => der(0x30, ...parts);
-const oid = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
-const bits = (bytes: Uint8Array): Buffer => der(0x03, Buffer.from([0]), bytes);
-const extension = (id: Buffer, value: Buffer): Buffer => sequence(id, der(0x04, value));
-
-function utcTime(ms: number): Buffer {
-  const digits = new Date(ms).toISOString().replaceAll(/\D/g, '');
-  return der(0x17, Buffer.from(`${digits.slice(2, 14)}Z`));
-}
-
-const ecdsaWithSha256 = sequence(oid('2a8648ce3d040302'));
-const commonName = oid('550403');
-const subjectAltName = oid('551d11');
-const extendedKeyUsage = oid('551d25');
-const serverAuth = oid('2b06010505070301');
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 
 /**
- * Creates a self-signed certificate for `localhost` (RFC 5280, section 4.1). Other names are omitted, because
- * browsers show a warning in any case. It uses SHA-2 and has the extensions that iOS requires.
+ * Creates a self-signed certificate for `localhost`. Other names are omitted, because browsers show a warning
+ * in any case. It uses SHA-2 and has the extensions that iOS requires.
  */
-export function createSelfSignedCertificate(now = Date.now()): Certificate {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('Quorate')))));
-  const body = sequence(
-    der(0xa0, der(0x02, Buffer.from([2]))),
-    // The serial number is random, because Firefox rejects a second certificate with the same issuer and
-    // serial number.
-    der(0x02, Buffer.from([1]), randomBytes(15)),
-    ecdsaWithSha256,
-    name,
+export async function createSelfSignedCertificate(now = Date.now()): Promise<Certificate> {
+  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  // The default serial number is random. Firefox rejects a second certificate with the same issuer and serial number.
+  const certificate = await X509CertificateGenerator.createSelfSigned({
+    name: 'CN=Quorate',
+    keys,
+    signingAlgorithm: algorithm,
     // Backdate the certificate by a day, so that it is already valid on phones whose clocks are behind.
-    sequence(utcTime(now - 86_400_000), utcTime(now + daysValid * 86_400_000)),
-    name,
-    publicKey.export({ type: 'spki', format: 'der' }),
-    der(
-      0xa3,
-      sequence(
-        extension(subjectAltName, sequence(der(0x82, Buffer.from('localhost')))),
-        extension(extendedKeyUsage, sequence(serverAuth)),
-      ),
-    ),
-  );
-  const certificate = sequence(body, ecdsaWithSha256, bits(sign('sha256', body, privateKey)));
+    notBefore: new Date(now - dayMs),
+    notAfter: new Date(now + daysValid * dayMs),
+    extensions: [
+      new SubjectAlternativeNameExtension([{ type: 'dns', value: 'localhost' }]),
+      new ExtendedKeyUsageExtension([ExtendedKeyUsage.serverAuth]),
+    ],
+  });
   return {
-    cert: new X509Certificate(certificate).toString(),
-    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    cert: `${certificate.toString('pem')}\n`,
+    key: KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString(),
   };
 }

@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { type Certificate, readCertificate } from './certificate.js';
-import { createSelfSignedCertificate } from './self-signed.js';
 
 /**
  * A certificate with less validity left than this is replaced at startup, so that it does not expire during a
@@ -17,12 +16,12 @@ const minRemainingValidityMs = 7 * 86_400_000;
  * with a new one, open tabs could not reconnect after a server restart. Throws an actionable error if the
  * file is unusable.
  */
-export function loadOrCreateCertificate(file: string, now = Date.now()): Certificate {
-  if (!existsSync(file)) save(file, createSelfSignedCertificate(now));
+export async function loadOrCreateCertificate(file: string, now = Date.now()): Promise<Certificate> {
+  if (!existsSync(file)) await create(file, now);
   const stored = read(file);
   const { validFrom, validTo } = new X509Certificate(stored.cert);
   if (Date.parse(validFrom) <= now && Date.parse(validTo) - now >= minRemainingValidityMs) return stored;
-  save(file, createSelfSignedCertificate(now));
+  await create(file, now);
   return read(file);
 }
 
@@ -36,7 +35,10 @@ function read(file: string): Certificate {
   }
 }
 
-function save(file: string, { cert, key }: Certificate): void {
+async function create(file: string, now: number): Promise<void> {
+  // The certificate library is large, and most starts of the server do not need it.
+  const { createSelfSignedCertificate } = await import('./self-signed.js');
+  const { cert, key } = await createSelfSignedCertificate(now);
   const tempFile = `${file}.${process.pid}`;
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
