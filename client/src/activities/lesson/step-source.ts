@@ -1,7 +1,19 @@
+import type { LessonWording } from '../../api/types.js';
+import type { Figure } from '../../figure/figure.js';
+import type { TracedRun } from '../../figure/traced-run.js';
+import type { ExportedFigure } from '../../workbench/figure-export/figure-url.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { experimentStep, type Lesson, type Scene } from './lesson.js';
-import { getStepFigure } from './step-figure.js';
+import {
+  type CourseEntry,
+  type ExperimentValue,
+  experimentStep,
+  type Facts,
+  type Lesson,
+  type Scene,
+  type Step,
+} from './lesson.js';
 import type { FigureSource } from './use-snapshot.js';
+import { findReworded } from './wording.js';
 
 /** Returns the source of a step's figure, or of the next step's while the cluster is running to it. */
 export function getStepSource(
@@ -19,5 +31,29 @@ export function getStepSource(
     isRunning,
     scene: { ...scene, isRunning },
     draw: (run) => getStepFigure(lesson, drawn, run),
+  };
+}
+
+/** Returns a step's figure, or null for the experiment's step. Omit `facts` while the cluster is running to the step. */
+export function getStepFigure(
+  lesson: Lesson,
+  { step, facts }: { readonly step: string; readonly facts?: Facts },
+  run: TracedRun,
+): Figure | null {
+  return (lesson.steps[step] as Step<Facts> | undefined)?.figure?.(run, facts) ?? null;
+}
+
+/** Returns the figure of a step, counted from 1. `trial` is the chosen value, if the step is an experiment. */
+export function describeStepFigure(
+  { id, lesson }: CourseEntry,
+  step: number,
+  trial: ExperimentValue | undefined,
+  wording: LessonWording | undefined,
+): ExportedFigure {
+  const headline = findReworded(wording, `${Object.keys(lesson.steps)[step - 1]}.headline`);
+  return {
+    title: lesson.text.value.title,
+    name: [id, step, trial ?? []].flat().join('-'),
+    params: { lesson: id, step, trial: trial?.toString() ?? null, headline: headline || null },
   };
 }

@@ -1,7 +1,13 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
-import { type CourseItem, isCompleted, listBookmarks, listCompleted } from '../../activities/progress.js';
+import {
+  type CourseItem,
+  isCompleted,
+  listBookmarks,
+  listCompleted,
+  resetProgress,
+} from '../../activities/progress.js';
 import { setCurriculum } from '../../classroom/curriculum.js';
 import { currentPlan } from '../../classroom/plans/plan.js';
 import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
@@ -20,9 +26,10 @@ import {
   listUnitReview,
   suggestLesson,
 } from './course-items.js';
-import { ResetProgress } from './ResetProgress.js';
 import { contentsText } from './text.js';
 import './contents.css';
+import { Button } from '../../ui/Button.js';
+import { Menu } from '../../ui/Menu.js';
 
 // The home page loads this module without the features, and the class plan needs the course.
 setCurriculum(curriculum);
@@ -229,5 +236,33 @@ function ProgressMark({ item, number }: { readonly item: CourseItem; readonly nu
     <span class="progress-mark completed" role="img" aria-label={contentsText.value.completed}>
       <CheckIcon />
     </span>
+  );
+}
+
+/** Lets the next learner at a shared computer delete the previous one's progress. It asks first. */
+function ResetProgress() {
+  const text = contentsText.value.reset;
+  const [wasReset, setWasReset] = useState(false);
+  const confirmation = useRef<HTMLParagraphElement>(null);
+  // The confirmation replaces the focused button.
+  useLayoutEffect(() => confirmation.current?.focus(), [wasReset]);
+  const reset = (): void => {
+    resetProgress();
+    setWasReset(true);
+  };
+  if (listCompleted().length > 0 || listBookmarks().length > 0)
+    return (
+      <Menu title={text.title}>
+        <p>{text.warning}</p>
+        <Button kind="fault" onClick={reset}>
+          {text.confirm}
+        </Button>
+      </Menu>
+    );
+  if (!wasReset) return null;
+  return (
+    <p ref={confirmation} class="muted" role="status" tabindex={-1}>
+      {text.done}
+    </p>
   );
 }

@@ -1,12 +1,17 @@
 import type { ClusterRewind } from '../../cluster/cluster.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
-import type { Action } from '../../workbench/actions/action.js';
-import { ActionButton } from '../../workbench/actions/action.js';
+import { type Action, ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { describeAction } from './describe-action.js';
+import { describeAction, getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';
+import { messageStepKinds } from '@quorate/shared/runtime';
+import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import { Notice } from '../../ui/Notice.js';
+import { outOfOrderDisabledReason, stepMessage } from '../../workbench/inspector/node-actions.js';
+import { useFocusAfterRemount, usePlayground } from './context.js';
+import { stepViewedMessage } from './past-message.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;
@@ -51,5 +56,69 @@ export function UndoMenu({ rewind }: { readonly rewind: ClusterRewind }) {
         </Button>
       ))}
     </Submenu>
+  );
+}
+
+/** The submenu that shows another of the playground's branches (alternative histories of a simulation). */
+export function BranchMenu() {
+  const stores = useStores();
+  const { rewind } = stores.cluster;
+  if (rewind === null || rewind.branches.value.length < 2) return null;
+  return (
+    <Submenu title={branchesText.value.title}>
+      {rewind.branches.value.map((branch) => (
+        <Button
+          key={branch.id}
+          pressed={branch.isShown}
+          onClick={() => stores.commands.act(() => rewind.show(branch.id))}
+        >
+          {getBranchLabel(stores, branch)}
+        </Button>
+      ))}
+    </Submenu>
+  );
+}
+
+/** Takes the focus and names the branch when another is shown, and warns if the run no longer fits in the URL. */
+export function BranchNotices() {
+  const stores = useStores();
+  const playground = usePlayground();
+  const ref = useFocusAfterRemount<HTMLParagraphElement>();
+  const shown = stores.cluster.rewind?.branches.value.find(({ isShown }) => isShown);
+  return (
+    <>
+      <p class="visually-hidden" tabIndex={-1} ref={ref}>
+        {shown && getBranchLabel(stores, shown)}
+      </p>
+      {playground?.isTooLong.value && (
+        <Notice>
+          <p>{branchesText.value.tooLong}</p>
+        </Notice>
+      )}
+    </>
+  );
+}
+
+/**
+ * The buttons that deliver, drop or otherwise act on a message while the user views an earlier time. Each one
+ * starts a new branch of the simulation.
+ */
+export function PastMessageButtons({ message }: { readonly message: TrackedMessage }) {
+  const playground = usePlayground();
+  if (playground === null) return null;
+  return (
+    <>
+      {messageStepKinds.map((how) => (
+        <ActionButton
+          key={how}
+          action={{
+            ...stepMessage(how, message),
+            disabledReason: (stores) => outOfOrderDisabledReason(stores, message),
+            perform: () => stepViewedMessage(playground, message, how),
+          }}
+        />
+      ))}
+      <p class="hint">{branchesText.value.startsBranch}</p>
+    </>
   );
 }

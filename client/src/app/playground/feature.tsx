@@ -1,11 +1,15 @@
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { branchHere, UndoMenu, undoLastAction } from './BranchButtons.js';
-import { BranchMenu, BranchNotices } from './BranchControls.js';
-import { ExportRunButton } from './ExportRunButton.js';
-import { PastMessageButtons } from './PastMessageButtons.js';
+import {
+  BranchMenu,
+  BranchNotices,
+  branchHere,
+  PastMessageButtons,
+  UndoMenu,
+  undoLastAction,
+} from './BranchButtons.js';
 import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
-import { openShareDialog, ShareDialog, shareDialogName } from './ShareDialog.js';
+import { ExportRunButton, openShareDialog, ShareDialog, shareDialogName } from './ShareDialog.js';
 
 /** The controls that only a simulated cluster has: its setup, undo, branches and sharing. */
 export const playground: Feature = {

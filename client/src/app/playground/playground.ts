@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import type { AnyProtocol } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { runInRealTime } from '../../cluster/real-time.js';
@@ -8,6 +8,10 @@ import {
 } from '../../cluster/simulated/branching-simulation.js';
 import { maxSavedDurationMs } from '../../cluster/simulated/saved-run.js';
 import type { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import {
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+} from '../../cluster/state/timeline/timeline-position.js';
 import { reduceWholeTrace } from '../../cluster/state/view-state/whole-trace.js';
 import { browserScheduler } from '../../net/index.js';
 import { getProtocolView } from '../../protocols/registry.js';
@@ -20,8 +24,8 @@ import {
   savePlaygroundToUrl,
 } from '../../workbench/setup/playground-url.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import type { ViewStore } from '../../workbench/stores/view-store.js';
 import type { PlaygroundState } from './context.js';
-import { getViewedTimelinePosition, showTimelinePosition } from './viewed-position.js';
 
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
 const urlUpdateIntervalMs = 400;
@@ -176,4 +180,48 @@ export class Playground implements PlaygroundState {
     savePlaygroundToUrl(this.routeParams, { ...saved, past, ownNode });
     this.isTooLong.value = branch.nowMs > maxSavedDurationMs;
   }
+}
+
+/**
+ * Returns the displayed time as a fractional index into the timeline's events, or null while the view is
+ * live. Unlike a clock time, this index stays valid when the run is replayed.
+ */
+function getViewedTimelinePosition(viewStore: ViewStore): number | null {
+  const past = viewStore.past.shown.peek();
+  if (past === null) return null;
+  const { events: timelineEvents } = viewStore.timelineView.peek().narration;
+  // This must be the exact inverse of `convertTimelinePositionToTime`, including its tolerance. Otherwise each reload would
+  // shift the time.
+  const at = Math.floor(
+    convertTimeToTimelinePosition(timelineEvents, past.clusterMs, Number.POSITIVE_INFINITY),
+  );
+  const [fromMs, toMs] = [
+    convertTimelinePositionToTime(timelineEvents, at, 0),
+    timelineEvents[at + 1]?.atMs ?? viewStore.liveMs(),
+  ];
+  return at + Math.max(0, past.clusterMs - fromMs) / Math.max(1, toMs - fromMs);
+}
+
+/**
+ * Shows the run at `position`, a fractional index into the timeline's events, as soon as the run's view state
+ * is available.
+ */
+function showTimelinePosition(
+  { viewStore, timeline }: Stores<'viewStore' | 'timeline'>,
+  position: number,
+): void {
+  const end = effect(() => {
+    if (viewStore.now.value.run === null) return;
+    queueMicrotask(() => {
+      end();
+      const { events: timelineEvents } = viewStore.timelineView.value.narration;
+      timeline.showTime(
+        convertTimelinePositionToTime(
+          timelineEvents,
+          Math.min(position, timelineEvents.length),
+          viewStore.liveMs(),
+        ),
+      );
+    });
+  });
 }

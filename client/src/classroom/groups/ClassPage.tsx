@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useNavigation } from '../../workbench/stores/index.js';
-import './class-page.css';
+import './group-bar.css';
 
 type Props = {
   /** The line above the title. */

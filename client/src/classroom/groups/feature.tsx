@@ -34,9 +34,14 @@ import { FinalPicturePage, PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
-import { ClaimPrompt, EmptyDiskNotice, NamesakePrompt } from './seats/SeatNotices.js';
-import { isSeatInQuestion, SeatQuestion } from './seats/SeatQuestion.js';
-import { SeatWait } from './seats/SeatWait.js';
+import {
+  ClaimPrompt,
+  EmptyDiskNotice,
+  isSeatInQuestion,
+  NamesakePrompt,
+  SeatQuestion,
+  SeatWait,
+} from './seats/SeatQuestion.js';
 import { groupsText } from './text.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */

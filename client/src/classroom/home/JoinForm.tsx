@@ -3,9 +3,8 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { enterRoom } from './enter-room.js';
+import { enterRoom, loadParticipantName } from './enter-room.js';
 import { parseInvitation } from './invitation.js';
-import { loadParticipantName } from './saved-names.js';
 import { homeText } from './text.js';
 import './home.css';
 

@@ -1,7 +1,8 @@
+import { loadPreference, savePreference } from '../../preferences.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import type { Stores } from '../../workbench/stores/index.js';
-import { saveParticipantName } from './saved-names.js';
+import { homeText } from './text.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
 type RoomEntryRequest =
@@ -29,4 +30,28 @@ export function enterRoom(
       ? requireConnection(connection).watch(entry.room, entry.key)
       : requireConnection(connection).join(entry.room, entry.name, entry.key);
   });
+}
+
+const hostNameKey = 'quorate.host-name';
+const participantNameKey = 'quorate.participant-name';
+
+/** The name under which a visitor without a saved name starts a cluster. They choose their own on first inviting. */
+export const placeholderName = 'Ada';
+
+/** Returns the name that the user last chose as a host, or a default in the current language. */
+export function loadHostName(): string {
+  return loadPreference(hostNameKey) ?? homeText.value.defaultHostName;
+}
+
+export function saveHostName(name: string): void {
+  savePreference(hostNameKey, name.trim());
+}
+
+/** Returns the name under which the user last joined a room, or an empty string. */
+export function loadParticipantName(): string {
+  return loadPreference(participantNameKey) ?? '';
+}
+
+export function saveParticipantName(name: string): void {
+  savePreference(participantNameKey, name);
 }

@@ -1,11 +1,12 @@
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useCluster } from '../../workbench/stores/index.js';
 import { listUnits } from '../curriculum.js';
-import { createStartAction } from '../lesson/actions.js';
+import { chooseLesson, createStartAction } from '../lesson/actions.js';
 import { countMissingTabs } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import { showPlan } from '../plans/actions.js';
 import './lesson-list.css';
+import '../lobby/start-card.css';
 
 /** The dialog in which the teacher picks a lesson. */
 export function LessonList() {
@@ -41,5 +42,17 @@ export function LessonList() {
         ))}
       </div>
     </div>
+  );
+}
+
+/** The lobby's card that opens the list of lessons. */
+export function TeachCard() {
+  const text = classroomText.value;
+  return (
+    <section class="panel start-card" aria-label={text.cardTitle}>
+      <h2>{text.cardTitle}</h2>
+      <p class="muted">{text.cardIntro}</p>
+      <ActionButton action={chooseLesson} />
+    </section>
   );
 }

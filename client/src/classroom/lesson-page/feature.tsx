@@ -15,8 +15,7 @@ import {
 import { findAssignedLesson, resolveClassLesson } from '../lesson/class-lesson.js';
 import { ClassroomPage } from './ClassroomPage.js';
 import { shownGroupLesson } from './GroupLesson.js';
-import { LessonList } from './LessonList.js';
-import { TeachCard } from './TeachCard.js';
+import { LessonList, TeachCard } from './LessonList.js';
 
 /** Teaches the guided lessons to the whole class on the room's tabs, or to each group in a simulation. */
 export const classroom: Feature = {

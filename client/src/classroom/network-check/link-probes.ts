@@ -1,12 +1,13 @@
+import { KeyedTokenBuckets } from '@quorate/shared/core';
 import type { IceServer } from '@quorate/shared/wire';
 import {
   type Connection,
   type ConnectionEvents,
   createSimplePeerConnectionFactory,
   parseConnectionSignal,
+  type RelayPacketTransport,
 } from '../../net/index.js';
 import type { NetworkCheckChannel, NetworkCheckMessage } from './messages.js';
-import { createProbePayload, isEchoOfPayload } from './probe-payload.js';
 
 type LinkPath = 'direct' | 'turn';
 /**
@@ -144,4 +145,56 @@ export class LinkProber {
       { ...events, onWritable: () => undefined, onIce: () => undefined },
     );
   }
+}
+
+/** The relay may drop packets, so the probe resends at this interval. */
+const resendIntervalMs = 1_000;
+const maxPackets = 10;
+
+/**
+ * Echoes relay packets back to their senders. Echoes are rate-limited per sender, so that one phone cannot
+ * use up the host's relay quota.
+ */
+export function echoRelayPackets(port: RelayPacketTransport): void {
+  const budgets = new KeyedTokenBuckets({ burst: 2 * maxPackets, perSecond: 1 });
+  port.onPacket((from, packet) => {
+    if (budgets.tryConsume(from, performance.now())) port.send(from, packet.slice());
+  });
+}
+
+/**
+ * Returns a function that tests whether a packet makes a round trip to a member through the server's relay.
+ */
+export function createRelayProbe(port: RelayPacketTransport): (to: string) => Promise<'ok' | 'failed'> {
+  let onPacket: (from: string, packet: Uint8Array) => void = () => undefined;
+  port.onPacket((from, packet) => onPacket(from, packet));
+  return (to) =>
+    new Promise((resolve) => {
+      const sent = createProbePayload();
+      let packets = 0;
+      const end = (outcome: 'ok' | 'failed'): void => {
+        clearInterval(timer);
+        resolve(outcome);
+      };
+      const send = (): void => (packets++ < maxPackets ? port.send(to, sent) : end('failed'));
+      const timer = setInterval(send, resendIntervalMs);
+      onPacket = (from, packet) => {
+        if (from === to && isEchoOfPayload(sent, packet)) end('ok');
+      };
+      send();
+    });
+}
+
+/**
+ * Returns a random payload of a link's maximum message size, because some networks pass small packets but
+ * drop large ones.
+ */
+function createProbePayload(): Uint8Array<ArrayBuffer> {
+  return crypto.getRandomValues(new Uint8Array(16 * 1024));
+}
+
+function isEchoOfPayload(sent: Uint8Array, back: unknown): boolean {
+  return (
+    back instanceof Uint8Array && back.length === sent.length && back.every((byte, at) => byte === sent[at])
+  );
 }

@@ -25,8 +25,8 @@ import {
 } from '../../workbench/stores/room.js';
 import { offlineText } from '../../workbench/text.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
-import { LostChangeNotice } from './LostChangeNotice.js';
 import { QuotaNotice } from './QuotaNotice.js';
+import { LostChangeNotice } from './RejectedUpdates.js';
 import { authFailuresText, serverOfflineText } from './text.js';
 
 /** The notices about the room, on each of its screens. */

@@ -82,8 +82,8 @@ function ReportView({ summary, problems }: Report) {
 /** `source` is a lesson's id, `course` or `plan`. */
 async function createMarkdown(source: string): Promise<string> {
   const plan = source === 'plan' ? currentPlan.value : null;
-  if (plan?.lines !== undefined) return (await import('./file/complete-plan.js')).completePlan(plan.lines);
-  const { createStartingPlan, writePlan } = await import('./file/write-plan.js');
+  const { completePlan, createStartingPlan, writePlan } = await import('./file/write-plan.js');
+  if (plan?.lines !== undefined) return completePlan(plan.lines);
   return writePlan(
     plan ??
       createStartingPlan(getCurriculum().lessons.filter(({ id }) => source === 'course' || source === id)),

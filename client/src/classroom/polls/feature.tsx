@@ -1,12 +1,14 @@
+import { useEffect } from 'preact/hooks';
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { canManageRoom, getAssignment, getRoomLesson } from '../../workbench/stores/room.js';
+import { useStores } from '../../workbench/stores/index.js';
+import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
+import { getResultKey, recordPollResult } from '../record/record-poll.js';
 import { NewPollForm, newPoll } from './NewPollForm.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
-import { PollRecorder } from './PollRecorder.js';
-import { describePoll } from './poll-headline.js';
 import { getPoll, isPollFullScreen, isPollOwner } from './poll-state.js';
+import { describePoll, getPollText } from './poll-text.js';
 
 /** Polls that the teacher writes. */
 export const polls: Feature = {
@@ -29,3 +31,19 @@ export const polls: Feature = {
     return poll === null ? null : describePoll(poll);
   },
 };
+
+/** Records the current poll's result whenever it changes. Renders nothing. */
+function PollRecorder() {
+  const { cluster, room } = useStores();
+  const poll = getPoll(room);
+  const roomCode = getRoomInfo(room)?.code;
+  useEffect(() => {
+    if (roomCode === undefined || poll === null) return;
+    const { ask, scenario, choices } = getPollText(poll);
+    recordPollResult(roomCode, poll, {
+      question: `${scenario} ${ask}`.trim(),
+      choices: choices.map(({ text }) => text),
+    });
+  }, [getResultKey(cluster, poll)]);
+  return null;
+}

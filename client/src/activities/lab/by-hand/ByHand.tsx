@@ -11,12 +11,13 @@ import { getMistakesKey } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation, RestartRound } from '../views/Confirmation.js';
 import type { LabViewProps } from '../views/lab-view.js';
-import { HandFigure } from './HandFigure.js';
 import type { Situation, StepByHand, Task } from './task.js';
 import { byHandText } from './text.js';
 import '../../../workbench/cluster-view.css';
 import '../views/lab.css';
 import './by-hand.css';
+import { FigureView } from '../../../figure/FigureView.js';
+import type { Figure } from '../../../figure/figure.js';
 
 /** Maximum number of buttons that fit side by side on a phone. */
 const maxChoicesInRow = 5;
@@ -221,5 +222,15 @@ function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: S
         </div>
       </footer>
     </main>
+  );
+}
+
+const preferredSize = { width: 366, height: 320 };
+
+export function HandFigure({ figure }: { readonly figure: Figure }) {
+  return (
+    <div class="hand-figure">
+      <FigureView getFigure={() => figure} label={byHandText.value.figure} preferredSize={preferredSize} />
+    </div>
   );
 }

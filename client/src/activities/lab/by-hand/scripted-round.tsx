@@ -3,7 +3,7 @@ import type { Arrow } from '../../../figure/parts/arrow.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { without } from '../../stage/nodes.js';
 import type { Round, RoundContext, RoundViewProps } from '../lab.js';
-import { HandFigure } from './HandFigure.js';
+import { HandFigure } from './ByHand.js';
 import { drawAllNodes, drawOwnNode, type NamedNode } from './node-figure.js';
 import { playStep, type Scene, type Script, type ScriptFacts, type ScriptStep } from './script.js';
 import { type Alias, getAlias, type Message, type Turn } from './scripted-run.js';

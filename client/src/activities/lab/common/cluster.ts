@@ -1,10 +1,15 @@
-import type { NodeId } from '@quorate/shared/core';
+import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/shared/core';
 import { isKnownToBeDown } from '../../../api/availability.js';
 import type { NodeSummary } from '../../../api/types.js';
+import { requireControl } from '../../../cluster/cluster.js';
 import { isNodeIsolated } from '../../../cluster/state/membership/node-appearance.js';
 import type { Stage } from '../../stage/stage.js';
+import type { LabMove, RoundContext } from '../lab.js';
 
-/* These queries sample the present, which suits a set-up or a remark. A goal's condition needs the `RunHistory`. */
+/*
+ * The queries, breakpoints and moves that the rounds of several labs share. A query of a `Stage` samples the present,
+ * which suits a set-up or a remark. A goal's condition needs the `RunHistory`.
+ */
 
 /** At this speed a message takes half a second, and an election timeout three to six seconds. */
 export const labSpeed = 1 / 20;
@@ -64,4 +69,59 @@ export function haveAllDecided(stage: Stage, ...values: readonly string[]): bool
   return (
     up.length > 0 && up.every((node) => values.every((value) => listDecided(stage, node).includes(value)))
   );
+}
+
+/** Selects the breakpoints on one kind of message that list this sender or this receiver. */
+type HoldFilter = { readonly kind: string } & ({ readonly from: NodeId } | { readonly to: NodeId });
+
+function listHolds({ cluster }: Stage, filter: HoldFilter) {
+  return requireControl(cluster)
+    .breakpoints.list()
+    .filter(
+      ({ breakpoint: { on, nodes } }) =>
+        on.event === 'send' &&
+        on.kind === filter.kind &&
+        ('from' in filter ? nodes?.includes(filter.from) : on.to?.includes(filter.to)),
+    );
+}
+
+export function isHeld(stage: Stage, filter: HoldFilter): boolean {
+  return listHolds(stage, filter).length > 0;
+}
+
+/** Removes the matching breakpoints, whichever page has set them. */
+export async function releaseHeld(stage: Stage, filter: HoldFilter): Promise<void> {
+  for (const { id } of listHolds(stage, filter))
+    await stage.control(({ breakpoints }) => breakpoints.remove(id));
+}
+
+export type ReportedState = Observation & { readonly node: NodeId };
+
+/** Returns states that the nodes have had during this run. A reopened page may know only the latest ones. */
+export function listStates({ stage, history }: RoundContext<unknown>): readonly ReportedState[] {
+  return [
+    ...history.list('state').map(({ node, observation }) => ({ ...observation, node })),
+    ...Object.entries(stage.status.nodes).map(([node, { observation }]) => ({ ...observation, node })),
+  ];
+}
+
+/** Returns the epoch of a log entry, or undefined if the log has no entry at that index. */
+export function findEntryEpoch(state: Observation, index: number): number | undefined {
+  return index > state.lastIndex ? undefined : getEpochAtIndex(state, index);
+}
+
+/** Returns the moves of the nodes that are up. A label names its node unless that is the tab's own. */
+export function offerMoves(stage: Stage, moves: readonly LabMove[]): readonly LabMove[] {
+  const { nodes, hasSharedClock } = stage.cluster;
+  return moves.flatMap((move) => {
+    const tab = nodes.peek().find(({ id }) => id === move.node);
+    if (tab === undefined || !stage.isUp(tab.id)) return [];
+    return tab.self && !hasSharedClock ? move : { ...move, label: `${tab.name}: ${move.label}` };
+  });
+}
+
+/** Offers moves of which any one will do, at nodes that have links. A learner who is alone gets only the first. */
+export function offerAlternatives(stage: Stage, moves: readonly LabMove[]): readonly LabMove[] {
+  const offered = offerMoves(stage, moves).filter(({ node }) => !isIsolated(stage, node));
+  return stage.cluster.hasSharedClock ? offered.slice(0, 1) : offered;
 }

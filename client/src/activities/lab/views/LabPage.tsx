@@ -7,7 +7,6 @@ import { formatErrorMessage } from '../../../workbench/stores/commands.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
-import { LabBar } from './LabBar.js';
 import { LabSummary } from './LabSummary.js';
 import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
@@ -15,6 +14,10 @@ import { Prediction } from './Prediction.js';
 import { Result } from './Result.js';
 import { StartingNodes } from './StartingNodes.js';
 import './lab.css';
+import { Submenu } from '../../../ui/Menu.js';
+import { Slot } from '../../../workbench/feature.js';
+import { Confirmation, RestartRound } from './Confirmation.js';
+import '../../../workbench/frame/bar.css';
 
 /** The page of a lab: for a member, a learner who plays alone, a teacher who has opened a group, or the projector. */
 export function LabPage(source: LabSource) {
@@ -90,5 +93,47 @@ function MalformedRoundBoundary({
     </p>
   ) : (
     children
+  );
+}
+
+/** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */
+function LabBar({ view, group }: LabViewProps & { readonly group: number | undefined }) {
+  const text = labsText.value;
+  const { driver, progress, round, showsCluster } = view;
+  const isFinished = progress.phase === 'finished';
+  const place = [group === undefined ? [] : text.group(group), driver.lab.text.value.title];
+  const title = (
+    <div class="lab-heading">
+      <h1 class="clip">
+        {isFinished ? text.finished : `${progress.round}/${driver.lab.rounds.length} ${round.text().title}`}
+      </h1>
+      <p class="muted clip">{place.flat().join(' · ')}</p>
+    </div>
+  );
+  if (view.isProjector) return title;
+  const canAct = view.hasControls && !isFinished;
+  // The key withdraws an open confirmation once another member has moved the group on.
+  const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
+  return (
+    <Slot name="activityBar" props={{ title, hasRunControls: view.hasControls && showsCluster, menuItems }}>
+      <header class="bar top-bar">{title}</header>
+    </Slot>
+  );
+}
+
+function MenuItems({ view }: LabViewProps) {
+  const text = labsText.value;
+  const { driver, progress, intervene } = view;
+  return (
+    <>
+      {progress.phase !== 'predict' && <RestartRound view={view} as={Submenu} title={text.restart} />}
+      <Confirmation
+        as={Submenu}
+        title={text.skip}
+        warning={text.warnings.skip}
+        isShared={!view.isAlone}
+        onConfirm={() => intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
+      />
+    </>
   );
 }

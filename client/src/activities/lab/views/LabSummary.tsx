@@ -9,9 +9,10 @@ import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
-import { FreeExperiment } from './FreeExperiment.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import './lab.css';
+import { ClusterView } from '../../../workbench/ClusterView.js';
+import { StartingNodes } from './StartingNodes.js';
 
 /** Shows a finished lab's conclusion, and the outcome, question and answer of every round that was played. */
 export function LabSummary({ view }: LabViewProps) {
@@ -113,4 +114,24 @@ function saveSummary(view: LabView): void {
   ]);
   // Without the byte order mark, some phones display Korean in the wrong encoding.
   saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', stripTerms(conclusion), ...rounds]);
+}
+
+/** Shows the cluster without a goal, for a group that has finished the lab. */
+function FreeExperiment({ view, onLeave }: LabViewProps & { readonly onLeave: () => void }) {
+  const text = labsText.value;
+  const { driver, progress, act } = view;
+  return (
+    <>
+      <div class="lab-goal-bar lab-aside">
+        <Button onClick={onLeave}>← {text.summary}</Button>
+        <Confirmation
+          title={text.newRun}
+          warning={text.warnings.newRun}
+          isShared={!view.isAlone}
+          onConfirm={() => act(() => driver.startFreeRun(progress))}
+        />
+      </div>
+      {progress.run === null ? <StartingNodes view={view} /> : <ClusterView />}
+    </>
+  );
 }

@@ -14,8 +14,7 @@ import { getNarratedRun } from '../../../workbench/run-protocol.js';
 import { useSelection, useStores } from '../../../workbench/stores/index.js';
 import type { CourseEntry } from '../lesson.js';
 import { playerText } from '../text.js';
-import { LessonBar } from './LessonBar.js';
-import { LessonLayout, useIsUpright } from './LessonLayout.js';
+import { LessonBar, LessonLayout, useIsUpright } from './LessonLayout.js';
 import { LessonHeading, StepBody } from './StepView.js';
 import './scene.css';
 

@@ -5,6 +5,11 @@ import { useSize } from '../../../ui/hooks/useSize.js';
 import { reducedMotion } from '../../../ui/motion.js';
 import { NoticeArea } from '../../../ui/Notice.js';
 import './lesson-page.css';
+import { Menu } from '../../../ui/Menu.js';
+import { formatRoute } from '../../../ui/platform/routes.js';
+import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
+import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { topBarText } from '../../../workbench/frame/text.js';
 
 type Props = {
   /** Changes whenever another step starts to play, which scrolls back to the figure. */
@@ -89,4 +94,38 @@ function chooseScrollTop(isPlaying: boolean): number {
   );
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;
   return Math.max(start, toControl, isAnswered ? measure('.lesson-buttons', 'bottom') - innerHeight : 0);
+}
+
+type LessonBarProps = {
+  readonly heading: ComponentChildren;
+  /** Further items of the menu. */
+  readonly children?: ComponentChildren;
+};
+
+/** The top bar of a lesson that is taken alone. On a phone, it includes the heading, to leave space for the text. */
+export function LessonBar({ heading, children }: LessonBarProps) {
+  const text = topBarText.value;
+  const isUpright = useIsUpright();
+  return (
+    <header class="bar lesson-bar">
+      {isUpright ? (
+        <>
+          <a class="button quiet" href={formatRoute('contents', {})} aria-label={text.allLessons}>
+            ←
+          </a>
+          {heading}
+        </>
+      ) : (
+        <>
+          <span class="brand">Quorate</span>
+          <ContentsLink />
+          <span class="space" />
+        </>
+      )}
+      <Menu title="⋯" label={text.menu}>
+        {children}
+        <PreferenceButtons />
+      </Menu>
+    </header>
+  );
 }

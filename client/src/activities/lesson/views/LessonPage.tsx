@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { commonText } from '../../../ui/text/common.text.js';
@@ -11,12 +11,14 @@ import type { LessonSession } from '../lesson-session.js';
 import { extractFunction } from '../source-code.js';
 import { playerText } from '../text.js';
 import { type ExperimentControls, ExperimentView, TrialList } from './ExperimentView.js';
-import { ExportStepButton } from './ExportStepButton.js';
-import { LessonBar } from './LessonBar.js';
-import { LessonLayout, useIsUpright } from './LessonLayout.js';
+import { LessonBar, LessonLayout, useIsUpright } from './LessonLayout.js';
 import { SceneView } from './SceneView.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import './lesson-page.css';
+import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
+import { figureExportText } from '../../../workbench/figure-export/text.js';
+import { describeStepFigure } from '../step-source.js';
+import { RehearsedWording } from '../wording.js';
 
 type Props = {
   readonly session: LessonSession;
@@ -171,5 +173,28 @@ function CodeButton({ code }: { readonly code: CodeReference }) {
         <Button onClick={() => dialog.current?.close()}>{commonText.value.close}</Button>
       </dialog>
     </>
+  );
+}
+
+type ExportStepButtonProps = {
+  readonly session: LessonSession;
+  readonly experiment: ExperimentSession | null;
+};
+
+/** The button that exports the displayed step, with the learner's choice if the step is an experiment. */
+function ExportStepButton({ session, experiment }: ExportStepButtonProps) {
+  const stores = useStores();
+  const label = `${figureExportText.value.title}…`;
+  const wording = useContext(RehearsedWording);
+  const open = (): void =>
+    openExportDialog(
+      stores,
+      describeStepFigure(session.entry, session.position.step, experiment?.chosen.value, wording),
+    );
+  const isRunning = session.isRunning.value || experiment?.isPlaying === true;
+  return (
+    <Button disabledReason={isRunning ? playerText.value.isRunning : null} onClick={open}>
+      {label}
+    </Button>
   );
 }

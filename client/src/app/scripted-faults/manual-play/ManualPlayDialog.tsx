@@ -1,7 +1,7 @@
 import { manualPhases } from '@quorate/shared/core';
 import type { ContestedSlot } from '@quorate/shared/faults';
 import { takeNodes } from '../../../activities/stage/nodes.js';
-import { requireControl, toleratesByzantine } from '../../../cluster/cluster.js';
+import { getRunId, requireControl, toleratesByzantine } from '../../../cluster/cluster.js';
 import { startContestedSlot } from '../../../course/pbft/contested-slot.js';
 import { type Action, ActionButton, controlRun } from '../../../workbench/actions/action.js';
 import { ChoiceForm, listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
@@ -9,10 +9,10 @@ import { findCurrentPhase, releasePhase } from '../../../workbench/byzantine/man
 import { SlotPicture, useRunEvents } from '../../../workbench/byzantine/manual/SlotTables.js';
 import { readSlotHistory } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { phaseNames } from '../../../workbench/byzantine/manual/text.js';
-import { useCluster } from '../../../workbench/stores/index.js';
-import { runScript } from '../run-script.js';
+import { type Stores, useCluster } from '../../../workbench/stores/index.js';
 import { text } from './text.js';
 import './manual-play.css';
+import { Stage, StageCancelledError } from '../../../activities/stage/stage.js';
 
 /** The positions of the replicas that the user can play. */
 const roles = { primary: [0], backup: [1], both: [0, 1] };
@@ -89,4 +89,20 @@ function startAs(role: keyof typeof roles): Action {
         await stage.setSpeed(speed);
       }),
   };
+}
+
+/** Runs a script on the displayed run. Heal all, another script and the end of that run cancel it. */
+async function runScript(
+  { cluster, commands }: Stores,
+  script: (stage: Stage) => Promise<void>,
+): Promise<void> {
+  const run = getRunId(cluster);
+  const stage = new Stage(cluster);
+  commands.setScript(() => stage.cancel());
+  try {
+    await script(stage);
+  } catch (error) {
+    await stage.releaseAll();
+    if (!(error instanceof StageCancelledError) && stage.status.run === run) throw error;
+  }
 }

@@ -6,15 +6,16 @@ import { Slot } from '../../../workbench/feature.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { requireRoom } from '../../../workbench/stores/room.js';
 import { listUnits } from '../../curriculum.js';
-import { SettingsButton } from '../../lobby/SettingsButton.js';
+import { SettingsButton } from '../../lobby/settings/SettingsDialog.js';
 import { leaveSetup, startActivity } from '../actions.js';
 import { describeActivity, listLabActivities } from '../activity.js';
 import { LabHint } from '../LabHint.js';
-import { chooseActivity, getActivityKey, getChosenActivity } from './activity-choice.js';
 import { groupLobbyText } from './text.js';
 import '../../../ui/styles/select.css';
 import '../../lobby/start-card.css';
 import './group-lobby.css';
+import { signal } from '@preact/signals';
+import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/protocol-choice.js';
 
 const groupSizes = [3, 4, 5, 6];
 
@@ -145,4 +146,24 @@ function SeatingOptions({ work }: Props) {
       </select>
     </div>
   );
+}
+
+const chosen = signal<GroupActivity>({ kind: 'lab', id: 'crash-raft' });
+
+/** Returns the activity that this tab has selected. A protocol has the same options as for the whole class. */
+function getChosenActivity(groupSize?: number): GroupActivity {
+  const activity = chosen.value;
+  return activity.kind === 'protocol'
+    ? { ...activity, options: getChosenOptions(activity.protocol, groupSize) }
+    : activity;
+}
+
+function chooseActivity(activity: GroupActivity): void {
+  chosen.value = activity;
+  if (activity.kind === 'protocol') chooseProtocol(activity.protocol);
+}
+
+/** Returns a string that identifies an activity in a form. */
+function getActivityKey(activity: GroupActivity): string {
+  return `${activity.kind}/${activity.kind === 'protocol' ? activity.protocol : activity.id}`;
 }

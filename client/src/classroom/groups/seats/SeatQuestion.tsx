@@ -1,13 +1,29 @@
-import { findGroupOf } from '../../../api/seating.js';
+import { findGroupOf, maxGroupMembers } from '../../../api/seating.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
-import { findClaim, listPossibleSeats, seemsToHaveSeat } from '../../../room/groups/seat-claims.js';
+import {
+  findClaim,
+  findReturningStudent,
+  listPossibleSeats,
+  seemsToHaveSeat,
+} from '../../../room/groups/seat-claims.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useStores } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
+import {
+  canManageRoom,
+  getCurrentGroup,
+  getOwnGroup,
+  getRoomInfo,
+  getTabs,
+  isStudyGroup,
+} from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { formatClaimCode } from './claim-code.js';
 import { seatsText } from './text.js';
 import '../lobby/group-lobby.css';
+import type { SeatClaim } from '../../../api/groups.js';
+import { Notice } from '../../../ui/Notice.js';
+import { LinkingPage } from '../../lobby/LinkingPage.js';
+import { LeaveButton } from '../../lobby/WaitingPanel.js';
+import { getMemberName } from '../names.js';
 
 type Props = { readonly work: GroupWork };
 
@@ -80,4 +96,81 @@ export function PossibleSeats({ work }: Props) {
       {open && <p class="hint">{text.stillOpen(open.name)}</p>}
     </>
   );
+}
+
+function answerClaim(claim: SeatClaim, isConfirmed: boolean): Action {
+  return {
+    label: () => seatsText.value[isConfirmed ? 'confirm' : 'decline'],
+    kind: () => (isConfirmed ? 'main' : 'plain'),
+    perform: controlRoom(({ groups }) => groups.answerClaim(claim, isConfirmed)),
+  };
+}
+
+/** Asks a tablemate or a teacher about the oldest claim that they can answer. */
+export function ClaimPrompt() {
+  const { room, roster } = useStores();
+  const info = getRoomInfo(room);
+  const canAnswer = (seat: string): boolean =>
+    roster.tab(seat)?.presence !== 'here' &&
+    (canManageRoom(room) || (!info?.locked && getOwnGroup(room)?.members.includes(seat) === true));
+  const claim = info?.groupWork?.claims?.find(({ seat }) => seat !== null && canAnswer(seat));
+  if (!claim?.seat) return null;
+  return (
+    <Notice key={claim.node} kind="request" onClose={null}>
+      <p>{seatsText.value.request(getMemberName(room, claim.seat), formatClaimCode(claim.node))}</p>
+      <div class="buttons">
+        <ActionButton action={answerClaim(claim, true)} />
+        <ActionButton action={answerClaim(claim, false)} />
+      </div>
+    </Notice>
+  );
+}
+
+/** In a room without groups, asks a teacher whether a newcomer is the absent student with the same name. */
+export function NamesakePrompt() {
+  const { room } = useStores();
+  const claim = canManageRoom(room) && !getRoomInfo(room)?.groupWork && findReturningStudent(getTabs(room));
+  if (!claim) return null;
+  return (
+    <Notice key={claim.node} kind="request">
+      <p>{seatsText.value.namesake(getMemberName(room, claim.node), getMemberName(room, claim.seat))}</p>
+      <ActionButton action={answerClaim(claim, true)} />
+    </Notice>
+  );
+}
+
+/** In a room without groups, explains to a student who has returned with a new key why their node does not vote. */
+export function EmptyDiskNotice() {
+  const { cluster, room, roster } = useStores();
+  const { voters, run } = cluster.status.value;
+  const self = roster.self?.id ?? '';
+  if (getCurrentGroup(room) !== null) return null;
+  if (voters.includes(self) || !voters.some((id) => roster.tab(id)?.replacedBy === self)) return null;
+  return (
+    <Notice key={run}>
+      <p>{seatsText.value.emptyDisk}</p>
+    </Notice>
+  );
+}
+
+/** The page of a friend who has no seat in a study group yet. */
+export function SeatWait({ work }: { readonly work: GroupWork }) {
+  const text = seatsText.value;
+  if (work.groups.every(({ members }) => members.length < maxGroupMembers)) return <LinkingPage />;
+  return (
+    <main class="home">
+      <h1>{text.full}</h1>
+      <p class="intro" role="status">
+        {text.fullDetail(maxGroupMembers)}
+      </p>
+      <div>
+        <LeaveButton />
+      </div>
+    </main>
+  );
+}
+
+/** Returns the code by which a person recognises a claimant's screen. A key with a given code takes 2^40 tries to find. */
+function formatClaimCode(node: string): string {
+  return `${node.slice(0, 4)}\u00a0${node.slice(4, 8)}`.toUpperCase();
 }

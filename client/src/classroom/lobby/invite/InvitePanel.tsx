@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { usesRelay } from '../../../api/link-path.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
@@ -8,13 +8,21 @@ import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../../workbench/actions/action.js';
 import { requireConnection } from '../../../workbench/stores/connection.js';
-import { useCommands, useConnection, useRoom, useStores } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, isStudyGroup } from '../../../workbench/stores/room.js';
+import {
+  type Stores,
+  useCommands,
+  useConnection,
+  useRoom,
+  useStores,
+} from '../../../workbench/stores/index.js';
+import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
-import { FounderNameForm, findUnnamedFounder } from './FounderNameForm.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';
 import './invite.css';
+import { loadParticipantName, placeholderName, saveParticipantName } from '../../home/enter-room.js';
+import { NameField } from '../../home/JoinForm.js';
+import '../../home/home.css';
 
 /** Stops or resumes WebRTC signaling on the server, which keeps serving web pages either way. */
 export const toggleSignaling: Action = {
@@ -173,4 +181,38 @@ export function HostKey() {
 /** Splits a key into groups of four characters for reading aloud. */
 function inGroups(key: string): string {
   return key.match(/.{1,4}/g)?.join(' ') ?? key;
+}
+
+/** Returns this tab's id if it has started a cluster under the placeholder name, which its user has not chosen. */
+function findUnnamedFounder({ room, roster: { self } }: Stores<'room' | 'roster'>): string | null {
+  const hasPlaceholder = self?.name === placeholderName && loadParticipantName() !== placeholderName;
+  return hasPlaceholder && self.host && isStudyGroup(room) ? self.id : null;
+}
+
+/** Asks the founder of a cluster for the name that their friends will see. */
+function FounderNameForm({ node, onNamed }: { readonly node: string; readonly onNamed: () => void }) {
+  const { room, commands } = useStores();
+  const text = lobbyText.value;
+  const [name, setName] = useState(loadParticipantName);
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => field.current?.focus(), []);
+  const rename = async (): Promise<void> => {
+    await requireRoom(room).api.members.rename(node, name);
+    saveParticipantName(name.trim());
+    onNamed();
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    if (name.trim() === '') field.current?.focus();
+    else commands.act(rename);
+  };
+  return (
+    <form class="join-form with-name" noValidate onSubmit={submit}>
+      <h2>{text.askName}</h2>
+      <NameField field={field} name={name} setName={setName} />
+      <div class="buttons">
+        <Button kind="main">{text.showInvitation}</Button>
+      </div>
+    </form>
+  );
 }

@@ -11,7 +11,7 @@ import { useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, isHost, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { tabName } from '../../../workbench/stores/roster.js';
 import { linkText, nodeStateText } from '../../../workbench/text.js';
-import { saveHostName, saveParticipantName } from '../../home/saved-names.js';
+import { saveHostName, saveParticipantName } from '../../home/enter-room.js';
 import { homeText } from '../../home/text.js';
 import { getLobbyText } from '../lobby-text.js';
 import { roomControlText } from '../text.js';

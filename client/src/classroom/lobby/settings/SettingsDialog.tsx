@@ -196,3 +196,12 @@ function EndRoom() {
     </div>
   );
 }
+
+export function SettingsButton() {
+  const { navigation } = useStores();
+  return (
+    <Button kind="quiet" onClick={() => navigation.toggleOverlay('settings')}>
+      {roomSettingsText.value.title}…
+    </Button>
+  );
+}

@@ -15,9 +15,8 @@ import {
   networkCheckNames,
   summariseChecks,
 } from '../verdict.js';
-import { describeOutcome, formatAddress } from './check-text.js';
 import { PrintableReport } from './PrintableReport.js';
-import { CheckSummary, StatusIcon, TextWithCode } from './parts.js';
+import { CheckSummary, describeOutcome, formatAddress, StatusIcon, TextWithCode } from './parts.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 

@@ -12,9 +12,8 @@ import {
   isBlockingFailure,
   networkCheckNames,
 } from '../verdict.js';
-import { describeOutcome } from './check-text.js';
 import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
-import { CheckSummary, StatusIcon } from './parts.js';
+import { CheckSummary, describeOutcome, StatusIcon } from './parts.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 

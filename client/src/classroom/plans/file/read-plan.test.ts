@@ -4,9 +4,8 @@ import { course, curriculum } from '../../../course/curriculum.js';
 import { language, languageCodes, setLanguage } from '../../../ui/text/language.js';
 import { setCurriculum } from '../../curriculum.js';
 import type { Plan, PlanItem } from '../plan.js';
-import { completePlan } from './complete-plan.js';
 import { readPlan } from './read-plan.js';
-import { createStartingPlan, writePlan } from './write-plan.js';
+import { completePlan, createStartingPlan, writePlan } from './write-plan.js';
 
 setCurriculum(curriculum);
 

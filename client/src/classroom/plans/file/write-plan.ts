@@ -5,6 +5,8 @@ import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';
 import { getItemTitle, type Plan, type PlanItem } from '../plan.js';
 import { plansText } from '../text.js';
+import { findActivityId, findKind, readOutline } from './outline.js';
+import { readStepPrefix } from './read-wording.js';
 import { planFileText } from './text.js';
 
 /** Returns a plan with these lessons, followed by an example of a poll and of a lab. */
@@ -47,7 +49,7 @@ function writeItem(item: PlanItem): readonly string[] {
 }
 
 /** Returns the Markdown blocks of each step. */
-export function writeSteps(lesson: Lesson, wording: LessonWording): readonly (readonly string[])[] {
+function writeSteps(lesson: Lesson, wording: LessonWording): readonly (readonly string[])[] {
   return Object.entries(lesson.text.value.steps).map(([step, template], i) => {
     const text = mapStepText(step, template, (key, builtIn) => escapeMarkdown(wording[key] ?? builtIn));
     const blocks = [`### ${groupsText.value.step(i + 1)}: ${text.headline}`, text.body];
@@ -68,4 +70,26 @@ function escapeMarkdown(text: string): string {
   return text
     .replace(/[\\*_`]|[<&](?! )|^[>~+-]|^#(?!\d)|#$/g, '\\$&')
     .replace(/^(\d+)([.)](?: |$))/, '$1\\$2');
+}
+
+/** Returns a plan's file with the built-in text of the steps that it omits. Every line of the file stays as it is. */
+export async function completePlan(lines: readonly string[]): Promise<string> {
+  const { sections, catalogues } = await readOutline(lines, () => undefined);
+  const completed = [...lines];
+  // Inserting from the end keeps the earlier line numbers valid.
+  for (const { heading, blocks, end } of sections.toReversed()) {
+    const lesson = getCurriculum().findLesson(findActivityId(heading.text, catalogues) ?? null)?.lesson;
+    if (lesson === undefined || findKind(heading.text, catalogues) === 'lab') continue;
+    const present = blocks
+      .filter(({ level }) => level === 3)
+      .map((block) => ({ line: block.line, index: readStepPrefix(block, catalogues).index }));
+    for (const [step, text] of [...writeSteps(lesson, {}).entries()].reverse()) {
+      if (present.some(({ index }) => index === step)) continue;
+      const at = (present.find(({ index }) => index > step)?.line ?? end) - 1;
+      // Only the first of several new steps needs a blank line before it.
+      if (completed[at] === '') completed.splice(at, 1);
+      completed.splice(at, 0, ...(lines[at - 1] === '' ? [] : ['']), `${text.join('\n\n')}\n`);
+    }
+  }
+  return completed.join('\n');
 }

@@ -2,15 +2,16 @@ import { majority, type NodeId } from '@quorate/shared/core';
 import {
   clearBreakpoints,
   findSummary,
+  isHeld,
   isIsolated,
   labSpeed,
   listDown,
+  listStates,
   listUp,
+  offerMoves,
+  releaseHeld,
   shortcutMs,
 } from '../../../activities/lab/common/cluster.js';
-import { isHeld, releaseHeld } from '../../../activities/lab/common/holds.js';
-import { offerMoves } from '../../../activities/lab/common/moves.js';
-import { listStates } from '../../../activities/lab/common/states.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';

@@ -5,8 +5,9 @@ import {
   isIsolated,
   labSpeed,
   listUp,
+  offerAlternatives,
+  offerMoves,
 } from '../../../activities/lab/common/cluster.js';
-import { offerAlternatives, offerMoves } from '../../../activities/lab/common/moves.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';

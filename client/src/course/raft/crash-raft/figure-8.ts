@@ -1,13 +1,14 @@
 import type { NodeId } from '@quorate/shared/core';
 import {
   clearBreakpoints,
+  findEntryEpoch,
   findSummary,
   isIsolated,
   labSpeed,
   listDown,
+  listStates,
+  offerMoves,
 } from '../../../activities/lab/common/cluster.js';
-import { offerMoves } from '../../../activities/lab/common/moves.js';
-import { findEntryEpoch, listStates } from '../../../activities/lab/common/states.js';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { sharedValues } from '../../../ui/text/example-values.js';

@@ -1,8 +1,16 @@
 import type { NodeId } from '@quorate/shared/core';
-import { clearBreakpoints, isIsolated, labSpeed, listDown } from '../../../activities/lab/common/cluster.js';
-import { isHeld, releaseHeld } from '../../../activities/lab/common/holds.js';
-import { offerAlternatives } from '../../../activities/lab/common/moves.js';
-import { findEntryEpoch, listStates, type ReportedState } from '../../../activities/lab/common/states.js';
+import {
+  clearBreakpoints,
+  findEntryEpoch,
+  isHeld,
+  isIsolated,
+  labSpeed,
+  listDown,
+  listStates,
+  offerAlternatives,
+  type ReportedState,
+  releaseHeld,
+} from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
