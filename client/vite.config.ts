@@ -203,7 +203,7 @@ const withoutUnusedCode: Plugin = {
 };
 
 /**
- * Writes the reference solutions into the editor's page and the offline file, as `ui/platform/solutions.ts` expects.
+ * Writes the reference solutions into the editor's page and the offline file, as `editor/examples.ts` expects.
  * The lessons only link to them, so their page gets an empty list.
  */
 function embedSolutions(): Plugin {

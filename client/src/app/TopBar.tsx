@@ -19,14 +19,13 @@ import {
 import { clearFaults, isShowingNow, replaySlowly } from '../workbench/actions/run-actions.js';
 import { runControlsText } from '../workbench/controls.text.js';
 import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
-import { ContentsLink, EditorLink } from '../workbench/frame/ContentsLink.js';
+import { ContentsLink, EditorLink } from '../workbench/frame/PageHeader.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
 import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { ClientCount } from '../workbench/membership/ClientCount.js';
-import { PanelsButton } from '../workbench/panels/PanelsButton.js';
-import { PauseConditionMenu } from '../workbench/playback/PauseConditionMenu.js';
-import { PlaybackIndicator } from '../workbench/playback/PlaybackIndicator.js';
+import { PanelsButton } from '../workbench/panels/Panels.js';
+import { PauseConditionMenu, PlaybackIndicator } from '../workbench/playback/PlaybackIndicator.js';
 import { useStores } from '../workbench/stores/index.js';
 import {
   canManageRoom,

@@ -18,11 +18,10 @@ import {
 import { programLimits } from '@quorate/shared/sdk';
 import { writePlaygroundScript } from '../browser/drafts.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
-import { readSolution } from '../ui/platform/solutions.js';
 import { language } from '../ui/text/language.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
-import { normaliseLineEndings, readStarter } from './examples.js';
+import { normaliseLineEndings, readSolution, readStarter } from './examples.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';

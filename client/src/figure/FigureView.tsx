@@ -5,7 +5,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { ClusterStatus } from '../api/types.js';
 import { rootFontPx, smallFontPx } from '../ui/font.js';
 import { useSize } from '../ui/hooks/useSize.js';
-import { drawFigure, type Figure, fitCanvas } from './figure.js';
+import { drawFigure, type Figure, fitCanvas, type Panel } from './figure.js';
 import { type SelectHandler, ShapeView } from './ShapeView.js';
 import { clamp, fontSize, type Shape, type Size } from './shapes.js';
 import { figureText } from './text.js';
@@ -119,4 +119,26 @@ function useShapes(draw: () => readonly Shape[]): readonly Shape[] | null {
     hasFailed.current = true;
     return null;
   }
+}
+
+type PanelViewProps = {
+  readonly panel: Panel;
+  /** Replaces the drawing for a screen reader. */
+  readonly description: string;
+};
+
+/** Shows one still panel among text. It takes the height that the panel needs, or more in a flex column. */
+export function PanelView({ panel, description }: PanelViewProps) {
+  const { width, height } = panel.minSize;
+  const size = useMemo(() => ({ width, height }), [width, height]);
+  return (
+    <div
+      class="figure-panel"
+      role="img"
+      aria-label={description}
+      style={{ minHeight: `${(height + 2) / fontSize}em` }}
+    >
+      <FigureView getFigure={() => [panel]} label="" preferredSize={size} />
+    </div>
+  );
 }

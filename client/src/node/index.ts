@@ -2,11 +2,11 @@ export {
   claimIdentity,
   createIdentity,
   createObserverIdentity,
+  getNextNumberedName,
   type IdentityClaim,
   type UnclaimedIdentity,
 } from './identity/claim.js';
-export { getNextNumberedName } from './identity/names.js';
-export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
+export { forgetIdentity, listStoredIdentities } from './identity/store.js';
 export { deriveNodeId, verifySignature } from './keys/index.js';
 export {
   NodeHandle,

@@ -6,7 +6,7 @@ import {
   createIdentity,
   type IdentityClaim,
 } from '../../../client/src/node/identity/claim.js';
-import { forgetIdentity, listStoredIdentities } from '../../../client/src/node/identity/stored-identities.js';
+import { forgetIdentity, listStoredIdentities } from '../../../client/src/node/identity/store.js';
 import { deriveNodeId, verifySignature } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 

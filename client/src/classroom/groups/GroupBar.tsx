@@ -1,6 +1,6 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
 import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { Notice } from '../../ui/Notice.js';
 import { ActionButton } from '../../workbench/actions/action.js';

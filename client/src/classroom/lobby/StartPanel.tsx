@@ -10,9 +10,13 @@ import {
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { type Action, ActionButton, controlRun } from '../../workbench/actions/action.js';
 import { Slot } from '../../workbench/feature.js';
-import { chooseProtocol, getChosenOptions, getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
+import {
+  chooseProtocol,
+  getChosenOptions,
+  getLobbyProtocol,
+  getVoterChoice,
+} from '../../workbench/setup/protocol-choice.js';
 import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
-import { getVoterChoice } from '../../workbench/setup/voter-choice.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { getLobbyText } from './lobby-text.js';

@@ -1,5 +1,5 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
 import { Notice } from '../../ui/Notice.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
 import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';

@@ -6,7 +6,7 @@ import { Headline } from '../../workbench/headline/Headline.js';
 import { narrationText } from '../../workbench/headline/text.js';
 import { ClientCount } from '../../workbench/membership/ClientCount.js';
 import { PlaybackIndicator } from '../../workbench/playback/PlaybackIndicator.js';
-import { InvariantsStatus } from '../../workbench/safety/InvariantsStatus.js';
+import { InvariantsStatus } from '../../workbench/safety/InvariantsPanel.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getGroups, getRoomInfo } from '../../workbench/stores/room.js';
 import { tabName } from '../../workbench/stores/roster.js';

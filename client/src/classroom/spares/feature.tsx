@@ -3,7 +3,7 @@ import { isTabResponding } from '../../api/availability.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { spareNames } from '../../room/index.js';
 import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
-import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
 import { Menu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
 import { isMobileDevice } from '../../ui/platform/device.js';

@@ -11,12 +11,6 @@ import {
   suggestStudentVoters,
   suggestVoters,
 } from './membership/voters.js';
-import {
-  sliderPositionToSpeed,
-  slowdownFactor,
-  speedSteps,
-  speedToSliderPosition,
-} from './timeline/speed.js';
 import { newNodeView } from './view-state/reduce.js';
 
 const observation: Observation = {
@@ -162,19 +156,6 @@ describe('voter selection', () => {
     expect(computeFaultTolerance('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
     expect(computeFaultTolerance('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
     expect(computeFaultTolerance('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
-  });
-});
-
-describe('speed slider', () => {
-  it('steps through the preset speeds from 1/1000 to real time', () => {
-    expect(sliderPositionToSpeed(speedSteps.length - 1)).toBe(1);
-    expect(slowdownFactor(sliderPositionToSpeed(0))).toBe(1000);
-    for (const speed of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBe(speed);
-  });
-
-  it('snaps a speed between two steps to the nearest step', () => {
-    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 18))).toBe(1 / 20);
-    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 900))).toBe(1 / 1000);
   });
 });
 

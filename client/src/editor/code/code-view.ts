@@ -7,7 +7,7 @@ import {
 } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
 import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
-import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, Transaction } from '@codemirror/state';
@@ -18,14 +18,90 @@ import {
   highlightSpecialChars,
   keymap,
   lineNumbers,
+  MatchDecorator,
+  ViewPlugin,
+  type ViewUpdate,
 } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
 import type { Formats } from '@quorate/shared/assignments';
 import type { LineMark } from '../replay/run-replay.js';
 import type { EditorText } from '../text/en.js';
 import { getProtocolCompletions } from './completion.js';
 import { readOnly } from './read-only.js';
-import { codeTheme } from './theme.js';
-import { indentedWrapping } from './wrapping.js';
+
+const indentation = new MatchDecorator({
+  regexp: /^( {0,12})./g,
+  decorate: (add, from, _to, [, spaces = '']) => {
+    const columns = spaces.length + 3;
+    const style = `padding-left: ${columns + 1}ch; text-indent: -${columns}ch`;
+    add(from, from, Decoration.line({ attributes: { style } }));
+  },
+});
+
+/** Wraps long lines with a hanging indent, so that the structure of the code stays visible in a narrow window. */
+const indentedWrapping = [
+  EditorView.lineWrapping,
+  ViewPlugin.define(
+    (view) => ({
+      decorations: indentation.createDeco(view),
+      update({ docChanged, viewportChanged }: ViewUpdate) {
+        if (docChanged || viewportChanged) this.decorations = indentation.createDeco(view);
+      },
+    }),
+    { decorations: ({ decorations }) => decorations },
+  ),
+];
+
+const highlightLine = (colour: string) => ({
+  background: `color-mix(in srgb, ${colour} 16%, transparent)`,
+  boxShadow: `inset 3px 0 ${colour}`,
+});
+
+/** Styles CodeMirror with the design tokens, so that it follows the page's theme. */
+const codeTheme = [
+  EditorView.theme({
+    '&': { height: '100%', fontSize: 'var(--font-size-mono)' },
+    '&.cm-focused': { outline: '1px solid var(--faint)' },
+    '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6' },
+    '.cm-content': { caretColor: 'var(--text)', paddingBlock: 'var(--space-4)' },
+    '.cm-gutters': { background: 'var(--panel)', color: 'var(--faint)', border: 'none' },
+    '.cm-lineNumbers .cm-gutterElement': { paddingInline: 'var(--space-5) var(--space-4)' },
+    '.cm-activeLineGutter': { background: 'none', color: 'var(--text)' },
+    '.cm-cause-line': highlightLine('var(--epoch-1)'),
+    '.cm-call-line': highlightLine('var(--epoch-0)'),
+    '.cm-error-line': highlightLine('var(--fault)'),
+    '.cm-tooltip, .cm-panels, .cm-button, .cm-textfield': {
+      background: 'var(--raised)',
+      color: 'var(--text)',
+      border: '1px solid var(--line)',
+      fontSize: 'var(--font-size-sm)',
+    },
+    '.cm-textfield': { width: '10rem' },
+    '.cm-panel.cm-search label': { fontSize: 'var(--font-size-sm)' },
+    '.cm-tooltip-lint': { maxWidth: 'min(32rem, 90vw)' },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)', maxHeight: '16em' },
+    '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'var(--space-2) var(--space-4)' },
+    '.cm-tooltip-autocomplete ul li[aria-selected]': {
+      background: 'var(--primary)',
+      color: 'var(--on-primary)',
+    },
+    '.cm-completionDetail': { margin: '0', fontStyle: 'normal' },
+    // Phones zoom in on a focused field whose text is smaller than 16 px.
+    '@media (pointer: coarse)': { '.cm-scroller': { fontSize: '16px' } },
+  }),
+  syntaxHighlighting(
+    HighlightStyle.define([
+      { tag: tags.keyword, color: 'var(--epoch-9)', fontWeight: '600' },
+      { tag: [tags.string, tags.regexp], color: 'var(--epoch-10)' },
+      { tag: [tags.number, tags.bool, tags.null], color: 'var(--epoch-8)' },
+      {
+        tag: [tags.typeName, tags.function(tags.propertyName), tags.function(tags.variableName)],
+        color: 'var(--epoch-7)',
+      },
+      { tag: tags.comment, color: 'var(--muted)' },
+    ]),
+  ),
+];
 
 export type LineError = { readonly line: number; readonly message: string };
 

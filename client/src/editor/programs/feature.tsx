@@ -1,12 +1,15 @@
+import { customManifest } from '@quorate/shared/protocols/custom';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import type { Feature } from '../../workbench/feature.js';
 import { getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
+import { useStores } from '../../workbench/stores/index.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';
-import { RunningCode } from './RunningCode.js';
 import { programsText } from './text.js';
+import { useAssignments } from './use-assignments.js';
+import './programs.css';
 
 /** Runs users' programs: offering code, choosing the code for a run, and sending an assignment's requests. */
 export const programs: Feature = {
@@ -40,5 +43,30 @@ function EditLink({ assignment }: { readonly assignment: string }) {
     <a class="button" href={formatRoute('editor', { assignment })}>
       {programsText.value.edit}
     </a>
+  );
+}
+
+/** Names the assignment of a room's run. If this tab runs its own draft, it also links to the editor. */
+function RunningCode() {
+  const { cluster, roster } = useStores();
+  const text = programsText.value;
+  const { options, voters } = cluster.status.value;
+  const { assignment, source } = customManifest.parseOptions(options);
+  const title = useAssignments().find(({ id }) => id === assignment)?.title;
+  const runsOwnDraft = source === null && voters.some((id) => id === roster.self?.id);
+  return (
+    <div class="running-code">
+      <p>
+        <strong>{title}</strong>
+        <span class="muted">
+          {source !== null ? text.runsSame : runsOwnDraft ? text.restartToLoad : text.runsOwn}
+        </span>
+      </p>
+      {runsOwnDraft && (
+        <a class="button" href={formatRoute('editor', { assignment })} target="_blank" rel="noopener">
+          {text.edit}
+        </a>
+      )}
+    </div>
   );
 }

@@ -18,8 +18,8 @@ import type { ClusterState } from './cluster-state.js';
 import { formatMs } from './EventList.js';
 import { describeNode } from './figures.js';
 import type { RunReplay } from './run-replay.js';
-import { SourceLine } from './SourceLine.js';
 import './replay.css';
+import { mapLine } from '../code/lines.js';
 
 /** Maximum number of rows displayed, because a user's program can have any amount of state and of calls. */
 const maxRows = 60;
@@ -264,5 +264,40 @@ function LongCode({ text }: { readonly text: string }) {
         {editorText.value[isExpanded ? 'showLess' : 'showMore']}
       </button>
     </span>
+  );
+}
+
+const maxQuotedLength = 160;
+
+/**
+ * Shows a line of the tested source, with a button that jumps to it in the editor. The button is disabled if
+ * the line has since been edited.
+ */
+export function SourceLine({
+  workspace,
+  line,
+  isCaller = false,
+}: {
+  readonly workspace: Workspace;
+  readonly line: number | undefined;
+  readonly isCaller?: boolean;
+}) {
+  const isNarrow = useIsNarrow();
+  if (line === undefined) return null;
+  const tested = workspace.testRun.source.value;
+  const code = tested.split('\n')[line - 1];
+  if (code === undefined) return null;
+  const current = mapLine(tested, workspace.source.value, line);
+  const show = (): void => {
+    if (isNarrow) workspace.pane.value = 'code';
+    workspace.requestedLine.value = { line };
+  };
+  return (
+    <p class="run-source">
+      <button type="button" class="run-jump" disabled={current === null} onClick={show}>
+        {editorText.value[isCaller ? 'callerLine' : 'line'](current ?? line)}
+      </button>
+      <code>{clipText(code.trim(), maxQuotedLength)}</code>
+    </p>
   );
 }

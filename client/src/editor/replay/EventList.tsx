@@ -8,6 +8,7 @@ import { editorText, harnessText } from '../text/index.js';
 import type { RunReplay } from './run-replay.js';
 import '../../ui/styles/select.css';
 import './replay.css';
+import { TextWithCode } from '../views/TextWithCode.js';
 
 type Props = { readonly replay: RunReplay };
 
@@ -34,7 +35,7 @@ export function formatMs(timeMs: number): string {
 }
 
 /** Scrolls a list to a row and its neighbours. `scrollIntoView` would also scroll the page, away from the details. */
-export function revealRow(box: HTMLElement | null, row: HTMLElement | null | undefined): void {
+function revealRow(box: HTMLElement | null, row: HTMLElement | null | undefined): void {
   if (!box || !row) return;
   const margin = box.clientHeight / 4;
   box.scrollTop = Math.min(
@@ -193,6 +194,43 @@ export function StepControls({ replay }: Props) {
       >
         {text.next} →
       </Button>
+    </div>
+  );
+}
+
+const maxLines = 2_000;
+
+/** Lists what the program logged in the listed events. Clicking a line selects its step. */
+export function ConsoleOutput({ replay }: { readonly replay: RunReplay }) {
+  const box = useRef<HTMLDivElement>(null);
+  const current = replay.index.value;
+  const lines = replay.logs.value.slice(-maxLines);
+  const omittedCount = replay.logs.value.length - lines.length;
+  useLayoutEffect(() => {
+    const position = lines.findLastIndex(({ index }) => index <= current);
+    revealRow(box.current, box.current?.querySelectorAll('button')[position]);
+  }, [current, replay.logs.value]);
+  if (lines.length === 0)
+    return (
+      <p class="hint">
+        <TextWithCode text={editorText.value.noLogs} />
+      </p>
+    );
+  return (
+    <div ref={box} class="run-event-list">
+      {omittedCount > 0 && <p class="run-log muted">{editorText.value.omittedLogs(omittedCount)}</p>}
+      {lines.map(({ index, timeMs, node, text }, i) => (
+        <button
+          key={i}
+          type="button"
+          class="run-log"
+          tabIndex={i === 0 ? 0 : -1}
+          aria-current={index === current}
+          onClick={() => replay.select(index)}
+        >
+          <span class="muted">{formatMs(timeMs)}</span> <strong>{node}</strong> <code>{text}</code>
+        </button>
+      ))}
     </div>
   );
 }

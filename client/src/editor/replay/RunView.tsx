@@ -1,7 +1,7 @@
 import { describeExample, describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
 import { clipText } from '@quorate/shared/core';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { PanelView } from '../../figure/PanelView.js';
+import { PanelView } from '../../figure/FigureView.js';
 import { clusterLogs } from '../../figure/parts/cluster-logs.js';
 import { describeLogRows, type LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
@@ -10,14 +10,12 @@ import { editorText, harnessText } from '../text/index.js';
 import { CopyLink } from '../views/CopyLink.js';
 import { TextWithCode } from '../views/TextWithCode.js';
 import type { Workspace } from '../workspace.js';
-import { ConsoleOutput } from './ConsoleOutput.js';
 import { getClusterState } from './cluster-state.js';
-import { EventDetails, LogLines, NodeStates, TableHead } from './EventDetails.js';
+import { EventDetails, LogLines, NodeStates, SourceLine, TableHead } from './EventDetails.js';
 import { EventLanes } from './EventLanes.js';
-import { EventFilter, EventList, formatMs, StepControls } from './EventList.js';
+import { ConsoleOutput, EventFilter, EventList, formatMs, StepControls } from './EventList.js';
 import { describeNode, drawCluster, listLogs, readLog } from './figures.js';
 import { type RunReplay, replayViews } from './run-replay.js';
-import { SourceLine } from './SourceLine.js';
 import './replay.css';
 
 const maxExplanationLength = 2_000;

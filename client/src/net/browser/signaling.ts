@@ -26,7 +26,6 @@ import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
 import type { RelayPacketTransport } from '../relay/ports.js';
 import type { SignalingTransport } from '../types.js';
-import { RelaySocket } from './relay-socket.js';
 import {
   SignalingConnection,
   type SignalingOptions,
@@ -45,6 +44,7 @@ import {
   validateRequest,
 } from './signaling-error.js';
 import type { SignalingSocket } from './signaling-socket.js';
+import { RelaySocket } from './signaling-socket.js';
 import { maxReconnectDelayMs } from './socket-factory.js';
 
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */

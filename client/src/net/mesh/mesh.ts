@@ -23,7 +23,7 @@ import type {
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
 import type { Link } from './link.js';
-import { combineListeners } from './mesh-listeners.js';
+import { combineListeners } from './listeners.js';
 import { PeerConnector } from './peer-connector.js';
 import type { LinkTiming, PeerConnectorDependencies } from './peer-context.js';
 

@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { FrameLane, PeerProtocolViolation } from '../framing/index.js';
 import type { MeshIdentityProvider } from '../mesh/identity.js';
-import { combineListeners } from '../mesh/mesh-listeners.js';
+import { combineListeners } from '../mesh/listeners.js';
 import type {
   LinkInfo,
   LinkState,

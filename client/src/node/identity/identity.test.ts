@@ -1,7 +1,7 @@
 import * as ed25519 from '@noble/ed25519';
 import { describe, expect, it } from 'vitest';
 import { deriveNodeId, generateKeys, signWithKeys, verifySignature } from '../keys/index.js';
-import { getNextNumberedName } from './names.js';
+import { getNextNumberedName } from './claim.js';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 

@@ -8,7 +8,7 @@ import {
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
-import { findRejoinedVoters } from '../../cluster/state/membership/rejoined-voters.js';
+import { findRejoinedVoters } from '../../cluster/state/membership/voters.js';
 import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/lone-view-change.js';
 import { restoreRejoinedVoters } from '../../workbench/membership/actions.js';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { findRejoinedVoters } from '../../cluster/state/membership/rejoined-voters.js';
-import { getNextNumberedName } from '../../node/identity/names.js';
+import { findRejoinedVoters } from '../../cluster/state/membership/voters.js';
+import { getNextNumberedName } from '../../node/identity/claim.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { checkDisplayName } from '../index.js';
 import { assignUniqueNames } from './unique-names.js';

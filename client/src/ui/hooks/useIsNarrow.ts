@@ -1,4 +1,16 @@
+import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
+
+/** Whether the user has enabled the `prefers-reduced-motion` setting. */
+export const reducedMotion = signal(false);
+
+if (typeof matchMedia !== 'undefined') {
+  const query = matchMedia('(prefers-reduced-motion: reduce)');
+  reducedMotion.value = query.matches;
+  query.addEventListener('change', () => {
+    reducedMotion.value = query.matches;
+  });
+}
 
 /** The width up to which the stylesheets use their phone layout. */
 const narrowQuery = '(max-width: 720px)';

@@ -5,13 +5,16 @@ import { arrangeRows, type TimedEvent } from '../../figure/parts/sequence-order.
 import { fitName } from '../../figure/shapes.js';
 import { usePicture } from '../picture/use-picture.js';
 import { getRunProtocolText } from '../run-protocol.js';
-import { useStores } from '../stores/index.js';
+import { useStores, useViewStore } from '../stores/index.js';
 import { EventList } from './EventList.js';
-import { JumpBanner } from './JumpBanner.js';
-import { MissingEventsNote } from './MissingEventsNote.js';
 import { listLaneEvents, listRecentArrows } from './message-rows.js';
-import { messagesText } from './text.js';
+import { messagesText, traceGapsText } from './text.js';
 import './events.css';
+import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
+import { deliveriesText } from '../../protocols/common/broadcast/text.js';
+import { Button } from '../../ui/Button.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { safetyText } from '../safety/text.js';
 
 const maxLanes = 9;
 /** The width that the lanes' names share. */
@@ -69,5 +72,37 @@ export function MessagesPanel() {
       {!navigation.isProjector && <EventList />}
       <MissingEventsNote />
     </section>
+  );
+}
+
+/** Describes the event that the user has jumped to, with a button that returns to the live view. */
+function JumpBanner() {
+  const { viewStore, timeline } = useStores();
+  const jump = timeline.jumpedTo.value;
+  if (jump === null || jump.run !== viewStore.panels.value.run) return null;
+  return (
+    <p class="jump-banner">
+      <time>{(Math.max(0, jump.atMs) / 1000).toFixed(2)} s</time>
+      <span>
+        <Sentence text={jump.description} />
+      </span>
+      <Button onClick={() => timeline.goToNow()}>{safetyText.value.toNow}</Button>
+    </p>
+  );
+}
+
+/** Shows how many trace events never reached this page. Renders nothing if none are missing. */
+function MissingEventsNote() {
+  const viewStore = useViewStore();
+  const text = traceGapsText.value;
+  const { events, reports } = countMissingEvents(viewStore.panels.value.tallies);
+  // Hide the note for an earlier time, because the recording omits some events on purpose.
+  if (viewStore.past.shown.value !== null || (events === 0 && reports === 0)) return null;
+  return (
+    <p class="missing-events" title={text.hint}>
+      {events > 0 && text.events(events)}
+      {events > 0 && reports > 0 && ' · '}
+      {reports > 0 && <strong>{deliveriesText.value.incomplete}</strong>}
+    </p>
   );
 }

@@ -8,7 +8,6 @@ import { LoadingMessage, Slot } from '../feature.js';
 import { useCommands, useStores } from '../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../stores/room.js';
 import './overlay.css';
-import '../actions/shortcuts.css';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that

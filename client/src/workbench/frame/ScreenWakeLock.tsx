@@ -1,6 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { keepScreenAwake } from '../../ui/platform/keep-awake.js';
-import { playWakeLockVideo } from '../../ui/platform/wake-lock-video.js';
+import { keepScreenAwake, playWakeLockVideo } from '../../ui/platform/keep-awake.js';
 import { useRoom } from '../stores/index.js';
 
 /** Keeps the screen on for as long as it is mounted. Renders nothing. */

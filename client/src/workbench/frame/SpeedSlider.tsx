@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
+import { runControlsText } from '../controls.text.js';
 import {
   sliderPositionToSpeed,
   slowdownFactor,
   speedSteps,
   speedToSliderPosition,
-} from '../../cluster/state/timeline/speed.js';
-import { runControlsText } from '../controls.text.js';
+} from '../setup/speed-choice.js';
 import './bar.css';
 
 /**

@@ -1,12 +1,50 @@
 import { Tabs } from '../../ui/Tabs.js';
 import { MessagesPanel } from '../events/MessagesPanel.js';
 import { LogsPicture } from '../picture/ClusterPicture.js';
-import { InvariantsPanel } from '../safety/InvariantsPanel.js';
-import { InvariantsStatus } from '../safety/InvariantsStatus.js';
+import { InvariantsPanel, InvariantsStatus } from '../safety/InvariantsPanel.js';
 import { useStores } from '../stores/index.js';
-import { StorePanel } from './StorePanel.js';
 import { panelsText } from './text.js';
 import './panels.css';
+import { Button } from '../../ui/Button.js';
+import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { actionText } from '../actions/action.text.js';
+import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { UserText } from '../UserText.js';
+
+/** Number of rows that each table shows, from its end. */
+const maxRows = 50;
+
+/** Lists in full what the cluster has stored, delivered or chosen. */
+function StorePanel() {
+  const stores = useStores();
+  const text = panelsText.value;
+  const tables = getRunProtocol(stores.cluster)
+    .listStored(getNarratedRun(stores))
+    .filter(({ rows }) => rows.length > 0);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll it
+    <section class="store-panel" aria-label={text.names.store} tabIndex={0}>
+      {tables.length === 0 && <p class="muted">{text.empty}</p>}
+      {tables.map(({ title, rows }) => (
+        <table key={title}>
+          <caption>{title}</caption>
+          <tbody>
+            {rows.slice(-maxRows).map(({ key, value, note }, i) => (
+              <tr key={i}>
+                <th scope="row">{redact(key)}</th>
+                <td>
+                  <UserText text={value} />
+                </td>
+                {note !== undefined && <td class="muted">{note}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </section>
+  );
+}
 
 const panelNames = ['logs', 'messages', 'store', 'safety'] as const;
 const contents = { logs: LogsPicture, messages: MessagesPanel, store: StorePanel, safety: InvariantsPanel };
@@ -44,4 +82,11 @@ export function PanelContent({ name }: { readonly name: string | null | undefine
       <Content />
     </div>
   );
+}
+
+/** Opens the panels on a screen that is too small to show them beside the picture. */
+export function PanelsButton() {
+  const { navigation } = useStores();
+  if (useIsLarge()) return null;
+  return <Button onClick={() => navigation.toggleOverlay('panels')}>{actionText.value.panels}</Button>;
 }

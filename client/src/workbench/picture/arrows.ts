@@ -1,5 +1,5 @@
+import { clientInstanceName, type InstanceName, serverInstanceName } from '@quorate/shared/core';
 import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import { isBackgroundProcess } from '../../cluster/state/view-state/background-process.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { type Interval, truncate } from '../../figure/shapes.js';
@@ -176,4 +176,12 @@ function rank({ tone, tracked }: Arrow): number {
 function keepOnePerLink(arrows: readonly Arrow[]): readonly Arrow[] {
   const byLink = [...new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow]))].slice(-maxArrows);
   return byLink.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, arrow]) => arrow);
+}
+
+/**
+ * Returns whether the name belongs to one of a node's background processes, such as its failure detector,
+ * rather than to the protocol's server or client.
+ */
+function isBackgroundProcess(instance: InstanceName): boolean {
+  return instance !== serverInstanceName && instance !== clientInstanceName;
 }

@@ -1,11 +1,13 @@
+import { quorateVersion } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
-import { toShiViz } from '../../cluster/recordings/index.js';
+import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import { saveLines } from '../../ui/platform/save.js';
-import { ActionButton } from '../actions/action.js';
-import { useStores } from '../stores/index.js';
-import { buildRecording, saveRecording } from './save-recording.js';
+import { type Action, ActionButton } from '../actions/action.js';
+import { type Stores, useStores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
 import { recordingsText } from './text.js';
 
 /** The submenu that downloads the displayed run as a recording or as a ShiViz log. */
@@ -28,4 +30,44 @@ export function SaveRunButtons() {
       </Button>
     </Submenu>
   );
+}
+
+const saveRecording: Action = {
+  label: () => recordingsText.value.saveRun,
+  title: () => recordingsText.value.saveRunTitle,
+  isAvailable: ({ cluster }) => isRunActive(cluster),
+  perform: (stores) => {
+    const run = buildRecording(stores);
+    saveLines(`quorate-${run.protocol}.jsonl`, serialiseRecording(run));
+  },
+};
+
+/** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
+function buildRecording({
+  cluster,
+  room,
+  viewStore,
+  roster,
+}: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): RecordedRun {
+  const { run, protocol, options, voters } = cluster.status.peek();
+  const { tabs } = roster;
+  const finished = viewStore.past.finished.peek();
+  if (finished !== null) return finished.source;
+  const manifest = findManifest(protocol ?? '');
+  return {
+    version: quorateVersion,
+    run: run ?? '',
+    protocol: protocol ?? '',
+    options: options ?? manifest?.parseOptions({}),
+    voters,
+    names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
+    hiddenWords: getRoomInfo(room)?.hiddenWords ?? [],
+    byzantineNodes: viewStore.safety.peek()?.excluded ?? [],
+    failure: null,
+    events: viewStore.past.receivedEvents.map(({ localMs: wallMs, what }) =>
+      'event' in what
+        ? { ...what.event, wallMs }
+        : { type: what.isGone ? 'gone' : 'back', node: what.node, wallMs },
+    ),
+  };
 }

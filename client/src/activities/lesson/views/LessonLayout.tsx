@@ -1,13 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { useMediaQuery } from '../../../ui/hooks/useIsNarrow.js';
+import { reducedMotion, useMediaQuery } from '../../../ui/hooks/useIsNarrow.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
-import { reducedMotion } from '../../../ui/motion.js';
 import { NoticeArea } from '../../../ui/Notice.js';
 import './lesson-page.css';
 import { Menu } from '../../../ui/Menu.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
-import { ContentsLink } from '../../../workbench/frame/ContentsLink.js';
+import { ContentsLink } from '../../../workbench/frame/PageHeader.js';
 import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../../../workbench/frame/text.js';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import type { GroupActivity } from '../../../api/types.js';
-import { PanelView } from '../../../figure/PanelView.js';
+import { PanelView } from '../../../figure/FigureView.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { pictureText } from '../../../workbench/picture/text.js';

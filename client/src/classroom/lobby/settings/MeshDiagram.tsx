@@ -5,7 +5,7 @@ import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js'
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { getNameInitial } from '../../../ui/initial.js';
-import { getVoterChoice } from '../../../workbench/setup/voter-choice.js';
+import { getVoterChoice } from '../../../workbench/setup/protocol-choice.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { getLobbyText } from '../lobby-text.js';

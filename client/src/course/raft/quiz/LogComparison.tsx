@@ -1,4 +1,4 @@
-import { PanelView } from '../../../figure/PanelView.js';
+import { PanelView } from '../../../figure/FigureView.js';
 import { describeLogRows, type LogCell, logs } from '../../../figure/parts/logs.js';
 import { clamp } from '../../../figure/shapes.js';
 import { figureText } from '../../../figure/text.js';
