@@ -3,7 +3,7 @@ import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
-import { useIsNarrow } from '../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../ui/hooks/media-queries.js';
 import { Menu } from '../ui/Menu.js';
 import { isMobileDevice } from '../ui/platform/device.js';
 import { formatRoute } from '../ui/platform/routes.js';
@@ -25,7 +25,7 @@ import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { ClientCount } from '../workbench/membership/ClientCount.js';
 import { PanelsButton } from '../workbench/panels/Panels.js';
-import { PauseConditionMenu, PlaybackIndicator } from '../workbench/playback/PlaybackIndicator.js';
+import { PauseConditionMenu, PlaybackIndicator } from '../workbench/playback/Playback.js';
 import { useStores } from '../workbench/stores/index.js';
 import {
   canManageRoom,

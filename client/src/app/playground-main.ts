@@ -17,7 +17,7 @@ import {
 import { commonText } from '../ui/text/common.text.js';
 import { restoreLanguage } from '../ui/text/language.js';
 import { hasRunSavedFromClass, hasUnsupportedRun } from '../workbench/setup/playground-url.js';
-import { chooseOptions, chooseProtocol } from '../workbench/setup/protocol-choice.js';
+import { chooseOptions, chooseProtocol } from '../workbench/setup/run-choices.js';
 import { ContentsPage } from './contents/ContentsPage.js';
 import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';

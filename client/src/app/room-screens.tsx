@@ -8,8 +8,8 @@ import { UnloadGuard, UnsavedDataDialog } from '../classroom/lobby/UnsavedData.j
 import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
 import { RejectedUpdatesList } from '../classroom/notices/RejectedUpdates.js';
 import { RoomNotices } from '../classroom/notices/RoomNotices.js';
-import { ProjectorPanelSender, ProjectorReplaySync } from '../classroom/projector/ProjectedPanel.js';
 import { ProjectorView } from '../classroom/projector/ProjectorView.js';
+import { ProjectorPanelSender, ProjectorReplaySync } from '../classroom/projector/projector-sync.js';
 import { runActions } from '../workbench/actions/run-actions.js';
 import { ClusterView } from '../workbench/ClusterView.js';
 import { CommandDialog } from '../workbench/commands/CommandDialog.js';

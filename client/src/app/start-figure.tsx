@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { ExperimentSession } from '../activities/lesson/experiment-session.js';
 import { type CourseEntry, experimentStep, type Lesson, type Scene } from '../activities/lesson/lesson.js';
 import { LessonSession } from '../activities/lesson/lesson-session.js';
-import { getStepSource } from '../activities/lesson/step-source.js';
+import { getStepSource } from '../activities/lesson/step-figure.js';
 import { useSnapshot } from '../activities/lesson/use-snapshot.js';
 import { SceneView } from '../activities/lesson/views/SceneView.js';
 import { useStepText } from '../activities/lesson/views/StepView.js';

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { ClusterStatus } from '../api/types.js';
 import { rootFontPx, smallFontPx } from '../ui/font.js';
-import { useSize } from '../ui/hooks/useSize.js';
+import { useSize } from '../ui/hooks/observers.js';
 import { drawFigure, type Figure, fitCanvas, type Panel } from './figure.js';
 import { type SelectHandler, ShapeView } from './ShapeView.js';
 import { clamp, fontSize, type Shape, type Size } from './shapes.js';

@@ -1,4 +1,4 @@
-import type { Size } from './hooks/useSize.js';
+import type { Size } from './hooks/observers.js';
 
 /** The distance in pixels between a menu and its button, and between a menu and the edges of the window. */
 const gapPx = 6;

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { SelectHandler } from '../figure/ShapeView.js';
-import { useIsLarge } from '../ui/hooks/useIsNarrow.js';
+import { useIsLarge } from '../ui/hooks/media-queries.js';
 import { NoticeArea } from '../ui/Notice.js';
 import { ActionBar } from './actions/ActionBar.js';
 import { ActionButton } from './actions/action.js';

@@ -4,7 +4,7 @@ import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
-import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 
 const names = [
   'Maximiliana Wolfeschlegel',

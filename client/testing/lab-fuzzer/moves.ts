@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { labSpeed } from '../../src/activities/lab/common/cluster.js';
 import type { LabMove } from '../../src/activities/lab/lab.js';
+import { labSpeed } from '../../src/activities/lab/round-parts.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { submitValue } from '../labs/virtual-players.js';

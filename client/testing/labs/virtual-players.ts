@@ -1,9 +1,9 @@
 import { assert } from '@quorate/shared/core';
 import type { Task } from '../../src/activities/lab/by-hand/task.js';
-import { listDecided } from '../../src/activities/lab/common/cluster.js';
 import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
 import type { RoundContext } from '../../src/activities/lab/lab.js';
 import { findGoal, findOutcome, getRound } from '../../src/activities/lab/progress.js';
+import { listDecided } from '../../src/activities/lab/round-parts.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';

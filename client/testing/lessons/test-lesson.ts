@@ -15,7 +15,7 @@ import type {
 } from '../../src/activities/lesson/lesson.js';
 import { LessonRunner } from '../../src/activities/lesson/lesson-runner.js';
 import { PlaybackClock } from '../../src/activities/lesson/playback-clock.js';
-import { getStepFigure } from '../../src/activities/lesson/step-source.js';
+import { getStepFigure } from '../../src/activities/lesson/step-figure.js';
 import { getStepText } from '../../src/activities/lesson/step-text.js';
 import { Stage } from '../../src/activities/stage/stage.js';
 import type { SafetyReport } from '../../src/api/types.js';

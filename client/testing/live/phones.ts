@@ -5,7 +5,7 @@ import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
-import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { createTabStores } from './stores.js';
 import { advanceTimeUntilFound } from './virtual-browser.js';

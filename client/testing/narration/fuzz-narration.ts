@@ -12,7 +12,7 @@ import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
 import { membership } from '../../src/workbench/membership/feature.js';
-import { getChosenOptions } from '../../src/workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 import type { Stores } from '../../src/workbench/stores/index.js';
 import { findRunStarter } from '../../src/workbench/stores/room.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';

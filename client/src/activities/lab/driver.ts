@@ -9,7 +9,6 @@ import { without } from '../stage/nodes.js';
 import { Stage, StageCancelledError, type StageClock } from '../stage/stage.js';
 import { listAvailableTabs } from '../stage/start.js';
 import { deadlinesMs, throwIfStalled, watchScript } from '../stage/watch-script.js';
-import { isIsolated, labSpeed, listDown } from './common/cluster.js';
 import type { Goal, GoalResult, Lab, LabMove, RoundContext } from './lab.js';
 import {
   abandonAttempt,
@@ -25,6 +24,7 @@ import {
   openRound,
   startAttempt,
 } from './progress.js';
+import { isIsolated, labSpeed, listDown } from './round-parts.js';
 import { RunHistory } from './run-history.js';
 
 export type LabState = {

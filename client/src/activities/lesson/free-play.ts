@@ -2,7 +2,7 @@ import { findManifest } from '@quorate/shared/manifest';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { minCanvases, type Places } from '../../figure/figure.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { Stage } from '../stage/stage.js';
 import { watchingSpeed } from '../stage/start.js';
 import type { LessonSession } from './lesson-session.js';

@@ -7,7 +7,7 @@ import { FramePlayer } from './frame-player.js';
 import { type CourseEntry, experimentStep, type Lesson, type Scene } from './lesson.js';
 import { LessonRunner } from './lesson-runner.js';
 import { PlaybackClock } from './playback-clock.js';
-import { getStepFigure } from './step-source.js';
+import { getStepFigure } from './step-figure.js';
 import type { ShownFigure } from './use-snapshot.js';
 
 /** Virtual time after each step, in which the markers of delivered messages fade. */

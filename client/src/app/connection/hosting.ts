@@ -12,7 +12,7 @@ import { signFirstDocumentVersion } from '../../room/document/sign-document.js';
 import type { RoomDocumentVersion } from '../../room/document/signed.js';
 import { createFailureLogger } from '../../room/done-callback.js';
 import type { Room } from '../../room/index.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 

@@ -3,7 +3,7 @@ import { NodeTile } from '../../classroom/lobby/participants/NodeTile.js';
 import { StartPanel } from '../../classroom/lobby/StartPanel.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { formatRoute, maxTabCount } from '../../ui/platform/routes.js';
-import { chooseVoters, getVoterChoice, toggleVoter } from '../../workbench/setup/protocol-choice.js';
+import { chooseVoters, getVoterChoice, toggleVoter } from '../../workbench/setup/run-choices.js';
 import { useCluster, useStores } from '../../workbench/stores/index.js';
 import { useFocusAfterRemount, usePlayground } from './context.js';
 import { playgroundSetupText } from './text.js';

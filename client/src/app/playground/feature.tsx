@@ -7,9 +7,9 @@ import {
   PastMessageButtons,
   UndoMenu,
   undoLastAction,
-} from './BranchButtons.js';
+} from './Branches.js';
 import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
-import { ExportRunButton, openShareDialog, ShareDialog, shareDialogName } from './ShareDialog.js';
+import { ExportRunButton, openShareDialog, ShareDialog, shareDialogName } from './Sharing.js';
 
 /** The controls that only a simulated cluster has: its setup, undo, branches and sharing. */
 export const playground: Feature = {

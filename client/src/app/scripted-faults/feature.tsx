@@ -1,6 +1,6 @@
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { ManualPlayDialog, openManualPlay } from './manual-play/ManualPlayDialog.js';
+import { ManualPlayDialog, openManualPlay } from './ManualPlayDialog.js';
 
 /** The faults whose timing takes one of the course's scripts. */
 export const scriptedFaults: Feature = {

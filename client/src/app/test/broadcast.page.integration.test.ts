@@ -7,7 +7,7 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
 import { getNarratedRun, getRunProtocol } from '../../workbench/run-protocol.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 
 beforeEach(() => stubBrowser());

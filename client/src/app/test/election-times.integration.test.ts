@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /** Starts a free cluster at the default speed. All times in this file are virtual. */
 async function startCluster(protocol: string, { people = 4, seed = 1, maxDelayMs = 60 } = {}) {

@@ -10,7 +10,7 @@ import { byzantine } from '../../workbench/byzantine/feature.js';
 import { features } from '../../workbench/feature.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getClusterMembers } from '../../workbench/members.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
 
 beforeEach(() => stubBrowser());

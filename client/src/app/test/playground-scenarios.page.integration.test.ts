@@ -12,7 +12,7 @@ import { startElection } from '../../course/raft/elections.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
 import { reducers } from '../../workbench/reducers.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { loadedReducers } from '../../workbench/stores/view-store.js';
 

@@ -23,7 +23,7 @@ import {
   submitCommandVia,
 } from '../../workbench/inspector/node-actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
 
 /* Performs the actions of the bar and the menus in a simulated room. */

@@ -9,7 +9,7 @@ import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 
 beforeEach(() => stubBrowser());
 

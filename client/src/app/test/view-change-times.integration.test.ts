@@ -2,8 +2,8 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
 import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /** Starts PBFT at the default speed. `replicas` begins with the primary. All times in this file are virtual. */
 async function startCluster(maxDelayMs = 60) {

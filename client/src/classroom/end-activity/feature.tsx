@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
+import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
 import { useStores } from '../../workbench/stores/index.js';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useNavigation } from '../../workbench/stores/index.js';
-import './group-bar.css';
+import './groups.css';
 
 type Props = {
   /** The line above the title. */

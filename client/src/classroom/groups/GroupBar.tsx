@@ -1,6 +1,6 @@
 import type { CurrentGroup, GroupAssignment } from '../../api/types.js';
-import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
-import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
+import { useIsNarrow } from '../../ui/hooks/media-queries.js';
+import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { Notice } from '../../ui/Notice.js';
 import { ActionButton } from '../../workbench/actions/action.js';
@@ -29,7 +29,7 @@ import { formatMemberNames } from './names.js';
 import { useGroupStatus } from './overview/useGroupStatus.js';
 import { StartingCluster } from './StartingCluster.js';
 import { groupsText } from './text.js';
-import './group-bar.css';
+import './groups.css';
 
 type Props = { readonly group: CurrentGroup; readonly assignment: GroupAssignment };
 

@@ -5,7 +5,7 @@ import { useStores } from '../../workbench/stores/index.js';
 import { isStudyGroup } from '../../workbench/stores/room.js';
 import { findAssignedLab } from './activity.js';
 import { groupsText } from './text.js';
-import './group-bar.css';
+import './groups.css';
 
 /** Shows how long a lab takes, and links to its answer key. The host of a study group is a player, and gets no link. */
 export function LabHint({ activity }: { readonly activity: GroupActivity }) {

@@ -2,8 +2,8 @@ import { maxGroupMembers } from '../../api/seating.js';
 import type { Group, GroupActivity, GroupWork } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { type Action, controlRoom } from '../../workbench/actions/action.js';
-import { getChosenOptions } from '../../workbench/setup/protocol-choice.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import { getChosenOptions } from '../../workbench/setup/run-choices.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import {
   canChooseActivity,

@@ -41,7 +41,7 @@ import {
   NamesakePrompt,
   SeatQuestion,
   SeatWait,
-} from './seats/SeatQuestion.js';
+} from './seats/Seats.js';
 import { groupsText } from './text.js';
 
 /** The screens around group work: its lobby, the teacher's overview and the comparison of results. */

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { CourseEntry, Scene } from '../../activities/lesson/lesson.js';
-import { getStepSource } from '../../activities/lesson/step-source.js';
+import { getStepSource } from '../../activities/lesson/step-figure.js';
 import { playerText } from '../../activities/lesson/text.js';
 import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot.js';
 import { SceneView } from '../../activities/lesson/views/SceneView.js';

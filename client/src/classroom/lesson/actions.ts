@@ -3,7 +3,7 @@ import { maxCounter, type NodeId } from '@quorate/shared/core';
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { nextStepShortcut, previousStepShortcut } from '../../activities/lesson/actions.js';
 import { type CourseEntry, experimentStep } from '../../activities/lesson/lesson.js';
-import { describeStepFigure } from '../../activities/lesson/step-source.js';
+import { describeStepFigure } from '../../activities/lesson/step-figure.js';
 import { playerText } from '../../activities/lesson/text.js';
 import type { ExperimentControls } from '../../activities/lesson/views/ExperimentView.js';
 import { waitText } from '../../activities/stage/text.js';

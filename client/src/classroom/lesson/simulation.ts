@@ -2,7 +2,7 @@ import type { CourseEntry, Scene } from '../../activities/lesson/lesson.js';
 import { createLessonCluster, LessonSession } from '../../activities/lesson/lesson-session.js';
 import { PlaybackClock } from '../../activities/lesson/playback-clock.js';
 import { createRenamer, createSimulationStores } from '../../activities/lesson/simulation-stores.js';
-import { getStepSource } from '../../activities/lesson/step-source.js';
+import { getStepSource } from '../../activities/lesson/step-figure.js';
 import { type FindNodeName, mapFacts } from '../../activities/lesson/step-text.js';
 import type { FigureSource } from '../../activities/lesson/use-snapshot.js';
 import { without } from '../../activities/stage/nodes.js';

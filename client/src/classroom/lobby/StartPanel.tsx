@@ -15,8 +15,8 @@ import {
   getChosenOptions,
   getLobbyProtocol,
   getVoterChoice,
-} from '../../workbench/setup/protocol-choice.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+} from '../../workbench/setup/run-choices.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { getLobbyText } from './lobby-text.js';

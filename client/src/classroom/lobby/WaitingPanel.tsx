@@ -1,8 +1,8 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { Notice } from '../../ui/Notice.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
-import { canKeepScreenOn } from '../../ui/platform/keep-awake.js';
+import { canKeepScreenOn } from '../../ui/platform/wake-lock.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { leaveRoom } from '../../workbench/actions/page-actions.js';
 import { runControlsText } from '../../workbench/controls.text.js';

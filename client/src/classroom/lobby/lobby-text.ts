@@ -1,5 +1,5 @@
 import { findManifest } from '@quorate/shared/manifest';
-import { getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
+import { getLobbyProtocol } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { broadcastLobbyText, lobbyText } from './text.js';
 

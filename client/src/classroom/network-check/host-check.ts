@@ -3,9 +3,9 @@ import type { IceServer, RoomPolicy } from '@quorate/shared/wire';
 import type { SignalingClient } from '../../net/index.js';
 import type { NetworkCheckAddresses } from './addresses.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
-import { echoRelayPackets, LinkProber } from './link-probes.js';
 import { NetworkCheckChannel } from './messages.js';
 import { PhoneList } from './phone-list.js';
+import { echoRelayPackets, LinkProber } from './probes.js';
 
 /** A running network check that phones can join. */
 export type RunningNetworkCheck = {

@@ -4,9 +4,9 @@ import { reloadIfOutdated } from '../../net/browser/outdated.js';
 import type { SignalingClient } from '../../net/index.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
 import { type ClockSample, estimateClockOffsetMs, type PartialNetworkCheckResults } from './findings.js';
-import { createRelayProbe, hasWebRtc, LinkProber, selectTurnOrStunServers } from './link-probes.js';
 import { networkCheckMemberNames } from './members.js';
 import { NetworkCheckChannel, type PhoneReportAck } from './messages.js';
+import { createRelayProbe, hasWebRtc, LinkProber, selectTurnOrStunServers } from './probes.js';
 
 export type LocalPhoneInfo = {
   readonly nodeId: string;

@@ -5,7 +5,7 @@ import type { AuthFailure } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Button } from '../../ui/Button.js';
-import { usePeriodicRerender, useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender, useSustainedCondition } from '../../ui/hooks/timers.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatDateTime } from '../../ui/text/format-time.js';

@@ -3,7 +3,7 @@ import { playerText } from '../../activities/lesson/text.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupActivity } from '../../api/types.js';
 import type { Action } from '../../workbench/actions/action.js';
-import { chosenSpeed } from '../../workbench/setup/speed-choice.js';
+import { chosenSpeed } from '../../workbench/setup/speed.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import {
   canManageRoom,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { PollInfo, QuorateApi } from '../../api/types.js';
-import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { requireRoom } from '../../workbench/stores/room.js';
 

@@ -5,7 +5,7 @@ import { ClusterScene } from '../../workbench/ClusterView.js';
 import { Headline } from '../../workbench/headline/Headline.js';
 import { narrationText } from '../../workbench/headline/text.js';
 import { ClientCount } from '../../workbench/membership/ClientCount.js';
-import { PlaybackIndicator } from '../../workbench/playback/PlaybackIndicator.js';
+import { PlaybackIndicator } from '../../workbench/playback/Playback.js';
 import { InvariantsStatus } from '../../workbench/safety/InvariantsPanel.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getGroups, getRoomInfo } from '../../workbench/stores/room.js';
@@ -13,7 +13,7 @@ import { tabName } from '../../workbench/stores/roster.js';
 import { groupText } from '../../workbench/stores/text.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
-import { ProjectedPanel } from './ProjectedPanel.js';
+import { ProjectedPanel } from './projector-sync.js';
 import './projector.css';
 
 /**

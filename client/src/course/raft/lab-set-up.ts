@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findSummary, labSpeed, shortcutMs } from '../../activities/lab/common/cluster.js';
+import { findSummary, labSpeed, shortcutMs } from '../../activities/lab/round-parts.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected } from '../../activities/stage/start.js';

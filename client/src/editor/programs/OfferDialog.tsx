@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { readDraft } from '../../browser/drafts.js';
-import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
-import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { useIsNarrow } from '../../ui/hooks/media-queries.js';
+import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import { getRoomInfo, isSpectator, showsLessonOrLab } from '../../workbench/stores/room.js';

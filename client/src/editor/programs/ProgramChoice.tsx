@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { customManifest } from '@quorate/shared/protocols/custom';
 import type { CodeOffer } from '../../api/types.js';
 import { Button } from '../../ui/Button.js';
-import { chooseOptions, getChosenOptions } from '../../workbench/setup/protocol-choice.js';
+import { chooseOptions, getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo } from '../../workbench/stores/room.js';
 import { toVisibleLines } from './source-lines.js';

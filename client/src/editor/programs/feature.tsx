@@ -2,7 +2,7 @@ import { customManifest } from '@quorate/shared/protocols/custom';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import type { Feature } from '../../workbench/feature.js';
-import { getLobbyProtocol } from '../../workbench/setup/protocol-choice.js';
+import { getLobbyProtocol } from '../../workbench/setup/run-choices.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';

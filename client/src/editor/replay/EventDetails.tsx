@@ -11,7 +11,7 @@ import {
 import { clipText } from '@quorate/shared/core';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../../ui/hooks/media-queries.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import type { ClusterState } from './cluster-state.js';

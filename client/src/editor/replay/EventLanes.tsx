@@ -14,7 +14,7 @@ import {
   type Shape,
   truncate,
 } from '../../figure/shapes.js';
-import { useSize } from '../../ui/hooks/useSize.js';
+import { useSize } from '../../ui/hooks/observers.js';
 import { EventList } from './EventList.js';
 import { involvesEvent, toArrow } from './figures.js';
 import type { RunReplay } from './run-replay.js';

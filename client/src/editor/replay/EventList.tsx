@@ -3,12 +3,12 @@ import { listNodeIds } from '@quorate/shared/sdk';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { useSize } from '../../ui/hooks/useSize.js';
+import { useSize } from '../../ui/hooks/observers.js';
 import { editorText, harnessText } from '../text/index.js';
 import type { RunReplay } from './run-replay.js';
 import '../../ui/styles/select.css';
 import './replay.css';
-import { TextWithCode } from '../views/TextWithCode.js';
+import { TextWithCode } from '../../ui/TextWithCode.js';
 
 type Props = { readonly replay: RunReplay };
 

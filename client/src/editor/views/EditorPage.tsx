@@ -1,9 +1,10 @@
 import { useEffect } from 'preact/hooks';
 import { homeText } from '../../classroom/home/text.js';
 import { Button } from '../../ui/Button.js';
-import { useIsNarrow } from '../../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../../ui/hooks/media-queries.js';
 import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { Tabs } from '../../ui/Tabs.js';
+import { TextWithCode } from '../../ui/TextWithCode.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
 import { topBarText } from '../../workbench/frame/text.js';
@@ -14,7 +15,6 @@ import type { Pane, Workspace } from '../workspace.js';
 import { AssignmentHeading } from './AssignmentHeading.js';
 import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
 import { TestsPane } from './TestsPane.js';
-import { TextWithCode } from './TextWithCode.js';
 import { Toolbar } from './Toolbar.js';
 import './editor-page.css';
 

@@ -3,12 +3,12 @@ import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { isOfflineFile } from '../../ui/platform/routes.js';
+import { TextWithCode } from '../../ui/TextWithCode.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
 import { countShownHints, showNextHint } from '../progress.js';
 import { editorText } from '../text/index.js';
 import type { Workspace } from '../workspace.js';
 import { CopyLink } from './CopyLink.js';
-import { TextWithCode } from './TextWithCode.js';
 import '../replay/replay.css';
 import './panes.css';
 

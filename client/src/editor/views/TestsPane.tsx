@@ -1,10 +1,10 @@
 import type { AssignmentTest } from '@quorate/shared/assignments';
 import { PlayIcon } from '../../ui/icons.js';
 import { formatRoute } from '../../ui/platform/routes.js';
+import { TextWithCode } from '../../ui/TextWithCode.js';
 import { RunView } from '../replay/RunView.js';
 import { editorText } from '../text/index.js';
 import { assignments, type Workspace } from '../workspace.js';
-import { TextWithCode } from './TextWithCode.js';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { useTransientText } from '../../ui/hooks/usePeriodicRerender.js';
+import { useTransientText } from '../../ui/hooks/timers.js';
 import './editor-page.css';
 import { FileButton } from '../../ui/FileButton.js';
 import { Menu } from '../../ui/Menu.js';

@@ -9,7 +9,7 @@ import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simula
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { findRejoinedVoters } from '../../cluster/state/membership/voters.js';
-import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/lone-view-change.js';
+import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/narration.js';
 import { restoreRejoinedVoters } from '../../workbench/membership/actions.js';
 
 /*

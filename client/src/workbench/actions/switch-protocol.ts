@@ -3,7 +3,7 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
 import { getProtocolName } from '../../protocols/registry.js';
-import { chooseProtocol, getChosenOptions } from '../setup/protocol-choice.js';
+import { chooseProtocol, getChosenOptions } from '../setup/run-choices.js';
 import type { Stores } from '../stores/index.js';
 import { canActAsAnyNode, getCurrentGroup, requireRoom } from '../stores/room.js';
 import { type Action, controlRun } from './action.js';

@@ -1,5 +1,5 @@
 import { canControl } from '../../cluster/cluster.js';
-import { useSustainedCondition } from '../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';

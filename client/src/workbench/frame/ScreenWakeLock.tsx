@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { keepScreenAwake, playWakeLockVideo } from '../../ui/platform/keep-awake.js';
+import { keepScreenAwake, playWakeLockVideo } from '../../ui/platform/wake-lock.js';
 import { useRoom } from '../stores/index.js';
 
 /** Keeps the screen on for as long as it is mounted. Renders nothing. */

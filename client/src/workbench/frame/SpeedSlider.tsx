@@ -1,11 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { runControlsText } from '../controls.text.js';
-import {
-  sliderPositionToSpeed,
-  slowdownFactor,
-  speedSteps,
-  speedToSliderPosition,
-} from '../setup/speed-choice.js';
+import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from '../setup/speed.js';
 import './bar.css';
 
 /**

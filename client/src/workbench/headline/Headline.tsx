@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
-import { useSize } from '../../ui/hooks/useSize.js';
+import { useIsLarge } from '../../ui/hooks/media-queries.js';
+import { useSize } from '../../ui/hooks/observers.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { isShowingNow } from '../actions/run-actions.js';
 import { dismissViolation } from '../safety/describe-violation.js';

@@ -7,7 +7,7 @@ import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
 import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
-import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';

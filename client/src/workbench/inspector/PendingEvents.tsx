@@ -1,7 +1,7 @@
 import { getOwn, type MessageDisplayInfo } from '@quorate/shared/core';
 import { getInboxMessages } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
-import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../actions/action.js';

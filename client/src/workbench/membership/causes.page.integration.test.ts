@@ -11,7 +11,7 @@ import { switchProtocol } from '../actions/switch-protocol.js';
 import { features } from '../feature.js';
 import { chooseHeadline } from '../headline/choose-headline.js';
 import { getClusterMembers } from '../members.js';
-import { getChosenOptions } from '../setup/protocol-choice.js';
+import { getChosenOptions } from '../setup/run-choices.js';
 import { membership } from './feature.js';
 
 const turnMs = 100;

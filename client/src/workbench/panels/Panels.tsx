@@ -6,7 +6,7 @@ import { useStores } from '../stores/index.js';
 import { panelsText } from './text.js';
 import './panels.css';
 import { Button } from '../../ui/Button.js';
-import { useIsLarge } from '../../ui/hooks/useIsNarrow.js';
+import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { actionText } from '../actions/action.text.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { getToneColour } from '../../figure/ShapeView.js';
 import { clamp, type Interval, interpolate, type MovingShape, type Shape } from '../../figure/shapes.js';
-import { reducedMotion } from '../../ui/hooks/useIsNarrow.js';
+import { reducedMotion } from '../../ui/hooks/media-queries.js';
 import { useViewStore } from '../stores/index.js';
 import './picture.css';
 

@@ -6,7 +6,7 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { changeLink, restoreAllLinks } from '../actions/link-actions.js';
 import { partitionNodes } from '../inspector/node-actions.js';
 import { reducers } from '../reducers.js';
-import { getChosenOptions } from '../setup/protocol-choice.js';
+import { getChosenOptions } from '../setup/run-choices.js';
 import { createStores } from '../stores/index.js';
 import { getPicture } from './use-picture.js';
 

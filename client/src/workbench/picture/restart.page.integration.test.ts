@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { reducers } from '../reducers.js';
-import { getChosenOptions } from '../setup/protocol-choice.js';
+import { getChosenOptions } from '../setup/run-choices.js';
 import { createStores } from '../stores/index.js';
 import { getPicture } from './use-picture.js';
 

@@ -6,8 +6,8 @@ import type { Arrow } from '../../../figure/parts/arrow.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { areConnected, setUpSpeed } from '../../stage/start.js';
-import { clearBreakpoints } from '../common/cluster.js';
 import type { RoundContext } from '../lab.js';
+import { clearBreakpoints } from '../round-parts.js';
 import type { NodeState } from './node-figure.js';
 import { type Alias, getAlias, type Message, ScriptedRun, type Turn } from './scripted-run.js';
 

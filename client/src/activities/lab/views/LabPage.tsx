@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { Notice } from '../../../ui/Notice.js';
 import { PausedByNotice } from '../../../workbench/frame/PausedByNotice.js';
 import { formatErrorMessage } from '../../../workbench/stores/commands.js';

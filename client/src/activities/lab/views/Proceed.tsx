@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import { Button } from '../../../ui/Button.js';
-import { useSustainedCondition } from '../../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../../ui/hooks/timers.js';
 import { waitText } from '../../stage/text.js';
 import { findGoal, findOutcome, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';

@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/shared/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
-import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
+import { useIsLarge } from '../../../ui/hooks/media-queries.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { isShowingNow, replaySlowly } from '../../../workbench/actions/run-actions.js';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Places } from '../../../figure/figure.js';
-import { useIsLarge } from '../../../ui/hooks/useIsNarrow.js';
+import { useIsLarge } from '../../../ui/hooks/media-queries.js';
 import { SubmitButtons } from '../../../workbench/actions/ActionBar.js';
 import { type Action, ActionButton } from '../../../workbench/actions/action.js';
 import { togglePause } from '../../../workbench/actions/page-actions.js';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { reducedMotion, useMediaQuery } from '../../../ui/hooks/useIsNarrow.js';
-import { useSize } from '../../../ui/hooks/useSize.js';
+import { reducedMotion, useMediaQuery } from '../../../ui/hooks/media-queries.js';
+import { useSize } from '../../../ui/hooks/observers.js';
 import { NoticeArea } from '../../../ui/Notice.js';
 import './lesson-page.css';
 import { Menu } from '../../../ui/Menu.js';

@@ -17,7 +17,7 @@ import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText 
 import './lesson-page.css';
 import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../../workbench/figure-export/text.js';
-import { describeStepFigure } from '../step-source.js';
+import { describeStepFigure } from '../step-figure.js';
 import { RehearsedWording } from '../wording.js';
 
 type Props = {

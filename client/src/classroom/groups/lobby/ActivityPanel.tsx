@@ -15,7 +15,7 @@ import '../../../ui/styles/select.css';
 import '../../lobby/start-card.css';
 import './group-lobby.css';
 import { signal } from '@preact/signals';
-import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/protocol-choice.js';
+import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/run-choices.js';
 
 const groupSizes = [3, 4, 5, 6];
 

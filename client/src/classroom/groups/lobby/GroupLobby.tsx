@@ -9,7 +9,7 @@ import { lobbyText } from '../../lobby/text.js';
 import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
-import { PossibleSeats } from '../seats/SeatQuestion.js';
+import { PossibleSeats } from '../seats/Seats.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import { listTables } from './tables.js';

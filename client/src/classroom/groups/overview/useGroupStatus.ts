@@ -1,5 +1,5 @@
 import type { GroupAssignment, GroupInfo } from '../../../api/types.js';
-import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getTabs } from '../../../workbench/stores/room.js';
 import { isPublicScreen } from '../group-page.js';

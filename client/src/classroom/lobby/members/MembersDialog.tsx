@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { MemberInfo } from '../../../api/types.js';
 import { Button } from '../../../ui/Button.js';
-import { usePeriodicRerender, useSustainedCondition } from '../../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender, useSustainedCondition } from '../../../ui/hooks/timers.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';

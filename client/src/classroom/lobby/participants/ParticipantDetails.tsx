@@ -6,7 +6,7 @@ import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js'
 import { Button } from '../../../ui/Button.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
-import { toggleVoter } from '../../../workbench/setup/protocol-choice.js';
+import { toggleVoter } from '../../../workbench/setup/run-choices.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, isHost, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { tabName } from '../../../workbench/stores/roster.js';

@@ -9,7 +9,7 @@ import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { pictureText } from '../../../workbench/picture/text.js';
-import { getLobbyProtocol, getVoterChoice } from '../../../workbench/setup/protocol-choice.js';
+import { getLobbyProtocol, getVoterChoice } from '../../../workbench/setup/run-choices.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { tabName } from '../../../workbench/stores/roster.js';

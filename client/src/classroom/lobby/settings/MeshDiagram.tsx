@@ -3,9 +3,9 @@ import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../..
 import type { TabInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
 import { rootFontPx } from '../../../ui/font.js';
-import { useSize } from '../../../ui/hooks/useSize.js';
+import { useSize } from '../../../ui/hooks/observers.js';
 import { getNameInitial } from '../../../ui/initial.js';
-import { getVoterChoice } from '../../../workbench/setup/protocol-choice.js';
+import { getVoterChoice } from '../../../workbench/setup/run-choices.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { getLobbyText } from '../lobby-text.js';

@@ -15,8 +15,8 @@ import {
   networkCheckNames,
   summariseChecks,
 } from '../verdict.js';
+import { CheckSummary, describeOutcome, formatAddress, StatusIcon, TextWithCode } from './outcomes.js';
 import { PrintableReport } from './PrintableReport.js';
-import { CheckSummary, describeOutcome, formatAddress, StatusIcon, TextWithCode } from './parts.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 

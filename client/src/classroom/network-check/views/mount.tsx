@@ -13,7 +13,7 @@ import {
   networkCheckNames,
 } from '../verdict.js';
 import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
-import { CheckSummary, describeOutcome, StatusIcon } from './parts.js';
+import { CheckSummary, describeOutcome, StatusIcon } from './outcomes.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
 

@@ -1,6 +1,6 @@
 import { computeLeaseDurationMs } from '@quorate/shared/protocols/common/log';
 import { expect, test } from 'vitest';
-import { speedSteps } from '../../../workbench/setup/speed-choice.js';
+import { speedSteps } from '../../../workbench/setup/speed.js';
 import { createLeaseBreakingClockFault } from './node-faults.js';
 
 test('slowing a leader’s clock stretches the rest of its lease to at least a minute of real time', () => {

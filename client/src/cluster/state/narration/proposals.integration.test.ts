@@ -5,7 +5,7 @@ import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/s
 import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { computePbftPrepareProgress } from '../../../protocols/pbft/lone-view-change.js';
+import { computePbftPrepareProgress } from '../../../protocols/pbft/narration.js';
 import { protocolViews } from '../../../protocols/registry.js';
 import { applyTraceEvent } from './narration.js';
 import type { Narration } from './narration-state.js';

@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
+import { defineRound, type Goal, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
   isKnownToBeUp,
   labSpeed,
   listDecided,
   listDown,
-} from '../../../activities/lab/common/cluster.js';
-import { defineRound, type Goal, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+} from '../../../activities/lab/round-parts.js';
 import type { EventOf } from '../../../activities/lab/run-history.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';

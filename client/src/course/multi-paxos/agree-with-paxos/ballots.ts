@@ -1,4 +1,6 @@
 import { majority, type NodeId } from '@quorate/shared/core';
+import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
   findSummary,
@@ -11,9 +13,7 @@ import {
   offerMoves,
   releaseHeld,
   shortcutMs,
-} from '../../../activities/lab/common/cluster.js';
-import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+} from '../../../activities/lab/round-parts.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';

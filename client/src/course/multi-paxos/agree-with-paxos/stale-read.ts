@@ -1,4 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
   findLeader,
@@ -7,9 +9,7 @@ import {
   listUp,
   offerAlternatives,
   offerMoves,
-} from '../../../activities/lab/common/cluster.js';
-import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+} from '../../../activities/lab/round-parts.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import { sharedValues } from '../../../ui/text/example-values.js';
 import { electionTimer } from '../set-up.js';

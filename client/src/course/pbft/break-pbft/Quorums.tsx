@@ -6,7 +6,7 @@ import { ShapeView } from '../../../figure/ShapeView.js';
 import { fontSize } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { Button } from '../../../ui/Button.js';
-import { useIsNarrow } from '../../../ui/hooks/useIsNarrow.js';
+import { useIsNarrow } from '../../../ui/hooks/media-queries.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { requestIndexes } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { manualText } from '../../../workbench/byzantine/manual/text.js';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RoundViewProps } from '../../../activities/lab/lab.js';
 import { Confirmation } from '../../../activities/lab/views/Confirmation.js';
-import { useSustainedCondition } from '../../../ui/hooks/usePeriodicRerender.js';
+import { useSustainedCondition } from '../../../ui/hooks/timers.js';
 import { SlotPicture } from '../../../workbench/byzantine/manual/SlotTables.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { decodeHistory, type SecretFacts } from './facts.js';

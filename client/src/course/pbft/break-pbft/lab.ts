@@ -1,7 +1,7 @@
 import { hasPendingRequest, type NodeId } from '@quorate/shared/core';
-import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
+import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { isKnownToBeDown } from '../../../api/availability.js';

@@ -1,8 +1,8 @@
 import type { ManualPhase } from '@quorate/shared/core';
 import { anyNodeWildcard } from '@quorate/shared/faults';
 import { isSecrecyHold } from '@quorate/shared/runtime';
-import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import type { Goal, Round, RoundContext } from '../../../activities/lab/lab.js';
+import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { requireControl } from '../../../cluster/cluster.js';

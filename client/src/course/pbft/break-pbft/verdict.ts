@@ -1,6 +1,6 @@
 import { type NodeId, serverInstanceName } from '@quorate/shared/core';
-import { labSpeed } from '../../../activities/lab/common/cluster.js';
 import type { GoalResult, RoundContext } from '../../../activities/lab/lab.js';
+import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
 import { readSlotHistory, violatesAgreement } from '../../../workbench/byzantine/manual/slot-messages.js';

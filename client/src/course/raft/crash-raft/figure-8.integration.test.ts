@@ -3,8 +3,8 @@ import { findRoles, type RoundScript } from '../../../../testing/labs/players.js
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
-import { clearBreakpoints } from '../../../activities/lab/common/cluster.js';
 import type { Round } from '../../../activities/lab/lab.js';
+import { clearBreakpoints } from '../../../activities/lab/round-parts.js';
 import { startElection } from '../elections.js';
 import { figure8 } from './figure-8.js';
 import { crashRaft } from './lab.js';

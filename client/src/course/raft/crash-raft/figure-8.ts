@@ -1,4 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
   findEntryEpoch,
@@ -8,9 +10,7 @@ import {
   listDown,
   listStates,
   offerMoves,
-} from '../../../activities/lab/common/cluster.js';
-import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+} from '../../../activities/lab/round-parts.js';
 import { sharedValues } from '../../../ui/text/example-values.js';
 import { getTerm, startElection } from '../elections.js';
 import { electRival, startWithUnsentEntry } from '../figure-8/lesson.js';

@@ -7,9 +7,9 @@ import {
   type ScriptedRun,
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
-import { clearBreakpoints } from '../../../activities/lab/common/cluster.js';
 import { defineRound } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
+import { clearBreakpoints } from '../../../activities/lab/round-parts.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import { setUpSpeed } from '../../../activities/stage/start.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';

@@ -1,4 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import { defineRound, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
+import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
   findEntryEpoch,
@@ -10,9 +12,7 @@ import {
   offerAlternatives,
   type ReportedState,
   releaseHeld,
-} from '../../../activities/lab/common/cluster.js';
-import { defineRound, type Goal, type RoundContext } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+} from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { sharedValues } from '../../../ui/text/example-values.js';

@@ -1,7 +1,7 @@
 import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
-import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';
 import { useCluster } from '../../stores/index.js';
-import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../protocol-choice.js';
+import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../run-choices.js';
 import { raftExtensionsText } from './text.js';
 import './raft-extensions.css';
 

@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  sliderPositionToSpeed,
-  slowdownFactor,
-  speedSteps,
-  speedToSliderPosition,
-} from './speed-choice.js';
+import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from './speed.js';
 
 describe('speed slider', () => {
   it('steps through the preset speeds from 1/1000 to real time', () => {

@@ -1,10 +1,10 @@
 import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/shared/core';
-import { isKnownToBeDown } from '../../../api/availability.js';
-import type { NodeSummary } from '../../../api/types.js';
-import { requireControl } from '../../../cluster/cluster.js';
-import { isNodeIsolated } from '../../../cluster/state/membership/node-appearance.js';
-import type { Stage } from '../../stage/stage.js';
-import type { LabMove, RoundContext } from '../lab.js';
+import { isKnownToBeDown } from '../../api/availability.js';
+import type { NodeSummary } from '../../api/types.js';
+import { requireControl } from '../../cluster/cluster.js';
+import { isNodeIsolated } from '../../cluster/state/membership/node-appearance.js';
+import type { Stage } from '../stage/stage.js';
+import type { LabMove, RoundContext } from './lab.js';
 
 /*
  * The queries, breakpoints and moves that the rounds of several labs share. A query of a `Stage` samples the present,

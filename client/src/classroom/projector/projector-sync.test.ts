@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Stores } from '../../workbench/stores/index.js';
-import { mirrorHostReplays, sendSelectedPanel } from './ProjectedPanel.js';
+import { mirrorHostReplays, sendSelectedPanel } from './projector-sync.js';
 
 test('the projector view still replays the event that the host selected after an earlier event arrives late', () => {
   const viewOf = (...times: number[]) => ({

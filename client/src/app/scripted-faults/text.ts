@@ -1,4 +1,4 @@
-import { defineText } from '../../../ui/text/language.js';
+import { defineText } from '../../ui/text/language.js';
 
 export const text = defineText('manualPlayPanel', {
   label: 'Play by hand',

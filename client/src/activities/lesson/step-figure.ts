@@ -1,7 +1,7 @@
 import type { LessonWording } from '../../api/types.js';
 import type { Figure } from '../../figure/figure.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import type { ExportedFigure } from '../../workbench/figure-export/figure-url.js';
+import type { ExportedFigure } from '../../workbench/figure-export/exported-figure.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import {
   type CourseEntry,

@@ -9,7 +9,7 @@ import { useStores } from '../../workbench/stores/index.js';
 import { getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';
-import { describeSelectedPanel } from '../../classroom/projector/ProjectedPanel.js';
+import { describeSelectedPanel } from '../../classroom/projector/projector-sync.js';
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../workbench/figure-export/text.js';
 import { getRunProtocolText } from '../../workbench/run-protocol.js';
