@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseInvitation } from './invitation.js';
+import { parseInvitation, parseRoomCode } from './invitation.js';
 
 describe('parseInvitation', () => {
   test.each([
@@ -15,5 +15,13 @@ describe('parseInvitation', () => {
     ],
   ])('extracts the room code, and the host key if present, from “%s”', (typed, room, key) => {
     expect(parseInvitation(typed)).toEqual({ room, key });
+  });
+});
+
+describe('parseRoomCode', () => {
+  test('accepts a link, or a code with spaces or capital letters', () => {
+    expect(parseRoomCode('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
+    expect(parseRoomCode(' Maple Otter 42 ')).toBe('maple-otter-42');
+    expect(parseRoomCode('?room=%ZZ')).toBe('%zz');
   });
 });

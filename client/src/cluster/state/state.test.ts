@@ -1,7 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
-import { parseRoomCode } from '../../classroom/home/invitation.js';
 import { getNodeAppearance, isNodeIsolated } from './membership/node-appearance.js';
 import {
   computeFaultTolerance,
@@ -156,13 +155,5 @@ describe('voter selection', () => {
     expect(computeFaultTolerance('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
     expect(computeFaultTolerance('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
     expect(computeFaultTolerance('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
-  });
-});
-
-describe('parseRoomCode', () => {
-  it('accepts a link, or a code with spaces or capital letters', () => {
-    expect(parseRoomCode('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
-    expect(parseRoomCode(' Maple Otter 42 ')).toBe('maple-otter-42');
-    expect(parseRoomCode('?room=%ZZ')).toBe('%zz');
   });
 });

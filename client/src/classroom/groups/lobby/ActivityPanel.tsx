@@ -148,18 +148,18 @@ function SeatingOptions({ work }: Props) {
   );
 }
 
-const chosen = signal<GroupActivity>({ kind: 'lab', id: 'crash-raft' });
+const pickedActivity = signal<GroupActivity>({ kind: 'lab', id: 'crash-raft' });
 
 /** Returns the activity that this tab has selected. A protocol has the same options as for the whole class. */
 function getChosenActivity(groupSize?: number): GroupActivity {
-  const activity = chosen.value;
+  const activity = pickedActivity.value;
   return activity.kind === 'protocol'
     ? { ...activity, options: getChosenOptions(activity.protocol, groupSize) }
     : activity;
 }
 
 function chooseActivity(activity: GroupActivity): void {
-  chosen.value = activity;
+  pickedActivity.value = activity;
   if (activity.kind === 'protocol') chooseProtocol(activity.protocol);
 }
 

@@ -15,7 +15,8 @@ import {
   networkCheckNames,
   summariseChecks,
 } from '../verdict.js';
-import { CheckSummary, describeOutcome, formatAddress, StatusIcon, TextWithCode } from './outcomes.js';
+import { CheckSummary, describeOutcome, formatAddress, StatusIcon } from './outcomes.js';
+import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { PrintableReport } from './PrintableReport.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';

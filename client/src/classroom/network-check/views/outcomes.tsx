@@ -1,3 +1,4 @@
+import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { getNetworkCheckStatus, type NetworkCheckName, type NetworkCheckStatus } from '../verdict.js';
 import './network-check.css';
 import { language } from '../../../ui/text/language.js';
@@ -25,11 +26,6 @@ export function StatusIcon({
       <path d={glyphs[mark]} />
     </svg>
   );
-}
-
-/** Renders a text, formatting the parts between backticks as code. */
-export function TextWithCode({ text }: { readonly text: string }) {
-  return <>{text.split('`').map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>))}</>;
 }
 
 /** The headline of a network check result, followed by advice. */
