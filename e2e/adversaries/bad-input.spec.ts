@@ -1,6 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { SimulatedTab } from '../bench/server-cluster/tab.js';
-import { setFaultsAndWait } from '../support/faults.js';
 import { recordDataChannels } from '../support/hostile.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { startServer } from '../support/server.js';
@@ -8,6 +7,7 @@ import {
   getHostTab,
   getItemOrThrow,
   openRoom,
+  setFaultsAndWait,
   startRaft,
   Tab,
   waitForFullMesh,

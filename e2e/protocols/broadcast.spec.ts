@@ -13,10 +13,9 @@ import {
   mergePartitionMessages,
   type PartitionSides,
 } from '../support/broadcasts.js';
-import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
 import { useSharedRoom } from '../support/shared-room.js';
-import { getHostTab, getItemOrThrow, type Tab, waitForFullMesh } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, setFaultsAndWait, type Tab, waitForFullMesh } from '../support/tabs.js';
 
 const room = useSharedRoom(['ada', 'jun', 'minji', 'sora', 'tiger']);
 const { tabs } = room;

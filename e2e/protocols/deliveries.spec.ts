@@ -1,10 +1,9 @@
 import { expect, type Page } from '@playwright/test';
-import { setFaultsAndWait, setSpeedAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
 import { getHeadline, getLog, getNodeRows, showRoom, typeCommand } from '../support/screens/cluster-view.js';
 import { selectProtocol, setVoter } from '../support/screens/lobby.js';
 import { useSharedRoom } from '../support/shared-room.js';
-import { getHostTab, getItemOrThrow } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, setFaultsAndWait, setSpeedAndWait } from '../support/tabs.js';
 
 const room = useSharedRoom(['ada', 'jun', 'minji', 'sora']);
 const { tabs } = room;

@@ -1,9 +1,8 @@
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import type { ChosenValue } from '../../client/src/api/types.js';
-import { setSpeedAndWait } from '../support/faults.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openPanel, typeCommand } from '../support/screens/cluster-view.js';
-import { getHostTab, getItemOrThrow, openRoom, type Tab } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, setSpeedAndWait, type Tab } from '../support/tabs.js';
 
 let context: BrowserContext;
 

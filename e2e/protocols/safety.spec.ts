@@ -1,6 +1,5 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
 import { getTextbookOptions } from '@quorate/shared/manifest';
-import { setSpeedAndWait } from '../support/faults.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openPanel } from '../support/screens/cluster-view.js';
 import {
@@ -9,6 +8,7 @@ import {
   getItemOrThrow,
   getOtherTabs,
   openRoom,
+  setSpeedAndWait,
   type Tab,
   waitForLeader,
 } from '../support/tabs.js';

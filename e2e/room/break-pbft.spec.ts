@@ -1,6 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { splitVotes as pick } from '../../client/testing/labs/solutions/break-pbft.js';
-import { getSolution } from '../../client/testing/labs/solutions.js';
+import { getSolution, splitVotes as pick } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { decideByHand, LabTabs, openLab } from '../support/screens/labs.js';

@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Json } from '../../client/src/api/types.js';
 import { broadcast, expectDelivered } from '../support/broadcasts.js';
-import { setFaultsAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
 import { showRoom } from '../support/screens/cluster-view.js';
 import { endActivity } from '../support/screens/controls.js';
@@ -12,6 +11,7 @@ import {
   generousZabTimeouts,
   getItemOrThrow,
   getOtherTabs,
+  setFaultsAndWait,
   type Tab,
   waitForLeader,
   waitForStoresToAgree,

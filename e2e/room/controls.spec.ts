@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test';
 import type { Fault, Json } from '../../client/src/api/types.js';
-import { setFaultsAndWait, setSpeedAndWait } from '../support/faults.js';
 import { test } from '../support/live.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
@@ -8,6 +7,8 @@ import {
   getItemOrThrow,
   getOtherTabs,
   openTab,
+  setFaultsAndWait,
+  setSpeedAndWait,
   startRaft,
   type Tab,
   waitForLeader,

@@ -1,5 +1,5 @@
 import { type Refusal, signalingVersion } from '@quorate/shared/wire';
-import type { RefusalReason } from './bounds/refusal-log.js';
+import type { RefusalReason } from './bounds/logs.js';
 
 /** Returns the normalised origin of an HTTP or HTTPS URL, or undefined if `text` is not such a URL. */
 export function parseOrigin(text: string): string | undefined {

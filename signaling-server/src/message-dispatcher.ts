@@ -17,8 +17,8 @@ import {
 import type { Logger } from 'pino';
 import * as v from 'valibot';
 import type { SendBacklog } from './bounds/backlog.js';
+import type { RefusalLog } from './bounds/logs.js';
 import { RateLimiter } from './bounds/rate-limiter.js';
-import type { RefusalLog } from './bounds/refusal-log.js';
 import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
 import {
   maxPendingLength,

@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type { SendBacklog } from './bounds/backlog.js';
-import type { RefusalLog } from './bounds/refusal-log.js';
+import type { RefusalLog } from './bounds/logs.js';
 import type { MessageRouter } from './message-router.js';
 import type { RoomService } from './room-service.js';
 import type { RoomRegistry } from './rooms/rooms.js';

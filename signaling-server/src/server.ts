@@ -1,13 +1,12 @@
 import { createServer, type Server as HttpServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
-import type { AddressInfo, Socket as NetSocket } from 'node:net';
+import { type AddressInfo, connect, type Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
 import { findReachableHost, getLocalUrl, LanAddressMonitor, type ListenAddress } from './addresses.js';
 import { SendBacklog } from './bounds/backlog.js';
-import { createThrottledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
-import { RefusalLog } from './bounds/refusal-log.js';
+import { createThrottledErrorLog, RefusalLog } from './bounds/logs.js';
 import { RelayLimiter } from './bounds/relay.js';
 import { SessionIndex } from './bounds/session-index.js';
 import { checkOrigin } from './handshake-checks.js';
@@ -17,7 +16,6 @@ import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
 import type { TurnConfig } from './ice/turn.js';
 import { defaultServerLimits, type ServerLimits } from './limits.js';
-import { requireFreeLocalhostPort } from './localhost-port.js';
 import { MessageDispatcher } from './message-dispatcher.js';
 import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
@@ -253,4 +251,29 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     },
     close,
   };
+}
+
+/** Timeout of a probe, in case a firewall drops packets on the loopback interface. */
+const probeTimeoutMs = 1000;
+
+/**
+ * Rejects with EADDRINUSE if another program accepts connections at `localhost:port` over IPv4 or IPv6. A successful
+ * `listen` does not rule that out: it covers one address family, and macOS and Windows let a wildcard address
+ * share its port with a specific one. `scripts/port.mjs` makes the same check before anything is built.
+ */
+async function requireFreeLocalhostPort(port: number): Promise<void> {
+  const accepted = await Promise.all(['127.0.0.1', '::1'].map((host) => acceptsConnections(host, port)));
+  if (accepted.includes(true))
+    throw Object.assign(new Error(`Another program listens at localhost:${port}.`), { code: 'EADDRINUSE' });
+}
+
+function acceptsConnections(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host, port, signal: AbortSignal.timeout(probeTimeoutMs) });
+    socket.on('error', () => resolve(false));
+    socket.once('connect', () => {
+      socket.destroy();
+      resolve(true);
+    });
+  });
 }

@@ -7,7 +7,7 @@ import {
 } from '@quorate/shared/wire';
 import { Server, type Socket } from 'socket.io';
 import { ConnectionShares } from './bounds/connection-shares.js';
-import type { RefusalLog } from './bounds/refusal-log.js';
+import type { RefusalLog } from './bounds/logs.js';
 import type { SessionIndex } from './bounds/session-index.js';
 import { BoundedWebSocketServer, rejectUnsupportedPackets } from './bounds/transport.js';
 import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { assert } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { countTaps } from '../../testing/labs/count-taps.js';
-import { labTimeoutMs, startRoomLab } from '../../testing/labs/room-lab.js';
+import { countTaps, labTimeoutMs, startRoomLab } from '../../testing/labs/room-lab.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { estimateMinutes } from '../activities/lab/duration.js';
 import { labs } from './curriculum.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { traceRun } from '../../testing/lessons/check-figure.js';
 import { teachLesson } from '../../testing/lessons/teach-lesson.js';
-import { traceRun } from '../../testing/lessons/trace-run.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import { findPendingNodes } from '../classroom/lesson/class-lesson.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';

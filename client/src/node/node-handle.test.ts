@@ -1,8 +1,7 @@
 import type { AdminAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../testing/net/virtual-network.js';
-import { createChannelPair } from '../../testing/node/virtual-channel.js';
-import { createFakeKeyPair } from '../../testing/node/virtual-ports.js';
+import { createChannelPair, createFakeKeyPair } from '../../testing/node/virtual-ports.js';
 import {
   NodeHandle,
   type NodeHandleOptions,

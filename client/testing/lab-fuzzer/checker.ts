@@ -1,8 +1,9 @@
+import type { Scene } from '../../src/activities/lab/by-hand/script.js';
+import { getAlias, type Message } from '../../src/activities/lab/by-hand/scripted-run.js';
 import { findOutcome, getRound } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { getModel } from './models.js';
 import type { Claims } from './round-model.js';
-import { checkScene } from './rounds/by-hand.js';
 import type { Page, Table } from './table.js';
 
 /** Time for which a sentence about the present may be out of date. A page needs 4 s to notice a silent node. */
@@ -98,3 +99,31 @@ export class Checker {
     ];
   }
 }
+
+/** Checks the messages of a step by hand, from which its questions and answers are derived. */
+const checkScene: Claims = ({ scene, nodes }, oracle) => {
+  if (typeof scene !== 'string' || typeof nodes !== 'object') return {};
+  const { turns }: Scene<unknown> = JSON.parse(scene);
+  const getId = (alias: string) => nodes.find((_, i) => getAlias(i) === alias) ?? alias;
+  const includes = (events: readonly Pick<Message, 'info'>[], { info }: Message) =>
+    events.some((event) =>
+      (['kind', 'epoch', 'entries', 'answer'] as const).every((key) => event.info[key] === info[key]),
+    );
+  const wasReceived = (message: Message) =>
+    includes(
+      oracle.list('delivered', getId(message.to)).filter(({ from }) => from === getId(message.from)),
+      message,
+    );
+  const wasSent = (message: Message) => {
+    const sender = getId(message.from);
+    const events = [...oracle.list('held', sender), ...oracle.list('sent', sender)];
+    return includes(
+      events.filter(({ to }) => to === getId(message.to)),
+      message,
+    );
+  };
+  return {
+    'the nodes received these messages': turns.every(({ received }) => received.every(wasReceived)),
+    'the nodes gave these answers': turns.every(({ sent }) => sent.every(wasSent)),
+  };
+};

@@ -3,8 +3,7 @@ import type { Round } from '../../src/activities/lab/lab.js';
 import type { RoundModel, RoundModels } from './round-model.js';
 import { agreeWithPaxos } from './rounds/agree-with-paxos.js';
 import { breakPbft } from './rounds/break-pbft.js';
-import { crashRaft } from './rounds/crash-raft.js';
-import { figure8 } from './rounds/figure-8.js';
+import { crashRaft, figure8 } from './rounds/crash-raft.js';
 import { getTheMessageThrough } from './rounds/get-the-message-through.js';
 import { recoverZab } from './rounds/recover-zab.js';
 

@@ -1,6 +1,6 @@
 import { findGoal, getRound, isAwaitingPlayers } from '../../src/activities/lab/progress.js';
 import { without } from '../../src/activities/stage/nodes.js';
-import { splitVotes } from '../labs/solutions/break-pbft.js';
+import { splitVotes } from '../labs/solutions.js';
 import { createShortNames } from '../labs/virtual-players.js';
 import { getModel } from './models.js';
 import { playMove, reopenTabs } from './moves.js';

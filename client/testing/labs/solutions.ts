@@ -1,11 +1,156 @@
-import type { RoundScript } from './players.js';
-import { agreeWithPaxos } from './solutions/agree-with-paxos.js';
-import { breakPbft } from './solutions/break-pbft.js';
-import { crashRaft } from './solutions/crash-raft.js';
-import { getTheMessageThrough } from './solutions/get-the-message-through.js';
-import { recoverZab } from './solutions/recover-zab.js';
+import { findRoles, type LabPlayers, type RoundScript } from './players.js';
 
 /* The moves that solve each round. The same scripts run in the simulator, in a simulated room and on real tabs. */
+
+const recoverZab: readonly RoundScript[] = [
+  async (group) => {
+    const { players, spares } = await group.untilGoal('write');
+    await group.submit(String(players[0]), 'pizza');
+    await group.untilGoal('overwrite');
+    await group.submit(String(players[1] ?? spares[0]), 'tea');
+  },
+  async (group) => {
+    const [leader, follower] = await findRoles(group, 'copy', 'oldLeader');
+    await group.press(follower, 'receive');
+    await group.untilGoal('crash');
+    await group.close(leader);
+  },
+  async (group) => {
+    const [leader] = await findRoles(group, 'crash', 'oldLeader');
+    await group.close(leader);
+    await group.untilGoal('rejoin');
+    await group.reopen(leader);
+  },
+  (group) => group.decideByHand(),
+];
+
+const crashSender: RoundScript = async (group) => {
+  const [sender] = await findRoles(group, 'broadcast', 'sender');
+  await group.submit(sender, 'tea');
+  await group.untilGoal('deliver');
+  await group.press(null, 'receive');
+  await group.untilGoal('crash');
+  await group.close(sender);
+};
+
+async function separateSenders(group: LabPlayers, firstGoal: string): Promise<void> {
+  const { players, spares } = await group.untilGoal(firstGoal);
+  const [sender = '', otherSender = ''] = [...players, ...spares];
+  await group.cut(sender);
+  await group.submit(sender, 'pizza');
+  await group.submit(otherSender, 'tea');
+  await group.untilDelivered(otherSender);
+  await group.reconnect(sender);
+}
+
+const getTheMessageThrough: readonly RoundScript[] = [
+  crashSender,
+  crashSender,
+  crashSender,
+  (group) => separateSenders(group, 'invert'),
+  (group) => separateSenders(group, 'isolate'),
+];
+
+const crashRaft: readonly RoundScript[] = [
+  (group) => group.decideByHand(),
+  async (group) => {
+    const [leader, follower] = await findRoles(group, 'elect', 'leader');
+    await group.close(leader);
+    await group.untilGoal('commit');
+    await group.submit(follower, 'tea');
+  },
+  async (group) => {
+    const [leader, last, followers] = await findRoles(group, 'survive', 'leader');
+    await group.close(...followers.slice(-Math.floor(followers.length / 2)));
+    await group.submit(leader, 'pizza');
+    await group.untilGoal('stall');
+    await group.close(leader);
+    await group.submit(last, 'tea');
+    await group.untilGoal('recover');
+    await group.reopen(leader);
+  },
+  async (group) => {
+    const [leader, follower] = await findRoles(group, 'split', 'leader');
+    await group.cut(leader);
+    await group.untilGoal('conflict');
+    await group.submit(leader, 'tea');
+    await group.submit(follower, 'pizza');
+    await group.untilGoal('heal');
+    await group.reconnect(leader);
+  },
+  async (group) => {
+    const { players, spares } = await group.untilGoal('closeAll');
+    await group.close(...players, ...spares);
+    await group.reopen(...players, ...spares);
+  },
+  async (group) => {
+    const [first] = await findRoles(group, 'replicate', 'first');
+    await group.press(first, 'timeOut');
+    const [rival] = await findRoles(group, 'challenge', 'rival');
+    await group.press(rival, 'timeOut');
+  },
+];
+
+/** Picks pizza for the replica that colluders must make execute it, or else for the first, and tea for the others. */
+export function splitVotes(note: string, labels: readonly string[]): number {
+  const victim = /make (.+) execute pizza/.exec(note)?.[1] ?? '';
+  return Math.max(
+    0,
+    labels.findIndex((label) => label.includes(`${victim}: pizza\n`)),
+  );
+}
+
+const equivocate: RoundScript = (group) => group.decideByHand({ pick: splitVotes });
+
+export const breakPbft: readonly RoundScript[] = [
+  (group) => group.decideByHand(),
+  async (group) => {
+    const [primary, backup] = await findRoles(group, 'replace', 'oldPrimary');
+    await group.close(primary);
+    await group.submit(backup, 'pizza');
+  },
+  equivocate,
+  equivocate,
+  async (group) => {
+    await group.untilGoal('choose');
+    await group.proceed(/^Without/, /cannot get smaller/);
+    await group.untilGoal('explain');
+    await group.proceed(/would have to vote twice/, /^Continue$/);
+    await group.untilGoal('generalise');
+    await group.proceed(/Seven$/, /^Continue$/);
+  },
+];
+
+const agreeWithPaxos: readonly RoundScript[] = [
+  (group) => group.decideByHand(),
+  async (group) => {
+    const { players } = await group.untilGoal('propose');
+    await group.submit(String(players[0]), 'pizza');
+    const [first, rival] = await findRoles(group, 'outbid', 'first');
+    await group.submit(rival, 'tea');
+    await group.untilGoal('retake');
+    await group.press(first, 'sendAccept');
+    await group.press(first, 'sendPrepare');
+    await group.untilGoal('choose');
+    await group.press(first, 'sendAccept');
+  },
+  async (group) => {
+    const [first, , others] = await findRoles(group, 'crash', 'first');
+    await group.close(first);
+    await group.untilGoal('challenge');
+    await group.submit(String(others.at(-1)), 'tea');
+  },
+  async (group) => {
+    await group.untilGoal('slow');
+    await group.press(null, 'slow');
+    const [leader, other] = await findRoles(group, 'isolate', 'leader');
+    await group.cut(leader);
+    await group.untilGoal('write');
+    await group.submit(other, 'tea');
+    await group.untilGoal('read');
+    await group.press(leader, 'read');
+  },
+];
 
 /** One script for each round, by the lab's id. */
 export const solutions: { readonly [lab: string]: readonly RoundScript[] } = {

@@ -14,9 +14,20 @@ import {
 } from '../../src/classroom/lesson/class-lesson.js';
 import { TeachingSession } from '../../src/classroom/lesson/teaching-session.js';
 import { LiveCluster } from '../../src/cluster/live-cluster.js';
+import { course } from '../../src/course/curriculum.js';
 import { followRoom, resumeLesson } from '../lessons/teach-lesson.js';
 import { RevealChecker } from './reveal-checker.js';
 import { deadlineMs, stepLimitMs, tasksPerTurn, turnMs, UnrulyRoom } from './unruly-room.js';
+
+type FuzzCase = { readonly name: string; run(seed: number): Promise<void> };
+
+/** Every lesson in a class. */
+export const fuzzCases: readonly FuzzCase[] = [
+  ...course.map((entry) => ({
+    name: `${entry.id} in a class`,
+    run: (seed: number) => fuzzLesson(entry, seed),
+  })),
+];
 
 /** The longest playback of a simulated step. On the room's tabs, playback counts towards the deadline. */
 const playbackMs = 15_000;
@@ -32,7 +43,7 @@ type Controls = {
  * Plays a lesson to its end in an unruly room. Throws if a step neither completes nor offers a working way forward,
  * or if a reveal contradicts its poll.
  */
-export async function fuzzLesson(entry: CourseEntry, seed: number): Promise<void> {
+async function fuzzLesson(entry: CourseEntry, seed: number): Promise<void> {
   const count = entry.lesson.nodeCount;
   const sizes = [count - 1, count, count + 1, count + 2, 13];
   const room = new UnrulyRoom(`${entry.id} class`, seed, sizes);

@@ -1,6 +1,6 @@
 import { listSeeds } from '@quorate/shared/testing/seeds';
 import { test } from 'vitest';
-import { fuzzCases } from './cases.js';
+import { fuzzCases } from './fuzz-lesson.js';
 
 for (const seed of listSeeds([], 1))
   for (const [i, { name, run }] of fuzzCases.entries())

@@ -4,7 +4,7 @@ import { mapFacts } from '../../src/activities/lesson/step-text.js';
 import type { ClassLesson } from '../../src/classroom/lesson/class-lesson.js';
 import { type SimulatedLesson, simulateLesson } from '../../src/classroom/lesson/simulation.js';
 import type { Cluster } from '../../src/cluster/cluster.js';
-import { traceRun } from '../lessons/trace-run.js';
+import { traceRun } from '../lessons/check-figure.js';
 
 /** Checks that a revealed answer agrees with the question that the class answered, and with the run in the figure. */
 export class RevealChecker {

@@ -1,11 +1,13 @@
 import { assert, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
+import { byzantineStrategies } from '@quorate/shared/faults';
 import { QuorateError } from '../../src/api/error.js';
+import { encodeBroadcast, encodeProposal } from '../../src/api/node-client.js';
+import { requireProtocol } from '../../src/api/require-protocol.js';
+import type { QuorateApi } from '../../src/api/types.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { createConsoleApi, type Room } from '../../src/room/index.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-import { type Choose, listMethods, sampleArguments } from './console-calls.js';
-import { loseMessages, type Prank, pranks } from './pranks.js';
 
 /** Within this time a step must complete or offer a way forward, in virtual ms. */
 export const deadlineMs = 20_000;
@@ -150,4 +152,102 @@ export class UnrulyRoom {
     this.accidentAtMs = this.nowMs;
     this.onTeacherPage?.();
   }
+}
+
+/** What a modified tab can do to its own node, whatever the rules. Call one repeatedly to affect every run. */
+export const pranks = {
+  silence: ({ room: { run, nodeHandle, self } }) => {
+    if (run?.servers.includes(self))
+      nodeHandle?.settings.setByzantine(run.id, { strategies: ['silent'], plan: 0, colluders: [] });
+  },
+  crash: ({ room }) => room.nodeHandle?.crash('crashed by button'),
+  pause: ({ room }) => room.nodeHandle?.settings.setSpeed(1, true),
+  disobey: ({ room: { nodeHandle } }) => {
+    if (nodeHandle !== null) Object.assign(nodeHandle, { sync: () => undefined, crash: () => undefined });
+  },
+  submit: ({ room: { run, nodeHandle, self } }) => {
+    if (run === null) return;
+    const { kind } = requireProtocol(run.protocol);
+    const request =
+      kind === 'decision' ? encodeProposal(kind, 'durian') : encodeBroadcast(kind, self, 'durian');
+    nodeHandle?.request(run.id, request.kind, request.operation, () => undefined);
+  },
+} satisfies Record<string, (tab: VirtualTab) => void>;
+
+type Prank = keyof typeof pranks;
+
+/** Discards the protocol messages that reach a tab in the next `ms`, without closing any link. */
+export function loseMessages({ room: { nodeHandle, page } }: VirtualTab, ms: number): void {
+  if (nodeHandle === null) return;
+  nodeHandle.receive = () => undefined;
+  page.scheduler.after(ms, () => Reflect.deleteProperty(nodeHandle, 'receive'));
+}
+
+type Choose = <Item>(items: readonly Item[]) => Item;
+type Method = { readonly name: string; call(...args: readonly unknown[]): unknown };
+
+const garbage = [
+  undefined,
+  null,
+  -1,
+  0.5,
+  Number.NaN,
+  2 ** 53,
+  true,
+  '',
+  'length',
+  '__proto__',
+  'x'.repeat(70_000),
+  [],
+  [[]],
+  {},
+  { length: 3 },
+  () => undefined,
+];
+
+/** Returns every method of `window.quorate`, including those of its parts. */
+export function listMethods(api: object, prefix = ''): readonly Method[] {
+  return Object.entries(api).flatMap(([key, member]) =>
+    typeof member === 'function'
+      ? { name: prefix + key, call: member }
+      : listMethods(member, `${prefix}${key}.`),
+  );
+}
+
+/** Returns arguments for a method: plausible ones, garbage, or a mixture. An unlisted method gets another's. */
+function sampleArguments(api: QuorateApi, method: string, choose: Choose): readonly unknown[] {
+  const { tabs, lesson, group } = api.room();
+  const node = choose([api.nodeId(), choose(tabs).id]);
+  const command = { op: 'put', path: '/prank', value: 'durian' };
+  const fault = { kind: choose(['cut', 'drop', 'delay']), from: node, to: '*' };
+  const plausible: { readonly [method: string]: readonly unknown[] } = {
+    start: [{ protocol: choose(['raft', 'gossip']) }],
+    stop: [],
+    pause: [],
+    resume: [],
+    clearFaults: [],
+    crash: [node],
+    restart: [node],
+    submit: [command],
+    submitAt: [node, command],
+    broadcast: ['durian'],
+    propose: ['durian'],
+    reconfigure: [[node]],
+    transferLeadership: [node],
+    step: [{ node, fire: 'election' }],
+    setLessonView: [{ step: 1 }],
+    setLesson: [choose([null, lesson])],
+    'speed.set': [choose([1, 0.001])],
+    'byzantine.add': [node, choose(byzantineStrategies)],
+    'faults.add': [fault],
+    'faults.replace': [[], [fault]],
+    'faults.set': [[fault]],
+    'breakpoints.add': [{ action: 'hold', on: { event: 'send' } }],
+    'breakpoints.clear': [],
+    'polls.answer': [choose([0, 1])],
+    'polls.open': [{ topic: 'own', about: ['Lunch?'], choices: ['pizza', 'tea'] }],
+    'groups.setLab': [{ ...group?.lab, revision: (group?.lab?.revision ?? 0) + 1, phase: 'finished' }],
+  };
+  const args = plausible[method] ?? choose(Object.values(plausible));
+  return choose([args, args, [...args, undefined].map((each) => choose([each, choose(garbage)]))]);
 }

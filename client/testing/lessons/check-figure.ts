@@ -1,3 +1,6 @@
+import { type Cluster, withoutControl } from '../../src/cluster/cluster.js';
+import { applyEventsToViewState } from '../../src/cluster/state/view-state/reduce.js';
+import { emptyViewState } from '../../src/cluster/state/view-state/state.js';
 import { arrangePanels, type Figure, minCanvases, type Panel } from '../../src/figure/figure.js';
 import {
   type Box,
@@ -7,6 +10,8 @@ import {
   type Size,
   type TextShape,
 } from '../../src/figure/shapes.js';
+import { TracedRun, type TracedScene } from '../../src/figure/traced-run.js';
+import { getProtocolView } from '../../src/protocols/registry.js';
 
 /** The area of text that may be covered, because widths are estimates. */
 const tolerance = 2 * fontSize;
@@ -79,4 +84,13 @@ function measureText({ text, x, y, align = 'middle' }: TextShape): Box {
     width,
     height: fontSize,
   };
+}
+
+/** Returns the snapshot from which a page would draw a figure now, given these events. */
+export function traceRun(cluster: Cluster, events = cluster.trace(), scene?: TracedScene): TracedRun {
+  const { run, protocol } = cluster.readStatus();
+  const batch = { run, events, nowMs: cluster.nowMs(), hasSharedClock: true };
+  const view = applyEventsToViewState(getProtocolView(protocol ?? 'raft').trace, emptyViewState(run), batch);
+  const nameOf = (node: string) => cluster.nodes.value.find(({ id }) => id === node)?.name ?? node;
+  return new TracedRun({ ...withoutControl(cluster), trace: () => events }, view, nameOf, scene);
 }

@@ -28,8 +28,7 @@ import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { createExampleNodes } from '../../src/workbench/setup/example-nodes.js';
 import { createRoomStage } from '../dev/room-stage.js';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
-import { findFigureProblems } from './check-figure.js';
-import { traceRun } from './trace-run.js';
+import { findFigureProblems, traceRun } from './check-figure.js';
 
 /** The number of tabs in the simulated class, which is more than any lesson needs. */
 const classSize = 8;

@@ -6,6 +6,7 @@ import type { Scheduler } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import type { NodeAdmission } from '../../src/node/worker/messages.js';
 import type { AsyncSignatureScheme, WorkerClock } from '../../src/node/worker/ports.js';
+import type { DataChannelLike } from '../../src/node/worker/worker-channels.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 
 /* A clock and signatures for a node worker that runs in virtual time. */
@@ -47,4 +48,52 @@ export function createNodeAdmission({ publicKey }: StoredKeys, issuer = 'host'):
   const ticket = { nodeId: deriveNodeId(publicKey), name: 'ada', watch: false, admittedMs: 1, epoch: 0 };
   const signature = bytesToHex(createFakeSignature(key, encodeTicket(room, ticket)));
   return { ...room, issuers: [room.host], ticket: { ...ticket, issuer: bytesToHex(key), signature } };
+}
+
+/**
+ * One end of a simulated WebRTC data channel. Messages that arrive before it is open are lost, as in
+ * browsers.
+ */
+class VirtualChannel extends EventTarget implements DataChannelLike {
+  binaryType = '';
+  bufferedAmountLowThreshold = 0;
+  bufferedAmount = 0;
+  readyState = 'connecting';
+  other: VirtualChannel | null = null;
+  sent = 0;
+
+  constructor(readonly clock: Pick<Scheduler, 'after'>) {
+    super();
+  }
+
+  open(): void {
+    this.readyState = 'open';
+    this.dispatchEvent(new Event('open'));
+  }
+
+  send(message: Uint8Array): void {
+    const data = message.slice().buffer;
+    this.sent += 1;
+    this.clock.after(1, () => {
+      if (this.other?.readyState === 'open')
+        this.other.dispatchEvent(Object.assign(new Event('message'), { data }));
+    });
+  }
+
+  close(): void {
+    for (const end of [this, this.other]) {
+      if (end === null || end.readyState === 'closed') continue;
+      end.readyState = 'closed';
+      end.dispatchEvent(new Event('close'));
+    }
+  }
+}
+
+/** Returns both ends of a channel that is not open yet. */
+export function createChannelPair(
+  clock: Pick<Scheduler, 'after'>,
+): readonly [VirtualChannel, VirtualChannel] {
+  const ends = [new VirtualChannel(clock), new VirtualChannel(clock)] as const;
+  [ends[0].other, ends[1].other] = [ends[1], ends[0]];
+  return ends;
 }

@@ -5,10 +5,11 @@ import { applyDocumentChange } from '../../src/room/changes/apply-change.js';
 import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { encodeBroadcast } from '../../src/room/control-plane/broadcast-codec.js';
 import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
-import { createRoomDocument } from '../../src/room/document/document.js';
+import { createRoomDocument, type RunEntry } from '../../src/room/document/document.js';
 import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/room/document/signed.js';
 import type { DoneCallback } from '../../src/room/done-callback.js';
+import type { PageEnvironment } from '../../src/room/room-options.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
 import {
   encodeBroadcastStatement,
@@ -16,6 +17,7 @@ import {
   toGossip,
 } from '../../src/room/tabs/signed-broadcast.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
+import { VirtualClock } from '../net/virtual-network.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
@@ -115,5 +117,45 @@ export function createGossipMessage(signed: SignedBroadcast): ControlMessage {
   return {
     type: 'overlay',
     message: { type: 'gossip', message: toGossip(signed), round: 1, isRepair: false },
+  };
+}
+
+/** Creates the document entry of a newly started, room-wide Raft run, with optional overrides. */
+export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<RunEntry> = {}): RunEntry {
+  return {
+    id,
+    protocol: 'raft',
+    voters,
+    servers: voters,
+    retired: [],
+    excluded: [],
+    observers: false,
+    options: {},
+    running: true,
+    speed: 1,
+    paused: false,
+    breakpoints: [],
+    stoppedAt: null,
+    faults: [],
+    revealed: [],
+    isAgreementViolated: false,
+    ...overrides,
+  };
+}
+
+/**
+ * Creates a fake browser page environment for tests. It has a simulated clock and never reports the tab as
+ * hidden.
+ */
+export function createFakePageEnvironment(
+  scheduler = new VirtualClock(),
+): PageEnvironment & { readonly scheduler: VirtualClock } {
+  return {
+    scheduler,
+    wallMs: () => scheduler.dateMs(),
+    random: () => 0.5,
+    isHidden: () => false,
+    onVisibility: () => undefined,
+    verify: verifyFakeSignature,
   };
 }

@@ -1,19 +1,25 @@
+import { readlinkSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import type { BrowserContext } from '@playwright/test';
+import { type BrowserContext, chromium } from '@playwright/test';
 import type { Json } from '../../../client/src/api/types.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
-import { generousRaftTimeouts, type Tab } from '../../support/tabs.js';
-import { Cluster } from '../cluster.js';
+import {
+  generousRaftTimeouts,
+  openTab,
+  type Tab,
+  waitForFullMesh,
+  waitForLeader,
+} from '../../support/tabs.js';
+import { browserOptions } from '../browser.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
 import type { BenchSampleSizes } from '../options.js';
 import { type DurableBaselineResult, measureDurableBaseline, measureThreePhaseBaseline } from '../quorum.js';
 import { log } from '../report-parts.js';
 import { median, summariseSamples } from '../statistics.js';
-import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
-import { ChildProcesses, findProgram } from './processes.js';
+import { ChildProcesses, fetchText, findFreePorts, findProgram } from './processes.js';
 import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
@@ -140,4 +146,74 @@ async function leaderInFront(cluster: Cluster): Promise<Tab> {
     await page.waitForFunction((wanted) => document.visibilityState === wanted, state, { polling: 50 });
   }
   return leader;
+}
+
+/**
+ * Starts a Chromium in which background tabs are hidden. In a browser that Playwright launches, all tabs
+ * count as visible.
+ */
+async function startChromium(processes: ChildProcesses): Promise<BrowserContext> {
+  const { executablePath = chromium.executablePath(), args = [] } = browserOptions();
+  const [port] = await findFreePorts(1);
+  const profile = path.join(processes.folder, 'profile');
+  const own = ['--headless=new', `--remote-debugging-port=${port}`, `--user-data-dir=${profile}`];
+  processes.start(executablePath, [...args, ...own, 'about:blank']);
+  const url = `http://127.0.0.1:${port}`;
+  await processes.until(
+    async () => (await fetchText(`${url}/json/version`)) !== '',
+    'the browser has started',
+  );
+  // Chromium creates its singleton socket outside the profile, where the path is short enough.
+  processes.removeOnExit(path.dirname(readlinkSync(path.join(profile, 'SingletonSocket'))));
+  const options = { noDefaults: true, artifactsDir: processes.folder };
+  const [context] = (await chromium.connectOverCDP(url, options)).contexts();
+  if (context === undefined) throw new Error('The browser has no default context.');
+  return context;
+}
+
+const names = ['ada', 'jun', 'minji', 'tomas', 'lea', 'noor', 'sofia', 'amir', 'yuki'];
+
+const linksTimeoutMs = 120_000;
+
+/** A room of real browser tabs that runs one protocol. */
+class Cluster {
+  readonly tabs: readonly Tab[];
+
+  private constructor(tabs: readonly Tab[]) {
+    this.tabs = tabs;
+  }
+
+  /** Opens a room in the first tab, then joins with all other tabs concurrently. */
+  static async open(context: BrowserContext, origin: string, size: number): Promise<Cluster> {
+    context.setDefaultTimeout(linksTimeoutMs);
+    const [hostName, ...others] = names.slice(0, size);
+    const host = await openTab(context, `${origin}/?host=1&name=${hostName}`);
+    const code = await host.code();
+    const joined = await Promise.all(
+      others.map((name) => openTab(context, `${origin}/?room=${code}&name=${name}`)),
+    );
+    const tabs = [host, ...joined];
+    await waitForFullMesh(tabs);
+    return new Cluster(tabs);
+  }
+
+  /**
+   * Starts a protocol with every tab as a voter and waits for a leader. Omitted options use the protocol's
+   * defaults.
+   */
+  async start(protocol: 'raft' | 'zab' | 'pbft', options: Json = {}): Promise<Tab> {
+    await this.tabs[0]?.page.evaluate(
+      (text) => window.quorate.start(JSON.parse(text)),
+      JSON.stringify({ protocol, options }),
+    );
+    return this.leader();
+  }
+
+  leader(): Promise<Tab> {
+    return waitForLeader(this.tabs);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.tabs.map((tab) => tab.close()));
+  }
 }

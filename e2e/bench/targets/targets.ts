@@ -1,15 +1,14 @@
 import { formatResults, readResults, saveResults } from '@quorate/shared/testing/results';
 import { startServer } from '../../support/server.js';
 import { getItemOrThrow } from '../../support/tabs.js';
-import { measureLesson, measureSubmissions } from '../class/class.js';
+import { measureLesson, measureSubmissions } from '../class/classroom.js';
 import { measureProjectorFrameRate, measureTaps } from '../class/slow-devices.js';
-import { measureIdleCpu } from '../idle/idle-cpu.js';
 import type { TargetGroup, TargetOptions } from '../options.js';
 import { comparePbftWithBaseline, compareWithOtherSystems } from '../peers/peers.js';
 import { type BenchReport, log } from '../report-parts.js';
 import { measureChoices } from './choices.js';
-import { collectRuns } from './collect.js';
-import { type TargetSample, tabulateTargets } from './report.js';
+import { measureIdleCpu } from './idle-cpu.js';
+import { collectRuns, type TargetSample, tabulateTargets } from './samples.js';
 
 type Measure = (url: string, options: TargetOptions) => Promise<readonly TargetSample[]>;
 

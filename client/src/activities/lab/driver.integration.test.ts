@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { findRoles } from '../../../testing/labs/players.js';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { getSolution } from '../../../testing/labs/solutions.js';
-import { loseMessages } from '../../../testing/lesson-fuzzer/pranks.js';
+import { loseMessages } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { LabDriver } from './driver.js';
 import { completeGoal } from './progress.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/interrupted-proposal.js';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
+import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/ui-fixtures.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import { StageCancelledError } from '../../activities/stage/stage.js';

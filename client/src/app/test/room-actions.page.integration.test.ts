@@ -1,8 +1,8 @@
 import { isFull } from '@quorate/shared/testing/suite';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/interrupted-proposal.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
-import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
+import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/ui-fixtures.js';
+import { pranks } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { fakeTabInfo } from '../../../testing/api/tab.js';
+import { fakeTabInfo } from '../../../testing/api-fixtures.js';
 import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
 import { controlRun, performAction } from '../../workbench/actions/action.js';
 import { reducers } from '../../workbench/reducers.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
+import { pranks } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { findLesson } from '../../course/curriculum.js';

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listMethods } from '../../../testing/lesson-fuzzer/console-calls.js';
-import { loseMessages, pranks } from '../../../testing/lesson-fuzzer/pranks.js';
 import { reloadCases, reloadTeacher } from '../../../testing/lesson-fuzzer/reload-teacher.js';
+import { listMethods, loseMessages, pranks } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { LessonGroup } from '../../../testing/lessons/group-lesson.js';
 import { resumeLesson, teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

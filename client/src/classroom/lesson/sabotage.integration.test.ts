@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { pranks } from '../../../testing/lesson-fuzzer/pranks.js';
+import { pranks } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { followRoom, teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { Stage } from '../../activities/stage/stage.js';

@@ -1,6 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { fakeTabInfo } from '../../../testing/api/tab.js';
+import { fakeTabInfo } from '../../../testing/api-fixtures.js';
 import { getNodeAppearance, isNodeIsolated } from './membership/node-appearance.js';
 import {
   computeFaultTolerance,

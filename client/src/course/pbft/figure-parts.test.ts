@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { traceRun } from '../../../testing/lessons/trace-run.js';
+import { traceRun } from '../../../testing/lessons/check-figure.js';
 import { LessonSession } from '../../activities/lesson/lesson-session.js';
 import { findLesson } from '../curriculum.js';
 import { drawRivalRequests } from './figure-parts.js';

@@ -7,9 +7,9 @@ import { deriveNodeId, encodeTraceEvents, encodeValue } from '@quorate/shared/wi
 import { describe, expect, test } from 'vitest';
 import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
-import { createChannelPair } from '../../../testing/node/virtual-channel.js';
 import { VirtualDisks } from '../../../testing/node/virtual-disks.js';
 import {
+  createChannelPair,
   createFakeKeyPair,
   createFakeSignatureScheme,
   createVirtualWorkerClock,

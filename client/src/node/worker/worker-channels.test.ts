@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
-import { createChannelPair } from '../../../testing/node/virtual-channel.js';
+import { createChannelPair } from '../../../testing/node/virtual-ports.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /**

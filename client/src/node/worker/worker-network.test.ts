@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
-import { createChannelPair } from '../../../testing/node/virtual-channel.js';
-import { createVirtualWorkerClock } from '../../../testing/node/virtual-ports.js';
+import { createChannelPair, createVirtualWorkerClock } from '../../../testing/node/virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerChannels } from './worker-channels.js';
 import { WorkerNetwork } from './worker-network.js';

@@ -1,7 +1,7 @@
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { maxBreakpoints } from '@quorate/shared/runtime';
 import { expect, test } from 'vitest';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createRunEntry } from '../../../testing/room/fixtures.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { changeRoomDocument } from '../api/async-commands.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listMethods } from '../../../testing/lesson-fuzzer/console-calls.js';
+import { listMethods } from '../../../testing/lesson-fuzzer/unruly-room.js';
 import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { initialProgress } from '../../api/labs.js';

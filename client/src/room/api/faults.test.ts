@@ -1,6 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
-import { createFakePageEnvironment } from '../../../testing/room/virtual-page.js';
+import { createFakePageEnvironment, createRunEntry } from '../../../testing/room/fixtures.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { createRoomDocument } from '../document/document.js';
 import type { DoneCallback } from '../done-callback.js';

@@ -1,7 +1,12 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createSigner, openTestRoom, outcomeOf, signChange } from '../../../testing/room/fixtures.js';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
+import {
+  createRunEntry,
+  createSigner,
+  openTestRoom,
+  outcomeOf,
+  signChange,
+} from '../../../testing/room/fixtures.js';
 import { QuorateError } from '../../api/error.js';
 import { Listeners } from '../../net/index.js';
 import { checkByzantinePermission } from '../changes/permissions.js';

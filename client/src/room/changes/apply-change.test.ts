@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createRunEntry, createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
 import {
   findActiveRunForNode,
   maxDocumentSigners,

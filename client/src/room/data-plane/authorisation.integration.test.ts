@@ -2,7 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createRunEntry } from '../../../testing/room/fixtures.js';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {

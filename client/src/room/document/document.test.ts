@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createRunEntry } from '../../../testing/room/fixtures.js';
 import {
   createRoomDocument,
   findActiveRunForNode,

@@ -5,6 +5,7 @@ import { authoring } from '../changes/authoring.js';
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
+  createRunEntry,
   createSigner,
   openTestRoom,
   runSigningSynchronously,
@@ -12,7 +13,6 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
-import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { Listeners } from '../../net/index.js';
 import { promisify } from '../api/async-commands.js';
 import type { DocumentChange } from '../changes/changes.js';

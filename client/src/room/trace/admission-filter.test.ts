@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
-import { createLargeEvent } from '../../../testing/api/large-event.js';
+import { createLargeEvent } from '../../../testing/api-fixtures.js';
 import { ObservedRuns } from '../monitor/observed-runs.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
-import { createLargeEvent } from '../../../testing/api/large-event.js';
+import { createLargeEvent } from '../../../testing/api-fixtures.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 
 function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {

@@ -1,8 +1,7 @@
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createLargeEvent } from '../../../testing/api/large-event.js';
-import { fakeTabInfo } from '../../../testing/api/tab.js';
+import { createLargeEvent, fakeTabInfo } from '../../../testing/api-fixtures.js';
 import type { NodeInfo } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';

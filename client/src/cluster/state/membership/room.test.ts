@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fakeTabInfo } from '../../../../testing/api/tab.js';
+import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
 import type { ClusterStatus, TabInfo } from '../../../api/types.js';
 import { getCommandWaitReason } from '../../../api/wait-reason.js';
 import { countTabs } from './tab-counts.js';

@@ -7,7 +7,7 @@ import {
 } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
-import { createLargeEvent } from '../../../../testing/api/large-event.js';
+import { createLargeEvent } from '../../../../testing/api-fixtures.js';
 import { protocolViews } from '../../../protocols/registry.js';
 import { refineOffsetsFromMessages } from './clock-offsets.js';
 import { TraceRecording } from './recording.js';

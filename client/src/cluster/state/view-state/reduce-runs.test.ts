@@ -3,7 +3,7 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createLargeEvent } from '../../../../testing/api/large-event.js';
+import { createLargeEvent } from '../../../../testing/api-fixtures.js';
 import { protocolViews } from '../../../protocols/registry.js';
 import { applyEventsToViewState } from './reduce.js';
 import { applyEventsToRunViews, maxUnannouncedRuns, type RunViews } from './reduce-runs.js';

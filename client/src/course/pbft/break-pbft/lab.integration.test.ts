@@ -9,8 +9,7 @@ import {
   startRoomLab,
 } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
-import { splitVotes } from '../../../../testing/labs/solutions/break-pbft.js';
-import { getSolution } from '../../../../testing/labs/solutions.js';
+import { getSolution, splitVotes } from '../../../../testing/labs/solutions.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { breakPbft } from './lab.js';
 import { dealRoles, findPlayedRoles } from './roles.js';
