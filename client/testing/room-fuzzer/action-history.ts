@@ -1,8 +1,8 @@
-import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../src/api/error.js';
 import type { QuorateErrorCode } from '../../src/api/types.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { isPermitted, type RequiredPermission } from './permissions.js';
 import type { UserAction } from './user-actions.js';
 
 /**
@@ -183,29 +183,4 @@ export class ActionHistory {
     }
     return null;
   }
-}
-
-/**
- * The permission level that an action requires: none, control of one's own node, control of the cluster,
- * co-host or host.
- */
-export type RequiredPermission = 'none' | 'own-node' | 'control' | 'co-host' | 'host';
-
-/**
- * Whether a room document version grants a tab the given permission. This test oracle follows
- * `room/document/README.md` and is independent of the production code. If `version` is null, a tab controls
- * only its own node.
- */
-function isPermitted(
-  version: RoomDocumentVersion | null,
-  by: NodeId,
-  permission: RequiredPermission,
-): boolean {
-  if (version === null) return permission === 'none' || permission === 'own-node';
-  const { host, studentPermissions, removed } = version.document;
-  const isCoHost = version.charter.coHosts.includes(by);
-  if (by === host || permission === 'none') return true;
-  if (permission === 'own-node') return isCoHost || studentPermissions !== 'nothing';
-  if (removed.includes(by)) return false;
-  return isCoHost ? permission !== 'host' : permission === 'control' && studentPermissions === 'everything';
 }

@@ -3,7 +3,7 @@ import { byzantineStrategies } from '@quorate/shared/faults';
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import type { Fault, QuorateApi } from '../../src/api/types.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-import type { RequiredPermission } from './action-history.js';
+import type { RequiredPermission } from './permissions.js';
 
 /** The simulated user who performs the next action. `serial` is used to generate unique names and paths. */
 export type SimulatedUser = {

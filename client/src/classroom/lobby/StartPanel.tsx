@@ -21,7 +21,7 @@ import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { getLobbyText } from './lobby-text.js';
 import { withdrawLobbyPoll } from './room-activity.js';
-import { SettingsButton } from './settings/SettingsDialog.js';
+import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
 import '../../ui/styles/select.css';
 import './lobby.css';

@@ -10,7 +10,7 @@ import type { Stores } from '../../workbench/stores/index.js';
 import { useRoom } from '../../workbench/stores/index.js';
 import { getHostName } from '../../workbench/stores/room.js';
 import { joiningText } from '../home/text.js';
-import { SettingsButton } from './settings/SettingsDialog.js';
+import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
 import './start-card.css';
 

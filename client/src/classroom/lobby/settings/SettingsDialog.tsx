@@ -195,12 +195,3 @@ function EndRoom() {
     </div>
   );
 }
-
-export function SettingsButton() {
-  const { navigation } = useStores();
-  return (
-    <Button kind="quiet" onClick={() => navigation.toggleOverlay('settings')}>
-      {roomSettingsText.value.title}…
-    </Button>
-  );
-}
