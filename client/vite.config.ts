@@ -57,8 +57,14 @@ const headStart: Plugin = {
           ]);
         return `<template id="${id}">${links.join('')}</template>`;
       };
-      const lists =
-        listFiles('room-files', roomModules) + listFiles('translation-files', /\/translations\.ts$/);
+      const translations = chunks
+        .flatMap(({ moduleIds }) =>
+          moduleIds.flatMap((id) => /\/text\/(\w+)\/translations\.ts$/.exec(id)?.[1] ?? []),
+        )
+        .map((code) =>
+          listFiles(`translation-files-${code}`, new RegExp(`/text/${code}/translations\\.ts$`)),
+        );
+      const lists = listFiles('room-files', roomModules) + translations.join('');
       return html
         .replace(
           /<script type="module".*?<\/script>/,

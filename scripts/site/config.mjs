@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findTranslation, getAnchor, getSitePath, readSource, sidebar } from './contents.mjs';
-import { extendKoreanSearch } from './search.mjs';
+import { translations } from './languages.mjs';
+import { extendTranslatedSearch } from './search.mjs';
 
 /** The app's script that adds a missing trailing slash. It must be inline, because relative URLs need that slash. */
 const [, addTrailingSlash = ''] = /<script>(.*?)<\/script>/.exec(readSource('client/index.html')) ?? [];
@@ -23,8 +24,10 @@ const replaceBlockedStorage = `for (const name of ['localStorage', 'sessionStora
   }
 }`;
 
-/** @param {import('./contents.mjs').Language} language */
+/** @param {string} language */
 function createNavigation(language) {
+  /** @param {string} english */
+  const translate = (english) => translations[language]?.navigation?.[english] ?? english;
   /** @param {string} original */
   const createItem = (original) => {
     const file = findTranslation(original, language) ?? original;
@@ -32,33 +35,19 @@ function createNavigation(language) {
     return { text: title.replaceAll('`', ''), link: `/${getSitePath(file).replace(/(?:index)?\.md$/, '')}` };
   };
   return {
-    nav: [{ text: language === 'ko' ? '앱 열기' : 'Open the app', link: '/../', target: '_self' }],
-    sidebar: sidebar.map((group) => ({ text: group[language], items: group.files.map(createItem) })),
+    nav: [{ text: translate('Open the app'), link: '/../', target: '_self' }],
+    sidebar: sidebar.map((group) => ({ text: translate(group.title), items: group.files.map(createItem) })),
   };
 }
 
-const koreanLabels = {
-  outline: { label: '이 문서의 내용' },
-  docFooter: { prev: '이전', next: '다음' },
-  sidebarMenuLabel: '목차',
-  returnToTopLabel: '맨 위로',
-  skipToContentLabel: '본문으로 건너뛰기',
-  langMenuLabel: '언어 선택',
-  darkModeSwitchLabel: '화면 테마',
-  darkModeSwitchTitle: '어두운 화면으로 바꾸기',
-  lightModeSwitchTitle: '밝은 화면으로 바꾸기',
-};
-
-const koreanSearchLabels = {
-  button: { buttonText: '검색', buttonAriaLabel: '검색' },
-  modal: {
-    displayDetails: '자세히 보기',
-    resetButtonTitle: '검색어 지우기',
-    backButtonTitle: '닫기',
-    noResultsText: '검색 결과가 없습니다:',
-    footer: { selectText: '선택', navigateText: '이동', closeText: '닫기' },
-  },
-};
+/**
+ * Returns an object with the result of `create` for each language other than English, by code.
+ * @template Value
+ * @param {(translation: import('./languages.mjs').SiteTranslation, code: string) => Value} create
+ */
+function mapTranslations(create) {
+  return Object.fromEntries(Object.entries(translations).map(([code, each]) => [code, create(each, code)]));
+}
 
 /** @type {import('vitepress').UserConfig<import('vitepress').DefaultTheme.Config>} */
 export default {
@@ -85,15 +74,22 @@ export default {
   },
   locales: {
     root: { label: 'English', lang: 'en', themeConfig: createNavigation('en') },
-    ko: { label: '한국어', lang: 'ko', themeConfig: { ...createNavigation('ko'), ...koreanLabels } },
+    ...mapTranslations(({ name, theme }, code) => ({
+      label: name,
+      lang: code,
+      themeConfig: { ...createNavigation(code), ...theme },
+    })),
   },
   themeConfig: {
     logo: '/icon.svg',
     // Most pages have no translation, so the language menu leads to the quick start.
     i18nRouting: false,
-    search: { provider: 'local', options: { locales: { ko: { translations: koreanSearchLabels } } } },
+    search: {
+      provider: 'local',
+      options: { locales: mapTranslations(({ search = {} }) => ({ translations: search })) },
+    },
   },
-  vite: { plugins: [extendKoreanSearch], build: { license: { fileName: 'licenses.md' } } },
+  vite: { plugins: [extendTranslatedSearch], build: { license: { fileName: 'licenses.md' } } },
   /** Declares the Content-Security-Policy, and moves VitePress's inline scripts to files so that it allows them. */
   transformHtml(html, _file, { page, siteConfig }) {
     const root = '../'.repeat(page.split('/').length - 1);

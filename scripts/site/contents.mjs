@@ -2,8 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { repositoryRoot } from '../process.mjs';
-
-/** @typedef {'en' | 'ko'} Language */
+import { translations } from './languages.mjs';
 
 /** @param {readonly string[]} names */
 const inDocs = (...names) => names.map((name) => `docs/${name}.md`);
@@ -19,25 +18,21 @@ export const protocolGuides = [
 
 /** The sections of the sidebar, one for each audience. A page's title is its first heading. */
 export const sidebar = [
-  { en: 'Teach', ko: '가르치기', files: [homePage, ...inDocs('lessons', 'experiments')] },
+  { title: 'Teach', files: [homePage, ...inDocs('lessons', 'experiments')] },
   {
-    en: 'Learn',
-    ko: '공부하기 (영어)',
+    title: 'Learn',
     files: [...inDocs('learning', 'glossary'), ...protocolGuides, ...inDocs('costs')],
   },
   {
-    en: 'Write a protocol',
-    ko: '프로토콜 작성 (영어)',
+    title: 'Write a protocol',
     files: inDocs('sdk', 'grading', 'course-assignments', 'reference/sdk'),
   },
   {
-    en: 'Host',
-    ko: '운영하기 (영어)',
+    title: 'Host',
     files: [...inDocs('hosting', 'static-site'), 'SECURITY.md'],
   },
   {
-    en: 'Reference',
-    ko: '레퍼런스 (영어)',
+    title: 'Reference',
     files: inDocs(
       'reference/options',
       'reference/cli',
@@ -48,8 +43,7 @@ export const sidebar = [
     ),
   },
   {
-    en: 'Contribute',
-    ko: '기여하기 (영어)',
+    title: 'Contribute',
     files: [
       'docs/architecture.md',
       'CONTRIBUTING.md',
@@ -70,24 +64,25 @@ export const fileExists = (file) => existsSync(path.join(repositoryRoot, file));
 export const readSource = (file) =>
   readFileSync(path.join(repositoryRoot, file), 'utf8').replaceAll('\r\n', '\n');
 
-/**
- * @param {string} file
- * @returns {Language}
- */
-export const getLanguage = (file) => (file.startsWith('docs/ko/') ? 'ko' : 'en');
+/** @param {string} file */
+export const getLanguage = (file) =>
+  Object.keys(translations).find((code) => file.startsWith(`docs/${code}/`)) ?? 'en';
+
+/** @param {string} language */
+const getFolder = (language) => (language === 'en' ? 'docs/' : `docs/${language}/`);
 
 /**
  * Returns the version of a page in the given language, or undefined if there is none.
  * @param {string} file
- * @param {Language} language
+ * @param {string} language
  */
 export function findTranslation(file, language) {
-  const translation = file.replace(/^docs\/(?:ko\/)?/, language === 'ko' ? 'docs/ko/' : 'docs/');
+  const translation = file.replace(new RegExp(`^${getFolder(getLanguage(file))}`), getFolder(language));
   return getLanguage(translation) === language && fileExists(translation) ? translation : undefined;
 }
 
 /** @param {string} file */
-export const isClassPlan = (file) => /^docs\/(?:ko\/)?plans\//.test(file);
+export const isClassPlan = (file) => file.startsWith(`${getFolder(getLanguage(file))}plans/`);
 
 /**
  * Returns the path of a file within the site's sources. Anything but a page or a picture is served as plain text.

@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { normalizePath } from 'vite';
 import { repositoryRoot, runPackageCommand, ToolError } from '../process.mjs';
 import { findTranslation, getSitePath, readSource, sidebarFiles, unsearchedFiles } from './contents.mjs';
+import { translations } from './languages.mjs';
 import { rewriteLinks } from './markdown.mjs';
 import { generateReferences } from './references.mjs';
 
@@ -47,7 +48,10 @@ async function writeSources(root) {
     if (references[name] === undefined) throw new Error(`nothing generates ${comment}`);
     return references[name];
   };
-  const listed = sidebarFiles.flatMap((file) => [file, findTranslation(file, 'ko') ?? file]);
+  const listed = sidebarFiles.flatMap((file) => [
+    file,
+    ...Object.keys(translations).flatMap((code) => findTranslation(file, code) ?? []),
+  ]);
   const files = new Set(listed);
   // The loop also visits the files that it adds.
   for (const file of files) {

@@ -1,4 +1,5 @@
-// VitePress searches each language separately, but the Korean sidebar also lists the pages that have no translation.
+// VitePress searches each language separately, but every sidebar also lists the pages that have no translation.
+import { translations } from './languages.mjs';
 
 /**
  * The parts of a serialised MiniSearch index that depend on its documents. Documents and fields have numeric ids, and
@@ -15,15 +16,16 @@
 const moduleId = '/@localSearchIndex';
 
 /**
- * Adds the untranslated English pages to the Korean search index.
+ * Adds the untranslated English pages to the search index of each other language.
  * @type {import('vite').Plugin}
  */
-export const extendKoreanSearch = {
-  name: 'extend-korean-search',
+export const extendTranslatedSearch = {
+  name: 'extend-translated-search',
   async transform(code, id) {
-    if (id !== `${moduleId}ko`) return null;
+    const language = Object.keys(translations).find((each) => id === moduleId + each);
+    if (language === undefined) return null;
     const english = await this.load({ id: `${moduleId}root` });
-    const merged = addUntranslatedPages(parseModule(code), parseModule(english.code ?? ''));
+    const merged = addUntranslatedPages(parseModule(code), parseModule(english.code ?? ''), language);
     return { code: `export default ${JSON.stringify(JSON.stringify(merged))}`, map: null };
   },
 };
@@ -32,16 +34,17 @@ export const extendKoreanSearch = {
 const parseModule = (code) => JSON.parse(JSON.parse(code.replace(/^export default |;\s*$/g, '')));
 
 /**
- * @param {SearchIndex} korean
+ * @param {SearchIndex} local
  * @param {SearchIndex} english
+ * @param {string} language
  * @returns {SearchIndex}
  */
-function addUntranslatedPages(korean, english) {
+function addUntranslatedPages(local, english, language) {
   /** @param {string} url */
-  const getPage = (url) => url.replace(/^\/ko(?=\/)|#.*/g, '');
-  const translated = new Set(Object.values(korean.documentIds).map(getPage));
+  const getPage = (url) => url.replace(new RegExp(`^/${language}(?=/)|#.*`, 'g'), '');
+  const translated = new Set(Object.values(local.documentIds).map(getPage));
   /**
-   * Adds the entries of untranslated English documents to a Korean table, under unused ids.
+   * Adds the entries of untranslated English documents to a table of the other language, under unused ids.
    * @type {<Value>(own: Record<string, Value> | undefined, added: Record<string, Value>) => Record<string, Value>}
    */
   const merge = (own, added) => ({
@@ -49,24 +52,24 @@ function addUntranslatedPages(korean, english) {
     ...Object.fromEntries(
       Object.entries(added)
         .filter(([id]) => !translated.has(getPage(english.documentIds[id] ?? '')))
-        .map(([id, value]) => [korean.nextId + Number(id), value]),
+        .map(([id, value]) => [local.nextId + Number(id), value]),
     ),
   });
-  const terms = new Map(korean.index);
+  const terms = new Map(local.index);
   for (const [term, byField] of english.index) {
     const fields = { ...terms.get(term) };
     for (const [field, frequencies] of Object.entries(byField))
       fields[field] = merge(fields[field], frequencies);
     terms.set(term, fields);
   }
-  const documentIds = merge(korean.documentIds, english.documentIds);
+  const documentIds = merge(local.documentIds, english.documentIds);
   return {
-    ...korean,
+    ...local,
     documentCount: Object.keys(documentIds).length,
-    nextId: korean.nextId + english.nextId,
+    nextId: local.nextId + english.nextId,
     documentIds,
-    fieldLength: merge(korean.fieldLength, english.fieldLength),
-    storedFields: merge(korean.storedFields, english.storedFields),
+    fieldLength: merge(local.fieldLength, english.fieldLength),
+    storedFields: merge(local.storedFields, english.storedFields),
     index: [...terms],
   };
 }

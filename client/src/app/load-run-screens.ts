@@ -1,5 +1,5 @@
 import type { RoomSignals } from '../room/index.js';
-import { completeTranslations, loadTranslations } from '../ui/text/language.js';
+import { completeTranslations, preloadNextLanguage } from '../ui/text/language.js';
 import { didFeaturesFail, features } from '../workbench/feature.js';
 import { loadedReducers } from '../workbench/stores/view-store.js';
 
@@ -33,7 +33,9 @@ export function loadRunScreens(room: RoomSignals | null): void {
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
 function preloadRemainingChunks(): void {
-  Promise.all([loadTranslations(), import('../ui/qr-drawing.js'), import('./connection/hosting.js')]).catch(
-    (cause: unknown) => console.warn('Some parts of the page could not be loaded:', cause),
-  );
+  Promise.all([
+    preloadNextLanguage(),
+    import('../ui/qr-drawing.js'),
+    import('./connection/hosting.js'),
+  ]).catch((cause: unknown) => console.warn('Some parts of the page could not be loaded:', cause));
 }

@@ -1,4 +1,4 @@
-import { language } from '../ui/text/language.js';
+import { findProse } from '../ui/text/prose.js';
 
 /** A figure of a summary. `step` counts from 1, and `children` is the caption. */
 export type SummaryFigure = {
@@ -21,5 +21,5 @@ const files = import.meta.glob<{ readonly content: readonly SummaryNode[] }>('./
 /** Returns the summary of a unit, or `comparison`, in the current language. Returns undefined for any other name. */
 export function findSummary(name: string): readonly SummaryNode[] | undefined {
   const folder = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-  return files[`./${folder}/summary.${language.value}.md`]?.content;
+  return findProse(files, `${folder}/summary`);
 }

@@ -1,5 +1,5 @@
 import { assert } from '@quorate/shared/core';
-import { language } from '../ui/text/language.js';
+import { findProse } from '../ui/text/prose.js';
 
 /** What a teacher's sheet adds to the text that the students see. */
 export type RoundNotes = {
@@ -20,8 +20,7 @@ const files = import.meta.glob<{ readonly content: readonly RoundNotes[] }>('./*
 
 /** Returns the notes on a lab's round in the current language. `round` counts from 1. */
 export function getRoundNotes(lab: string, round: number): RoundNotes {
-  const name = `/${lab}/notes.${language.value}.md`;
-  const notes = Object.entries(files).find(([path]) => path.endsWith(name))?.[1].content[round - 1];
-  assert(notes !== undefined, `${name} has no round ${round}`);
+  const notes = findProse(files, `${lab}/notes`)?.[round - 1];
+  assert(notes !== undefined, `the notes on ${lab} have no round ${round}`);
   return notes;
 }

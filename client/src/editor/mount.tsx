@@ -2,7 +2,7 @@ import { loadEngineBytes } from '../browser/sandbox-engine.js';
 import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import type { Route } from '../ui/platform/routes.js';
-import { language, loadTranslations, restoreLanguage } from '../ui/text/language.js';
+import { language, preloadNextLanguage, restoreLanguage } from '../ui/text/language.js';
 import { loadCourse } from './course.js';
 import { EditorPage } from './views/EditorPage.js';
 import { Workspace } from './workspace.js';
@@ -24,7 +24,7 @@ export async function mountEditor(route: Route<'editor'>, element: Element): Pro
   loadFonts();
   mountPage(<EditorPage workspace={workspace} />, element);
   // The user may first need these after the server has stopped.
-  Promise.all([loadEngineBytes(), loadTranslations()]).catch((cause: unknown) =>
+  Promise.all([loadEngineBytes(), preloadNextLanguage()]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),
   );
 }

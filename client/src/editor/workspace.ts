@@ -18,16 +18,16 @@ import {
 import { programLimits } from '@quorate/shared/sdk';
 import { writePlaygroundScript } from '../browser/drafts.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
-import { language } from '../ui/text/language.js';
+import { assignmentLanguage } from './assignment-text.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
 import { normaliseLineEndings, readSolution, readStarter } from './examples.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
-import type { EditorText } from './text/en.js';
+import type { EditorText } from './text.js';
 
-export const assignments = computed(() => listAssignments(language.value));
+export const assignments = computed(() => listAssignments(assignmentLanguage.value));
 
 /** The tabs beside the code. On a phone, the code is a tab too. */
 export type Pane = 'statement' | 'code' | 'tests' | 'api';
@@ -65,7 +65,7 @@ export class Workspace {
     this.assignment = computed(() =>
       course === null
         ? findOrFirst(assignments.value, id)
-        : { ...describeCourseAssignment(course.definition, language.value), id: course.key },
+        : { ...describeCourseAssignment(course.definition, assignmentLanguage.value), id: course.key },
     );
     const assignment = this.assignment.value;
     const stages = listStages(assignment);

@@ -33,5 +33,6 @@ export * from './util/scheduler.js';
 export * from './util/throttle.js';
 export * from './util/timer-queue.js';
 export * from './util/token-bucket.js';
+export * from './util/translation.js';
 export * from './util/weak-cache.js';
 export * from './version.js';

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { assert } from '@quorate/shared/core';
+import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
-import type { Prose } from '../../ui/text/translations.js';
 import type { Facts } from '../lesson/lesson.js';
 import { fillTemplate } from '../lesson/wording.js';
 import type { GoalText, RoundText } from './lab.js';

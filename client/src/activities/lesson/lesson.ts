@@ -3,8 +3,8 @@ import type { Scene } from '../../api/types.js';
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import type { NarratedRun } from '../../protocols/protocol-view.js';
+import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
-import type { Prose } from '../../ui/text/translations.js';
 import type { Stage } from '../stage/stage.js';
 
 export type { Facts, Scene, StudentTask } from '../../api/types.js';

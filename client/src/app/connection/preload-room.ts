@@ -5,7 +5,7 @@ import { language } from '../../ui/text/language.js';
  * it only once the server has responded, because a browser never retries a module that has failed to load.
  */
 export function preloadRoom(): void {
-  const lists = language.peek() === 'en' ? '#room-files' : '#room-files, #translation-files';
+  const lists = `#room-files, #translation-files-${language.peek()}`;
   for (const list of document.querySelectorAll<HTMLTemplateElement>(lists))
     document.head.append(list.content);
 }

@@ -1,7 +1,7 @@
 import type { ToWorkerMessage } from '../../node/worker/messages.js';
 import { filledClusterSize } from '../../room/document/spares.js';
 import { parseRoute } from '../../ui/platform/routes.js';
-import { loadTranslations } from '../../ui/text/language.js';
+import { preloadNextLanguage } from '../../ui/text/language.js';
 import { preloadRoom } from './preload-room.js';
 import { firstConfigResponse } from './server/head-start.js';
 import { cacheWorkerScripts, createWorker, warmWorkers } from './start-worker.js';
@@ -40,7 +40,7 @@ async function warmUp(left: AbortSignal): Promise<void> {
     import('./spare-node.js'),
     import('../run-screens.js'),
     import('../../ui/qr-drawing.js'),
-    loadTranslations(),
+    preloadNextLanguage(),
     import('../../room/control-plane/room-overlay.js'),
   ]);
   cacheWorkerScripts();

@@ -1,6 +1,6 @@
 import type { Violation } from '@quorate/shared/assignments';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
 import { CodeView, type LineError } from './code-view.js';
 import { mapLine } from './lines.js';

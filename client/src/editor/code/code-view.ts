@@ -25,7 +25,7 @@ import {
 import { tags } from '@lezer/highlight';
 import type { Formats } from '@quorate/shared/assignments';
 import type { LineMark } from '../replay/run-replay.js';
-import type { EditorText } from '../text/en.js';
+import type { EditorText } from '../text.js';
 import { getProtocolCompletions } from './completion.js';
 import { readOnly } from './read-only.js';
 

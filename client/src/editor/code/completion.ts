@@ -5,7 +5,7 @@ import {
   snippetCompletion,
 } from '@codemirror/autocomplete';
 import { describeFormat, type Format, type Formats } from '@quorate/shared/assignments';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import { type ApiMember, definitionMembers, describeMembers, nodeMembers } from './api-reference.js';
 
 const contextLength = 200;

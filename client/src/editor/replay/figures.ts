@@ -7,7 +7,7 @@ import type { LogCell, LogRow } from '../../figure/parts/logs.js';
 import { truncate } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { findValueTone } from '../../figure/value-tone.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import { type ClusterState, findField, type ReplayedNode } from './cluster-state.js';
 import type { RunReplay } from './run-replay.js';
 import type { MessagePath } from './space-time.js';

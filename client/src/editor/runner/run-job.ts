@@ -1,7 +1,7 @@
 import type { Violation } from '@quorate/shared/assignments';
 import { loadEngineBytes } from '../../browser/sandbox-engine.js';
-import { language } from '../../ui/text/language.js';
-import { editorText } from '../text/index.js';
+import { assignmentLanguage } from '../assignment-text.js';
+import { editorText } from '../text.js';
 import type { Job, TestTask, WorkerMessage } from './messages.js';
 // An inline worker also starts in the offline file, and while the server is down.
 import TestWorker from './worker.ts?worker&inline';
@@ -25,7 +25,7 @@ export async function runJob(
   try {
     const job = {
       source,
-      language: language.peek(),
+      language: assignmentLanguage.peek(),
       task: task && { ...task, wasm: await loadEngineBytes() },
     };
     return abort.aborted ? null : await superviseWorker(job, abort, onMessage);

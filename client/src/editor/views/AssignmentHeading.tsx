@@ -4,7 +4,7 @@ import { Menu } from '../../ui/Menu.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { listRecentCourses } from '../course.js';
 import { hasPassed } from '../progress.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import { assignments, type Workspace } from '../workspace.js';
 import './panes.css';
 

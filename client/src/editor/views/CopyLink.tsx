@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
 import { copyText } from '../../ui/platform/copy-text.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import '../replay/replay.css';
 
 type Props = { readonly label: string; readonly note: string; readonly formatLink: () => string };

@@ -1,3 +1,4 @@
+import { programLimits } from '@quorate/shared/sdk';
 import { useEffect } from 'preact/hooks';
 import { homeText } from '../../classroom/home/text.js';
 import { Button } from '../../ui/Button.js';
@@ -10,7 +11,7 @@ import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons
 import { topBarText } from '../../workbench/frame/text.js';
 import { CodeEditor } from '../code/CodeEditor.js';
 import { StatePanel } from '../replay/EventDetails.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import type { Pane, Workspace } from '../workspace.js';
 import { AssignmentHeading } from './AssignmentHeading.js';
 import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
@@ -111,7 +112,11 @@ function Notices({ workspace }: Props) {
       )}
       {notice.value !== null && (
         <div class={`editor-notice ${notice.value === 'replaced' ? '' : 'error'}`}>
-          <p role="alert">{text.notices[notice.value]}</p>
+          <p role="alert">
+            {notice.value === 'notSource'
+              ? text.notices.notSource(programLimits.sourceLength)
+              : text.notices[notice.value]}
+          </p>
           <Button
             kind="quiet"
             onClick={() => {

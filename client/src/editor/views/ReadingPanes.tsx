@@ -6,7 +6,7 @@ import { isOfflineFile } from '../../ui/platform/routes.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
 import { definitionMembers, describeMembers, nodeMembers } from '../code/api-reference.js';
 import { countShownHints, showNextHint } from '../progress.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
 import { CopyLink } from './CopyLink.js';
 import '../replay/replay.css';

@@ -3,7 +3,7 @@ import { PlayIcon } from '../../ui/icons.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
 import { RunView } from '../replay/RunView.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import { assignments, type Workspace } from '../workspace.js';
 import './panes.css';
 

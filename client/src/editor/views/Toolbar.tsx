@@ -6,7 +6,7 @@ import { FileButton } from '../../ui/FileButton.js';
 import { Menu } from '../../ui/Menu.js';
 import { saveFile } from '../../ui/platform/save.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
-import { editorText } from '../text/index.js';
+import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
 
 type Props = { readonly workspace: Workspace };

@@ -14,7 +14,12 @@ export function getProgramId(voters: readonly NodeId[], node: NodeId): string {
 /** Describes an error or violation of a user's program in the current language. `names` has the voters' names. */
 export function describeProblem(problem: EventFields, names: readonly string[]): ExplainedSentence {
   const read = (field: string) =>
-    redact(stripMarkup(String(problem[`${field}.${language.value}`] ?? '')).replaceAll('`', ''));
+    redact(
+      stripMarkup(String(problem[`${field}.${language.value}`] ?? problem[`${field}.en`] ?? '')).replaceAll(
+        '`',
+        '',
+      ),
+    );
   const { line } = problem;
   const text = customText.value;
   // A request's id, such as n1.2.3, starts with a node's id.

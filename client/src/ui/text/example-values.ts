@@ -1,6 +1,7 @@
 import { computed, signal } from '@preact/signals';
+import { type Translation, withFallback } from '@quorate/shared/core';
 import { koreanValues } from './example-values.ko.js';
-import { type LanguageCode, language } from './language.js';
+import { type LanguageCode, language, languageCodes } from './language.js';
 
 const englishValues = {
   pizza: 'pizza',
@@ -16,10 +17,13 @@ const englishValues = {
 export type ExampleValues = typeof englishValues;
 
 /** Every language is bundled, because a page may need another page's values before its translations have loaded. */
-const valuesByLanguage: { readonly [Code in LanguageCode]: ExampleValues } = {
-  en: englishValues,
-  ko: koreanValues,
+const translations: { readonly [Code in LanguageCode]?: Translation<ExampleValues> } = {
+  ko: koreanValues satisfies ExampleValues,
 };
+
+const valuesByLanguage = new Map(
+  languageCodes.map((code) => [code, withFallback(englishValues, translations[code])]),
+);
 
 /** The language of the example values in the room's lesson, or undefined if this page shows none. */
 export const lessonLanguage = signal<LanguageCode | undefined>(undefined);
@@ -27,7 +31,7 @@ export const lessonLanguage = signal<LanguageCode | undefined>(undefined);
 export const exampleLanguage = computed(() => lessonLanguage.value ?? language.value);
 
 /** The commands and messages that lessons and labs submit. */
-export const exampleValues = computed(() => valuesByLanguage[exampleLanguage.value]);
+export const exampleValues = computed(() => valuesByLanguage.get(exampleLanguage.value) ?? englishValues);
 
 /** Returns the words on the room's Submit buttons. */
 export const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
@@ -35,12 +39,12 @@ export const presetSource = signal<() => readonly string[] | undefined>(() => un
 /** The commands that a lab submits for a whole group, in the language of its Submit buttons. */
 export const sharedValues = computed(
   () =>
-    Object.values(valuesByLanguage).find(({ pizza }) => presetSource.value()?.includes(pizza)) ??
+    [...valuesByLanguage.values()].find(({ pizza }) => presetSource.value()?.includes(pizza)) ??
     exampleValues.value,
 );
 
 const namesByValue = new Map(
-  Object.values(valuesByLanguage).flatMap((values) =>
+  [...valuesByLanguage.values()].flatMap((values) =>
     Object.entries(values).map(([name, value]) => [value, name] as const),
   ),
 );

@@ -1,5 +1,7 @@
 import { Signal } from '@preact/signals';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { withFallback } from '@quorate/shared/core';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { glossaryText } from '../../activities/glossary/text.js';
 import { joiningText } from '../../classroom/home/text.js';
 import { inspectorText } from '../../workbench/inspector/text.js';
 import {
@@ -10,15 +12,19 @@ import {
   languageCodes,
   languageError,
   languages,
+  type Prose,
   setLanguage,
 } from './language.js';
+import { findProse } from './prose.js';
 
 const textFiles = import.meta.glob<object>(['../../**/text.ts', '../../**/*.text.ts'], { eager: true });
 const tables = Object.entries(textFiles).flatMap(([file, exports]) =>
   Object.entries(exports).flatMap(([name, table]) =>
-    table instanceof Signal ? [{ name: `${file}: ${name}`, table }] : [],
+    table instanceof Signal ? [{ file, name: `${file}: ${name}`, table }] : [],
   ),
 );
+const koreanFiles = import.meta.glob<object>('../../**/*text.ko.ts', { eager: true });
+const proseFiles = import.meta.glob<Prose>('../../**/{,*.}{en,ko}.md', { eager: true, import: 'default' });
 
 /** Lists the key path of every entry in a table. */
 function keyPaths(value: unknown, path: string): readonly string[] {
@@ -42,19 +48,50 @@ describe('UI text', () => {
     expect(allKeyPaths()).toEqual(english);
   });
 
-  it('throws when a table without a translation is read', async () => {
-    const text = defineText('untranslated', { title: 'Title' });
-    expect(text.value.title).toBe('Title');
+  it('needs no English fallback for any table in Korean', async () => {
     await setLanguage('ko');
-    expect(() => text.value).toThrow('no text.ko.ts file exports "untranslated"');
+    // The glossary is Markdown.
+    for (const { file, name, table } of tables.filter((each) => each.table !== glossaryText))
+      expect(Object.values(koreanFiles[file.replace(/ts$/, 'ko.ts')] ?? {}), name).toContainEqual(
+        table.value,
+      );
+  });
+
+  it('needs no English fallback for any Markdown file in Korean', () => {
+    const english = Object.entries(proseFiles).filter(([file]) => file.endsWith('en.md'));
+    expect(english).not.toEqual([]);
+    for (const [file, { content }] of english) {
+      const korean = proseFiles[file.replace(/en\.md$/, 'ko.md')]?.content;
+      expect(withFallback(content, korean), file).toEqual(korean);
+    }
+  });
+
+  it('shows English for the tables, keys and Markdown files that a partial translation lacks', async () => {
+    const text = defineText('partial', { title: 'Title', roles: { leader: 'leader', follower: 'follower' } });
+    const english = [inspectorText.value, glossaryText.value];
+    vi.doMock('./ko/translations.js', () => ({
+      files: { 'text.ko.ts': { partial: { roles: { leader: '리더' } } } },
+    }));
+    onTestFinished(() => vi.doUnmock('./ko/translations.js'));
+    await setLanguage('ko');
+    expect(text.value).toEqual({ title: 'Title', roles: { leader: '리더', follower: 'follower' } });
+    expect([inspectorText.value, glossaryText.value]).toEqual(english);
+
+    const summaries = {
+      './raft/summary.en.md': { content: 'Raft' },
+      './raft/summary.ko.md': { content: '래프트' },
+      './paxos/summary.en.md': { content: 'Paxos' },
+    };
+    expect(findProse(summaries, 'raft/summary')).toBe('래프트');
+    expect(findProse(summaries, 'paxos/summary')).toBe('Paxos');
   });
 
   it('keeps the current language and reports an error if another fails to load', async () => {
     vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-    vi.doMock('./translations.js', () => Promise.reject(new Error('offline')));
+    vi.doMock('./ko/translations.js', () => Promise.reject(new Error('offline')));
     await setLanguage('ko');
     expect([language.value, languageError.value]).toEqual(['en', languages.ko.loadError]);
-    vi.doUnmock('./translations.js');
+    vi.doUnmock('./ko/translations.js');
     await setLanguage('ko');
     expect([language.value, languageError.value]).toEqual(['ko', null]);
   });

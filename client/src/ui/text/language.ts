@@ -1,4 +1,5 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import { type Translation, withFallback } from '@quorate/shared/core';
 import { loadPreference, overridePreference, savePreference } from '../../preferences.js';
 
 /*
@@ -8,15 +9,20 @@ import { loadPreference, overridePreference, savePreference } from '../../prefer
  *   text.ko.ts   export const leases: typeof leasesText.value = { title: '리스' };
  *
  * A folder with several tables names them NAME.text.ts and NAME.text.ko.ts. English is bundled with the code
- * that imports it. The other languages are loaded lazily, in a small chunk for joining a room and a large one
- * for everything else, so their files import only types from the English ones.
+ * that imports it. Each other language is a lazily loaded chunk, so its files import only types from the English
+ * ones. A file, a table or a key that a language lacks appears in English.
  */
 
-type Translations = {
-  /** The text tables of one language, by the ID that was passed to `defineText`. */
+/** A compiled Markdown file such as `en.md`. Its translations have the same `id`. */
+export type Prose = { readonly id: string; readonly content: object };
+
+/** The exports of a language's TypeScript and Markdown files, by path. */
+type TextFiles = { readonly files: { readonly [path: string]: object | { readonly default: Prose } } };
+
+type LoadedLanguage = {
+  readonly code: LanguageCode;
+  /** The translated tables, by the ID that was passed to `defineText`. */
   readonly tables: { readonly [id: string]: unknown };
-  /** Whether these are only the tables that joining a room needs. */
-  readonly isPartial: boolean;
 };
 
 type Language = {
@@ -26,7 +32,11 @@ type Language = {
   readonly switchTitle: string;
   /** BCP 47 tag for formatting dates and times. */
   readonly locale: string;
-  /** The message for when the translations fail to load. Every language except English needs it. */
+  /** Loads the language's text files. English has none. */
+  readonly load?: () => Promise<TextFiles>;
+  /** Loads only the files that joining a room needs. Without it, a tab loads all files before it joins. */
+  readonly loadForJoining?: () => Promise<TextFiles>;
+  /** The message for when the files fail to load. Every language except English needs it. */
   readonly loadError?: string;
 };
 
@@ -37,6 +47,8 @@ export const languages = {
     name: '한국어',
     switchTitle: '한국어로 보기',
     locale: 'ko',
+    load: () => import('./ko/translations.js'),
+    loadForJoining: () => import('./ko/joining-translations.js'),
     loadError:
       '한국어를 불러오지 못했습니다. 서버가 업데이트되었거나 응답하지 않습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
   },
@@ -46,10 +58,7 @@ export type LanguageCode = keyof typeof languages;
 export const languageCodes = Object.keys(languages) as readonly LanguageCode[];
 
 const storageKey = 'quorate.language';
-const current = signal<{ readonly code: LanguageCode; readonly translations: Translations | null }>({
-  code: 'en',
-  translations: null,
-});
+const current = signal<LoadedLanguage>({ code: 'en', tables: {} });
 let lastRequested: LanguageCode = 'en';
 let isDeferred = false;
 
@@ -68,14 +77,7 @@ export const languageError = signal<string | null>(null);
  */
 /* @__NO_SIDE_EFFECTS__ */
 export function defineText<Table extends object>(id: string, english: Table): ReadonlySignal<Table> {
-  return computed(() => {
-    const { code, translations } = current.value;
-    if (translations === null) return english;
-    if (id in translations.tables) return translations.tables[id] as Table;
-    // The page remains usable if the remaining tables fail to load.
-    if (translations.isPartial) return english;
-    throw new Error(`no text.${code}.ts file exports "${id}"`);
-  });
+  return computed(() => withFallback(english, current.value.tables[id] as Translation<Table> | undefined));
 }
 
 /** Selects the UI language and stores the choice. The page switches once the text has loaded. */
@@ -119,20 +121,19 @@ export function completeTranslations(): Promise<void> {
   return applyLanguage(lastRequested);
 }
 
-/** Downloads all translations. Call it early, so that the user can switch after the server has gone offline. */
-export function loadTranslations() {
-  return import('./translations.js');
+/** Downloads the language that the language button switches to, so that it works after the server has gone offline. */
+export function preloadNextLanguage(): Promise<unknown> {
+  return loadLanguage(nextLanguage.peek());
 }
 
 /** Returns the result of `read` in each language. The page's language does not change. */
 export async function readInEachLanguage<Result>(read: () => Result): Promise<readonly Result[]> {
-  const { getTranslations } = await loadTranslations();
+  const all = await Promise.all(languageCodes.map((code) => loadLanguage(code)));
   const shown = current.peek();
   return batch(() => {
     try {
-      return languageCodes.map((code) => {
-        const translations = code === 'en' ? null : { tables: getTranslations(code), isPartial: false };
-        current.value = { code, translations };
+      return all.map((each) => {
+        current.value = each;
         return read();
       });
     } finally {
@@ -141,24 +142,25 @@ export async function readInEachLanguage<Result>(read: () => Result): Promise<re
   });
 }
 
-function loadJoiningTranslations() {
-  return import('./joining-translations.js');
+async function loadLanguage(code: LanguageCode, isForJoining = false): Promise<LoadedLanguage> {
+  const { load, loadForJoining = load }: Language = languages[code];
+  const loaded = await (isForJoining ? loadForJoining : load)?.();
+  const tables = Object.values(loaded?.files ?? {}).flatMap((file) =>
+    'default' in file ? [[file.default.id, file.default.content]] : Object.entries(file),
+  );
+  return { code, tables: Object.fromEntries(tables) };
 }
 
 async function applyLanguage(code: LanguageCode): Promise<void> {
+  const { load, loadError }: Language = languages[code];
   lastRequested = code;
   languageError.value = null;
-  let translations: Translations | null = null;
-  if (code !== 'en') {
-    try {
-      const isPartial = isDeferred;
-      const { getTranslations } = await (isPartial ? loadJoiningTranslations() : loadTranslations());
-      translations = { tables: getTranslations(code), isPartial };
-    } catch (cause) {
-      console.warn(`The language "${code}" could not be loaded:`, cause);
-      languageError.value = languages[code].loadError;
-      return;
-    }
+  try {
+    // English needs no download, so it applies synchronously.
+    const loaded = load === undefined ? { code, tables: {} } : await loadLanguage(code, isDeferred);
+    if (code === lastRequested) current.value = loaded;
+  } catch (cause) {
+    console.warn(`The language "${code}" could not be loaded:`, cause);
+    languageError.value = loadError ?? null;
   }
-  if (code === lastRequested) current.value = { code, translations };
 }

@@ -246,7 +246,7 @@ test('a lesson’s own Markdown opens as a plan that rewords nothing', async () 
     eager: true,
   });
   const lessons = Object.entries(files).filter(([, source]) => !source.includes('<!-- verdict '));
-  expect(lessons).toHaveLength(course.length * languageCodes.length);
+  expect(lessons.filter(([name]) => /\/(?:en|ko)\.md$/.test(name))).toHaveLength(course.length * 2);
   for (const [name, source] of lessons) {
     const { plan, problems } = await read(source);
     expect([plan?.items, problems], name).toEqual([
@@ -256,7 +256,7 @@ test('a lesson’s own Markdown opens as a plan that rewords nothing', async () 
   }
 });
 
-test('the plans in the teacher’s guide have no mistakes, and cover the course in each language', async () => {
+test('the plans in the teacher’s guide have no mistakes, and cover the course in English and Korean', async () => {
   const files = import.meta.glob<string>('../../../../../docs/**/plans/*.md', {
     query: '?raw',
     import: 'default',
@@ -266,10 +266,10 @@ test('the plans in the teacher’s guide have no mistakes, and cover the course 
   for (const [name, source] of Object.entries(files)) {
     const { plan, problems } = await read(source);
     expect(problems, name).toEqual([]);
-    if (/class-\d/.test(name))
+    if (/docs\/(?:ko\/)?plans\/class-\d/.test(name))
       taught.push(...(plan?.items.flatMap((item) => (item.kind === 'lesson' ? item.id : [])) ?? []));
   }
-  expect(taught).toEqual(languageCodes.flatMap(() => course.map(({ id }) => id)));
+  expect(taught).toEqual([...course, ...course].map(({ id }) => id));
 });
 
 test.each([

@@ -1,7 +1,7 @@
-import { programLimits } from '@quorate/shared/sdk';
-import { formatCount } from '../../ui/text/sentence.js';
+import { defineText } from '../ui/text/language.js';
+import { formatCount } from '../ui/text/sentence.js';
 
-export const en = {
+export const editorText = defineText('editor', {
   pages: 'Pages',
   lessons: 'Lessons',
   playground: 'Playground',
@@ -36,7 +36,22 @@ export const en = {
   },
 
   codeLabel: 'Code. Press Escape and then Tab to leave the editor.',
-  codeMirrorPhrases: {} as Record<string, string>,
+  codeMirrorPhrases: {
+    Find: 'Find',
+    Replace: 'Replace',
+    next: 'next',
+    previous: 'previous',
+    all: 'all',
+    'match case': 'match case',
+    regexp: 'regexp',
+    'by word': 'by word',
+    replace: 'replace',
+    'replace all': 'replace all',
+    close: 'close',
+    'Go to line': 'Go to line',
+    go: 'go',
+    Completions: 'Completions',
+  },
   callerLine: (line: number) => `Called from line ${line}`,
   line: (line: number) => `Line ${line}`,
   file: 'File',
@@ -66,7 +81,8 @@ export const en = {
     replaced: 'The draft was replaced. You can restore the previous version from the File menu.',
     notPlayable: 'The playground can run only a draft that is saved and has no syntax errors.',
     notReplaced: 'The draft was not replaced, because this browser has no space to keep the current version.',
-    notSource: `Choose a JavaScript or TypeScript file with at most ${programLimits.sourceLength} characters.`,
+    notSource: (maxLength: number) =>
+      `Choose a JavaScript or TypeScript file with at most ${maxLength} characters.`,
     otherAssignment:
       'The file was not imported, because it is named after another assignment. Open that assignment, or rename the file.',
     unreadableFile: 'The file could not be read.',
@@ -215,6 +231,6 @@ export const en = {
     '`Ctrl+Enter` runs the tests and `Ctrl+F` searches (`⌘` on a Mac). `Ctrl+Space` lists completions. `Tab` indents; press `Esc` first to leave the code.',
     'Outside the code, `←` and `→` step through a replay.',
   ],
-};
+});
 
-export type EditorText = typeof en;
+export type EditorText = typeof editorText.value;

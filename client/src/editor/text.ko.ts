@@ -1,7 +1,6 @@
-import { programLimits } from '@quorate/shared/sdk';
-import type { EditorText } from './en.js';
+import type { EditorText } from './text.js';
 
-export const ko: EditorText = {
+export const editor: EditorText = {
   pages: '페이지',
   lessons: '레슨',
   playground: '자유 실험',
@@ -79,7 +78,7 @@ export const ko: EditorText = {
     replaced: '코드를 바꿨습니다. 이전 버전은 파일 메뉴에서 복원할 수 있습니다.',
     notPlayable: '구문 오류가 없고 저장된 코드만 자유 실험에서 실행할 수 있습니다.',
     notReplaced: '현재 버전을 보관할 저장 공간이 없어 코드를 바꾸지 않았습니다.',
-    notSource: `${programLimits.sourceLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
+    notSource: (maxLength) => `${maxLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
     otherAssignment:
       '다른 과제의 이름이 붙은 파일이라 가져오지 않았습니다. 해당 과제를 열거나 파일 이름을 바꾸세요.',
     unreadableFile: '파일을 읽지 못했습니다.',
