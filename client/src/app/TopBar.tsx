@@ -17,7 +17,6 @@ import {
   toggleShortcutHelp,
 } from '../workbench/actions/page-actions.js';
 import { clearFaults, isShowingNow, replaySlowly } from '../workbench/actions/run-actions.js';
-import { runControlsText } from '../workbench/controls.text.js';
 import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
 import { ContentsLink, EditorLink } from '../workbench/frame/PageHeader.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
@@ -35,6 +34,7 @@ import {
   isTeacher,
   showsLessonOrLab,
 } from '../workbench/stores/room.js';
+import { runControlsText } from '../workbench/text.js';
 import '../workbench/frame/bar.css';
 
 /** The bar at the top of every screen in a room and in the playground. What does not fit is in its one menu. */

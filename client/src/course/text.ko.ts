@@ -1,4 +1,11 @@
 import type * as english from './text.js';
+import type {
+  broadcastFigureText,
+  paxosFigureText,
+  pbftFigureText,
+  raftFigureText,
+  zabFigureText,
+} from './text.js';
 
 export const units: typeof english.unitsText.value = {
   introduction: { title: '들어가며', summary: '데이터 사본에 프로토콜이 필요한 이유.' },
@@ -8,4 +15,81 @@ export const units: typeof english.unitsText.value = {
   multiPaxos: { title: 'Multi-Paxos', summary: '안정된 리더, 리스, 시계 드리프트.' },
   zab: { title: 'ZAB', summary: '주키퍼(ZooKeeper)가 장애를 복구하고 순서를 지키는 방법.' },
   pbft: { title: 'PBFT', summary: '비잔틴 노드, 그리고 3f + 1개가 필요한 이유.' },
+};
+
+export const broadcastFigure: typeof broadcastFigureText.value = {
+  sender: '송신자',
+  senderCrashed: '송신자 다운',
+  delivered: '전달됨',
+  missed: '전달 안 됨',
+  noRelay: '중계하지 않음',
+  resent: '재전송',
+  relay: (value) => `${value} 중계`,
+  duplicate: '중복',
+  suspects: (name) => `${name} 의심`,
+  order: '순서',
+  others: (count, total) => `그 밖의 탭: ${total}개 중 ${count}개에 전달됨`,
+};
+
+export const paxosFigure: typeof paxosFigureText.value = {
+  wants: (value) => `원하는 값: ${value}`,
+  chosen: (value) => `${value} 선택됨`,
+  promised: (ballot) => `${ballot}번 약속`,
+  accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
+  acceptedNumber: (ballot) => `${ballot}번 수락`,
+  refusesLower: '낮은 번호 거절',
+  noHigherPromise: '더 높은 약속 없음',
+  noPromise: '약속한 적 없음',
+  adopts: (value, ballots) => `${value} 채택: ${ballots.join(' > ')}`,
+  backsOff: '재시도 전 대기',
+  proposer: '제안자',
+  acceptor: '수락자',
+  learner: '학습자',
+  refused: (ballot, promised) => `거절: ${ballot} < ${promised}`,
+};
+
+const roles = new Map([
+  ['leader', '리더'],
+  ['candidate', '후보'],
+  ['follower', '팔로워'],
+]);
+
+export const raftFigure: typeof raftFigureText.value = {
+  election: {
+    heartbeat: '하트비트\n타이머 초기화',
+    timeLeft: (ms) => `${ms}ms 남음`,
+    waited: (ms) => `타임아웃 ${ms}ms`,
+    votedFor: (name) => `${name}에게 투표`,
+    timedOut: '먼저 타임아웃',
+    ownVote: (others) => (others === 0 ? '자기 표' : `자기 표 + ${others}`),
+    formerLeader: (term) => `임기 ${term}의 리더였음`,
+  },
+  role: (role, term) => `${roles.get(role) ?? role}, 임기 ${term}`,
+  lastEntry: (index, term) => `마지막: 인덱스 ${index}, 임기 ${term}`,
+  hadApplied: (command) => `${command} 이미 적용함`,
+  granted: '찬성',
+  alreadyVoted: '거절: 이미 투표함',
+  logBehind: '거절: 로그가 뒤처짐',
+  refused: '거절',
+};
+
+export const zabFigure: typeof zabFigureText.value = {
+  epoch: (epoch) => `에포크 ${epoch}`,
+  accepted: (epoch) => `${epoch} 수락`,
+  elected: '선출됨',
+  isolated: '고립됨',
+};
+
+export const pbftFigure: typeof pbftFigureText.value = {
+  primary: '프라이머리',
+  backup: '백업',
+  request: '요청',
+  reply: '응답',
+  result: '결과',
+  view: (view) => `뷰 ${view}`,
+  voteNote: (quorum) => `원 안의 수: 일치하는 표(자기 표 포함). 정족수 ${quorum}표.`,
+  prepareSum: (name, received) => `${name}의 ${received + 2}표 = pre-prepare + 자기 표 + 받은 표 ${received}`,
+  prepared: 'prepared',
+  noQuorum: '표 부족',
+  executed: '실행함',
 };

@@ -9,3 +9,75 @@ export const unitsText = defineText('units', {
   zab: { title: 'ZAB', summary: 'How ZooKeeper recovers and keeps order.' },
   pbft: { title: 'PBFT', summary: 'Byzantine nodes, and why it takes 3f + 1.' },
 });
+
+export const broadcastFigureText = defineText('broadcastFigure', {
+  sender: 'sender',
+  senderCrashed: 'sender crashed',
+  delivered: 'delivered',
+  missed: 'not delivered',
+  noRelay: 'does not relay',
+  resent: 'sent again',
+  relay: (value: string) => `relay ${value}`,
+  duplicate: 'duplicate',
+  suspects: (name: string) => `suspects ${name}`,
+  order: 'order',
+  others: (count: number, total: number) => `Other tabs: ${count} of ${total} delivered`,
+});
+
+export const paxosFigureText = defineText('paxosFigure', {
+  wants: (value: string) => `prefers ${value}`,
+  chosen: (value: string) => `${value} is chosen`,
+  promised: (ballot: number) => `promised ${ballot}`,
+  accepted: (ballot: number, value: string) => `has ${ballot}, ${value}`,
+  acceptedNumber: (ballot: number) => `accepted ${ballot}`,
+  refusesLower: 'refuses lower',
+  noHigherPromise: 'no higher promise',
+  noPromise: 'never promised',
+  adopts: (value: string, ballots: readonly number[]) => `takes ${value}: ${ballots.join(' > ')}`,
+  backsOff: 'waits before retrying',
+  proposer: 'proposer',
+  acceptor: 'acceptor',
+  learner: 'learner',
+  refused: (ballot: number, promised: number) => `Refused: ${ballot} < ${promised}`,
+});
+
+export const raftFigureText = defineText('raftFigure', {
+  election: {
+    heartbeat: 'heartbeat\nresets timer',
+    timeLeft: (ms: number) => `${ms} ms left`,
+    waited: (ms: number) => `timeout: ${ms} ms`,
+    votedFor: (name: string) => `voted for ${name}`,
+    timedOut: 'timed out first',
+    ownVote: (others: number) => (others === 0 ? 'own vote' : `own + ${others}`),
+    formerLeader: (term: number) => `led term ${term}`,
+  },
+  role: (role: string, term: number) => `${role}, term ${term}`,
+  lastEntry: (index: number, term: number) => `last: index ${index}, term ${term}`,
+  hadApplied: (command: string) => `had applied ${command}`,
+  granted: 'vote granted',
+  alreadyVoted: 'no: already voted',
+  logBehind: 'no: your log is behind',
+  refused: 'vote refused',
+});
+
+export const zabFigureText = defineText('zabFigure', {
+  epoch: (epoch: number) => `epoch ${epoch}`,
+  accepted: (epoch: number) => `accepted ${epoch}`,
+  elected: 'elected',
+  isolated: 'partitioned',
+});
+
+export const pbftFigureText = defineText('pbftFigure', {
+  primary: 'primary',
+  backup: 'backup',
+  request: 'request',
+  reply: 'reply',
+  result: 'result',
+  view: (view: number) => `view ${view}`,
+  voteNote: (quorum: number) => `Circles: matching votes, own included. Quorum: ${quorum}.`,
+  prepareSum: (name: string, received: number) =>
+    `${name}’s ${received + 2} = pre-prepare + own prepare + ${received} received`,
+  prepared: 'prepared',
+  noQuorum: 'no quorum',
+  executed: 'executed',
+});

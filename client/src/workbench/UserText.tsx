@@ -1,8 +1,8 @@
 import { redact } from '../ui/redaction/redact.js';
 import { createRedactor } from '../ui/redaction/redactor.js';
-import { submitText } from './commands/text.js';
 import { useStores } from './stores/index.js';
 import { canManageRoom, getRoomInfo, requireRoom } from './stores/room.js';
+import { submitText } from './text.js';
 import './user-text.css';
 
 type Props = {

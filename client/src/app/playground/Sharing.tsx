@@ -11,8 +11,8 @@ import { branchesText } from './text.js';
 import './playground.css';
 import { describeSelectedPanel } from '../../classroom/projector/projector-sync.js';
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
-import { figureExportText } from '../../workbench/figure-export/text.js';
 import { getRunProtocolText } from '../../workbench/run-protocol.js';
+import { figureExportText } from '../../workbench/text.js';
 import { usePlayground } from './context.js';
 
 export const shareDialogName = 'share';

@@ -8,7 +8,7 @@ import { ChoiceForm, listKnownPlayers } from '../../workbench/byzantine/manual/C
 import { findCurrentPhase, releasePhase } from '../../workbench/byzantine/manual/phases.js';
 import { SlotPicture, useRunEvents } from '../../workbench/byzantine/manual/SlotTables.js';
 import { readSlotHistory } from '../../workbench/byzantine/manual/slot-messages.js';
-import { phaseNames } from '../../workbench/byzantine/manual/text.js';
+import { phaseNames } from '../../workbench/byzantine/text.js';
 import { type Stores, useCluster } from '../../workbench/stores/index.js';
 import { text } from './text.js';
 import './manual-play.css';

@@ -4,10 +4,10 @@ import { countSpares, spareNames } from '../../room/index.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 import { ClusterScene, ClusterView } from '../../workbench/ClusterView.js';
 import { Headline } from '../../workbench/headline/Headline.js';
-import { pictureText } from '../../workbench/picture/text.js';
 import { StartingMembers, toStartingMember } from '../../workbench/picture/use-picture.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getAssignment } from '../../workbench/stores/room.js';
+import { pictureText } from '../../workbench/text.js';
 
 /** The cluster screen before a group's first run. Nodes and links come up in the places that the run will give them. */
 export function StartingCluster() {

@@ -19,8 +19,7 @@ import { withdrawLobbyPoll } from '../lobby/room-activity.js';
 import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
 import { listStudents } from './lobby/tables.js';
-import { groupLobbyText } from './lobby/text.js';
-import { groupsText } from './text.js';
+import { groupLobbyText, groupsText } from './text.js';
 
 /** The smallest size at which every lab needs no spare node. */
 export const defaultGroupSize = 4;

@@ -1,4 +1,4 @@
-import type { groupsText } from './text.js';
+import type { groupLobbyText, groupResultsText, groupStatusText, groupsText, seatsText } from './text.js';
 
 export const groups: typeof groupsText.value = {
   kinds: { lab: '그룹 실습', lesson: '레슨', protocol: '자유 실험' },
@@ -31,4 +31,130 @@ export const groups: typeof groupsText.value = {
   restartTitle: '디스크를 비우고 장애를 없앤 뒤, 이 그룹만 새로 시작합니다',
   notRunning: '클러스터가 실행 중이 아닙니다',
   latecomers: '참여 주소',
+};
+
+export const groupLobby: typeof groupLobbyText.value = {
+  cardTitle: '그룹 실습',
+  cardIntro: '그룹마다 클러스터를 돌리며 직접 고장 내 봅니다. 막힌 그룹은 한눈에 보입니다.',
+  formGroups: '그룹으로 나누기…',
+  back: '뒤로',
+  chooseActivity: '실습 고르기',
+  otherActivity: '또는 레슨이나 자유 실험',
+  freeExperiments: '자유 실험',
+  lessonsOn: (unit) => `레슨: ${unit}`,
+  size: '그룹 인원',
+  groupsOf: (size) => `${size}명씩`,
+  seating: '배정 방식',
+  dealt: '자동 배정',
+  choice: '학생이 선택',
+  start: (title) => `시작: ${title}`,
+  needsStudents: '학생이 들어오면 시작할 수 있습니다.',
+  smallGroups: (min) => `${min}명이 안 되면 빈자리는 예비 노드가 채웁니다.`,
+  groups: '그룹',
+  counts: (students, groups) => `학생 ${students}명, 그룹 ${groups}개`,
+  noStudents: '들어온 학생이 여기에 표시됩니다.',
+  moveHint: '이름을 누르면 그룹을 옮길 수 있습니다. 그룹이 없는 학생은 시작할 때 배정됩니다.',
+  unseated: '미배정',
+  offline: (name) => `${name} (오프라인)`,
+  groupOf: (name) => `${name}의 그룹`,
+  chooseGroup: '그룹을 고르세요',
+  chooseGroupHint: '함께 앉은 사람들과 같은 번호를 누르세요.',
+  willBeSeated: '그룹 배정을 기다리는 중…',
+  ownGroup: (number) => `그룹 ${number}에 들어왔습니다.`,
+  empty: '비어 있음',
+  full: '정원이 찼습니다.',
+};
+
+export const seats: typeof seatsText.value = {
+  question: '이 방에 들어온 적이 있나요?',
+  intro: '이 브라우저에는 아직 자리가 없습니다. 아래에 내 자리가 있으면 되찾으세요.',
+  claim: (name) => `${name}입니다`,
+  isNew: '처음 왔습니다',
+  stillOpen: (name) =>
+    `${name}의 탭이 아직 연결되어 있습니다. 여기서 계속하려면 그 탭을 닫고 잠시 기다리세요.`,
+  askTablemate: '같은 그룹 사람이나 호스트에게 이 코드를 보여 주고 확인을 받으세요.',
+  askHost: '방이 잠겨 있습니다. 호스트에게 이 코드를 보여 주고 확인을 받으세요.',
+  request: (name, code) =>
+    `${name} 님이 다른 브라우저로 돌아왔나요? 그 화면에 ${code} 코드가 보일 때만 확인하세요.`,
+  namesake: (newcomer, absent) =>
+    `${newcomer} 님이 탭을 닫은 ${absent} 님과 같은 학생인가요? 확인하면 새 탭이 이전 탭을 대신합니다.`,
+  confirm: '확인',
+  decline: '거절',
+  emptyDisk:
+    '자리는 되찾았지만 디스크는 없습니다. 투표 기록을 잃은 노드는 로그를 비우고 새로 시작해야 투표할 수 있습니다.',
+  full: '클러스터가 가득 찼습니다',
+  fullDetail: (max) =>
+    `최대 ${max}명까지 들어갈 수 있습니다. 이 페이지를 열어 두면 자리가 나는 대로 들어갑니다.`,
+  waiting: '확인을 기다리는 중',
+};
+
+function formatDuration(ms: number): string {
+  return ms < 60_000 ? `${Math.floor(ms / 1_000)}초째` : `${Math.floor(ms / 60_000)}분째`;
+}
+
+export const groupStatus: typeof groupStatusText.value = {
+  needHelp: (count) => `도움 필요 ${count}개`,
+  nodesUp: (up, all) => `노드 ${all}개 중 ${up}개 동작 중`,
+  roundsDone: (done, all) => `${all}개 중 ${done}개 완료`,
+  unseated: (names) => `아직 그룹이 없는 학생: ${names}`,
+  connecting: '연결 중…',
+  starting: '시작하는 중…',
+  running: '실행 중',
+  paused: '일시정지됨',
+  finished: '완료',
+  spare: '예비 노드',
+  step: (step, steps, mistakes) =>
+    `${steps}단계 중 ${step}단계${mistakes === 0 ? '' : `, 실수 ${mistakes}번`}`,
+  answered: (count, all) => `${all}명 중 ${count}명 응답`,
+  decided: {
+    log: { none: '최근 명령 없음', some: (values) => `최근 커밋: ${values}` },
+    broadcast: { none: '최근 전달된 메시지 없음', some: (values) => `최근 전달: ${values}` },
+    decision: { none: '아직 선택된 값 없음', some: (value) => `선택된 값: ${value}` },
+  },
+  violated: '일치성 위반',
+  equivocation: '모순된 메시지 감지',
+  byzantine: (names) => `비잔틴 노드: ${names.join(', ')}`,
+  noReport: (ms) => `${formatDuration(ms)} 보고 없음`,
+  noneInRoom: '방에 연결된 그룹원이 없습니다',
+  stillInRoom: (names) => `방에 남아 있는 학생: ${names.join(', ')}`,
+  calling: (ms) => `${formatDuration(ms)} 호출 중`,
+  setback: (round) => `${round}라운드를 시작하지 못함`,
+  noQuorum: (ms) => `${formatDuration(ms)} 정족수 미달`,
+  leaderless: {
+    leader: {
+      missing: (ms) => `${formatDuration(ms)} 리더 없음`,
+      stalled: (ms) => `${formatDuration(ms)} 리더 선출 지연`,
+    },
+    primary: {
+      missing: (ms) => `${formatDuration(ms)} 프라이머리 없음`,
+      stalled: (ms) => `${formatDuration(ms)} 뷰 변경 지연`,
+    },
+  },
+  pending: (ms) => `${formatDuration(ms)} 요청 대기 중`,
+  stopped: (ms) => `${formatDuration(ms)} 중지됨`,
+  stoppedWhy: '그룹원 누구나 클러스터를 재시작할 수 있습니다',
+  faults: '그룹이 주입한 장애가 남아 있습니다',
+  allUp: '노드는 모두 동작 중입니다',
+  absent: {
+    closed: (names) => `탭 닫힘: ${names.join(', ')}`,
+    unlinked: (names) => `그룹에 연결되지 않음: ${names.join(', ')}`,
+    silent: (names) => `응답 없음: ${names.join(', ')}`,
+    crashed: (names) => `다운: ${names.join(', ')}`,
+  },
+};
+
+export const groupResults: typeof groupResultsText.value = {
+  showPicture: '그림 띄우기',
+  malformedPicture: '이 그림은 표시할 수 없습니다.',
+  doubtful: '확인 필요: 내보낸 그룹원 있음',
+  predictions: '전체 예측',
+  brokenBy: (count) => `${count}명이 어긴 규칙:`,
+  byGroup: '그룹별 결과',
+  reveal: '정답 공개',
+  hasOutcome: '결과 공개 전',
+  correct: '정답',
+  wordedFor: (group) => `그룹 ${group}의 질문 기준`,
+  revealed: '정답 확인함',
+  noOutcome: '아직 결과 없음',
+  noQuestion: '아직 질문까지 진행한 그룹이 없습니다.',
 };

@@ -1,4 +1,6 @@
 import { defineText } from '../../ui/text/language.js';
+import { joinNames } from '../../ui/text/names.en.js';
+import { formatCount, pluralize } from '../../ui/text/sentence.js';
 
 export const groupsText = defineText('groups', {
   kinds: { lab: 'Group lab', lesson: 'Lesson', protocol: 'Free experiments' },
@@ -31,4 +33,135 @@ export const groupsText = defineText('groups', {
   restartTitle: 'Starts a new run for this group, with empty disks and no faults',
   notRunning: 'The cluster is not running',
   latecomers: 'Join at',
+});
+
+export const groupLobbyText = defineText('groupLobby', {
+  cardTitle: 'Group labs',
+  cardIntro: 'Each group runs its own cluster, and tries to break it. You see who needs help.',
+  formGroups: 'Work in groups…',
+  back: 'Back',
+  chooseActivity: 'Choose a lab',
+  otherActivity: 'Or a lesson, or free experiments',
+  freeExperiments: 'Free experiments',
+  lessonsOn: (unit: string) => `Lessons: ${unit}`,
+  size: 'Group size',
+  groupsOf: (size: number) => `Groups of ${size}`,
+  seating: 'Seating',
+  dealt: 'Assign automatically',
+  choice: 'Students choose',
+  start: (title: string) => `Start: ${title}`,
+  needsStudents: 'Wait until a student has joined.',
+  smallGroups: (min: number) => `With fewer than ${min} people, spare nodes fill the empty places.`,
+  groups: 'Groups',
+  counts: (students: number, groups: number) =>
+    `${formatCount(students, 'student')}, ${formatCount(groups, 'group')}`,
+  noStudents: 'Students appear here as they join.',
+  moveHint: 'Select a name to move that student. At the start, students without a group are given one.',
+  unseated: 'No group',
+  offline: (name: string) => `${name} (offline)`,
+  groupOf: (name: string) => `${name}’s group`,
+  chooseGroup: 'Choose your group',
+  chooseGroupHint: 'Everyone at a table picks the same one.',
+  willBeSeated: 'Waiting for a seat in a group…',
+  ownGroup: (number: number) => `You are in Group ${number}.`,
+  empty: 'empty',
+  full: 'This group is full.',
+});
+
+export const seatsText = defineText('seats', {
+  question: 'Have you been here before?',
+  intro: 'This browser has no seat in the room. If one of these is yours, take it back.',
+  claim: (name: string) => `I am ${name}`,
+  isNew: 'I am new here',
+  stillOpen: (name: string) =>
+    `${name}’s tab is still connected. To continue here instead, close that tab and wait a moment.`,
+  askTablemate: 'Ask someone in your group, or the host, to confirm. Show them this code:',
+  askHost: 'The room is locked, so ask the host to confirm. Show them this code:',
+  request: (name: string, code: string) =>
+    `Is ${name} back in another browser? Confirm only if their screen shows ${code}.`,
+  namesake: (newcomer: string, absent: string) =>
+    `Is ${newcomer} the same student as ${absent}, whose tab is closed? Confirm to replace that tab.`,
+  confirm: 'Confirm',
+  decline: 'Decline',
+  emptyDisk:
+    'You have your seat back, but not your disk. A node that forgot its votes must wait for a new run, with empty logs.',
+  full: 'This cluster is full',
+  fullDetail: (max: number) =>
+    `It has ${max} members, which is the limit. Keep this page open, and you will join when one of them leaves.`,
+  waiting: 'Waiting for confirmation',
+});
+
+type Names = readonly string[];
+
+function formatDuration(ms: number): string {
+  return ms < 60_000 ? `${Math.floor(ms / 1_000)}\u00a0s` : formatCount(Math.floor(ms / 60_000), 'minute');
+}
+
+export const groupStatusText = defineText('groupStatus', {
+  needHelp: (count: number) => `${count} ${pluralize(count, 'needs', 'need')} help`,
+  nodesUp: (up: number, all: number) => `${up} of ${all} nodes up`,
+  roundsDone: (done: number, all: number) => `${done} of ${all} completed`,
+  unseated: (names: string) => `Not in a group yet: ${names}`,
+  connecting: 'Connecting…',
+  starting: 'Starting…',
+  running: 'Running',
+  paused: 'Paused',
+  finished: 'Finished',
+  spare: 'Spare node',
+  step: (step: number, steps: number, mistakes: number) =>
+    `Step ${step} of ${steps}${mistakes === 0 ? '' : `, ${mistakes} ${mistakes === 1 ? 'mistake' : 'mistakes'}`}`,
+  answered: (count: number, all: number) => `${count} of ${all} answered`,
+  decided: {
+    log: { none: 'No recent commands', some: (values: string) => `Last committed: ${values}` },
+    broadcast: { none: 'No recent deliveries', some: (values: string) => `Last delivered: ${values}` },
+    decision: { none: 'No value chosen yet', some: (value: string) => `Chosen: ${value}` },
+  },
+  violated: 'Agreement violated',
+  equivocation: 'Equivocation detected',
+  byzantine: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} Byzantine`,
+  noReport: (ms: number) => `No report for ${formatDuration(ms)}`,
+  noneInRoom: 'No member is connected to the room',
+  stillInRoom: (names: Names) =>
+    `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} still in the room`,
+  calling: (ms: number) => `Calling you for ${formatDuration(ms)}`,
+  setback: (round: number) => `Round ${round} could not start`,
+  noQuorum: (ms: number) => `No quorum for ${formatDuration(ms)}`,
+  leaderless: {
+    leader: {
+      missing: (ms: number) => `No leader for ${formatDuration(ms)}`,
+      stalled: (ms: number) => `Election stalled for ${formatDuration(ms)}`,
+    },
+    primary: {
+      missing: (ms: number) => `No primary for ${formatDuration(ms)}`,
+      stalled: (ms: number) => `View change stalled for ${formatDuration(ms)}`,
+    },
+  },
+  pending: (ms: number) => `Request pending for ${formatDuration(ms)}`,
+  stopped: (ms: number) => `Stopped for ${formatDuration(ms)}`,
+  stoppedWhy: 'Any member can restart the cluster',
+  faults: 'The group has injected faults',
+  allUp: 'Every node is up',
+  absent: {
+    closed: (names: Names) => `${joinNames(names)} closed their ${pluralize(names.length, 'tab')}`,
+    unlinked: (names: Names) =>
+      `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} not connected to the group`,
+    silent: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} not responding`,
+    crashed: (names: Names) => `${joinNames(names)} crashed`,
+  },
+});
+
+export const groupResultsText = defineText('groupResults', {
+  showPicture: 'Show the picture',
+  malformedPicture: 'This picture cannot be displayed.',
+  doubtful: 'Doubtful: a member was removed',
+  predictions: 'Predictions of the class',
+  brokenBy: (count: number) => `${count} broke this rule:`,
+  byGroup: 'Results by group',
+  reveal: 'Reveal the answer',
+  hasOutcome: 'Outcome hidden',
+  correct: 'correct',
+  wordedFor: (group: number) => `as asked in Group ${group}`,
+  revealed: 'Has seen the answer',
+  noOutcome: 'No outcome yet',
+  noQuestion: 'No group has reached a question yet.',
 });

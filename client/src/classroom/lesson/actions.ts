@@ -14,9 +14,9 @@ import { lessonLanguage } from '../../ui/text/example-values.js';
 import { language } from '../../ui/text/language.js';
 import { type Action, controlRoom, controlRun } from '../../workbench/actions/action.js';
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
-import { figureExportText } from '../../workbench/figure-export/text.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../workbench/stores/room.js';
+import { figureExportText } from '../../workbench/text.js';
 import { getCurriculum } from '../curriculum.js';
 import {
   type ClassLesson,

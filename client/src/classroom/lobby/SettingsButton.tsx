@@ -1,6 +1,6 @@
 import { Button } from '../../ui/Button.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { roomSettingsText } from './settings/text.js';
+import { roomSettingsText } from './text.js';
 
 export function SettingsButton() {
   const { navigation } = useStores();

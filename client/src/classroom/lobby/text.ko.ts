@@ -3,7 +3,9 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import type {
   broadcastLobbyText,
   lobbyText,
+  membersText,
   roomControlText,
+  roomSettingsText,
   signalingText,
   unsavedDataText,
 } from './text.js';
@@ -131,4 +133,48 @@ export const unsavedData: typeof unsavedDataText.value = {
   title: '나가기 전에 저장하세요',
   saveFirst: '남겨 둘 자료가 있으면 먼저 저장하세요.',
   allSaved: '모두 저장했습니다',
+};
+
+export const members: typeof membersText.value = {
+  title: '참가자 관리',
+  open: '코드만 알면 누구나 들어올 수 있습니다.',
+  locked: '방이 잠겨 있어 아래 참가자만 들어올 수 있습니다.',
+  lock: '방 잠그기',
+  unlock: '잠금 풀기',
+  select: '선택',
+  recent: (minutes) => `최근 ${minutes}분 내 입장`,
+  spares: (count) => `+ 예비 노드 ${count}개`,
+  confirmedBy: (name) => `(새 브라우저, ${name} 님이 확인)`,
+  states: { here: '접속 중', away: '접속 끊김', left: '나감', unseen: '연결된 적 없음' },
+  nobody: '해당하는 참가자가 없습니다.',
+  unseen: (count) => `연결된 적 없는 참가자가 ${count}명 더 있습니다.`,
+  remove: (count) => (count === 0 ? '내보내기' : `선택한 ${count}명 내보내기`),
+  selectFirst: '먼저 참가자를 선택하세요.',
+  lockFirst: '방을 잠그지 않으면 다른 이름으로 다시 들어올 수 있습니다.',
+  removed: (count) => `내보낸 참가자 (${count})`,
+  waiting: (count) => `${count}명 입장 대기 중`,
+  admit: (name) => `${name} 들여보내기`,
+  readmit: (name) => `${name} 다시 들여보내기`,
+};
+
+export const roomSettings: typeof roomSettingsText.value = {
+  title: '설정',
+  nextRun: '다음 실행',
+  network: '네트워크',
+  room: '방',
+  studentsMay: '학생 권한',
+  students: {
+    nothing: '노드 조작 불가',
+    'own-node': '자기 노드만 다운·고립(PBFT는 비잔틴 전환도)',
+    everything: '모두 가능',
+  },
+  editPresets: '기본 단어…',
+  presetTopic: '주제',
+  presetList: '단어(쉼표로 구분)',
+  allowTyping: '직접 입력 허용',
+  end: '방 종료…',
+  endWarning:
+    '모든 참가자의 방이 닫히며 되돌릴 수 없습니다. 저장하지 않은 실행 기록은 사라집니다. 설문 결과는 종료 후에도 첫 화면에서 저장할 수 있습니다.',
+  endYes: '종료',
+  endNo: '취소',
 };

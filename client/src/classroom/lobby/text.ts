@@ -138,3 +138,50 @@ export const unsavedDataText = defineText('unsavedData', {
   saveFirst: 'Save anything that you want to keep first:',
   allSaved: 'Everything is saved',
 });
+
+/** Text for the dialog in which a teacher locks the room and removes members. */
+export const membersText = defineText('members', {
+  title: 'Members',
+  open: 'Anyone with the code can join.',
+  locked: 'Locked. Only the members below can join.',
+  lock: 'Lock the room',
+  unlock: 'Unlock',
+  select: 'Select by arrival or status',
+  recent: (minutes: number) => `Last ${minutes} min`,
+  spares: (count: number) => `+ ${count} spare ${count === 1 ? 'node' : 'nodes'}`,
+  confirmedBy: (name: string) => `(new browser, confirmed by ${name})`,
+  states: { here: 'Connected', away: 'Away', left: 'Left', unseen: 'Never appeared' },
+  nobody: 'Nobody matches.',
+  unseen: (count: number) =>
+    count === 1 ? '1 more member has never appeared.' : `${count} more members have never appeared.`,
+  remove: (count: number) => (count === 0 ? 'Remove' : `Remove ${count} selected`),
+  selectFirst: 'Select members first.',
+  lockFirst: 'Lock the room too, or they can return under a new name.',
+  removed: (count: number) => `Removed (${count})`,
+  waiting: (count: number) => `${count} waiting to join`,
+  admit: (name: string) => `Admit ${name}`,
+  readmit: (name: string) => `Readmit ${name}`,
+});
+
+/** Text for the lobby's Settings dialog. */
+export const roomSettingsText = defineText('roomSettings', {
+  title: 'Settings',
+  nextRun: 'Next run',
+  network: 'Network',
+  room: 'This room',
+  studentsMay: 'Students may',
+  students: {
+    nothing: 'only submit commands',
+    'own-node': 'crash or isolate their own node, or make it Byzantine in PBFT',
+    everything: 'do everything',
+  },
+  editPresets: 'Preset words…',
+  presetTopic: 'Topic',
+  presetList: 'Words, separated by commas',
+  allowTyping: 'Students may type their own',
+  end: 'End the room…',
+  endWarning:
+    'This closes the room for everyone and can’t be undone. An unsaved recording is lost. You can still save poll results on the home page.',
+  endYes: 'End room',
+  endNo: 'Cancel',
+});

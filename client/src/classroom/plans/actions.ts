@@ -17,7 +17,7 @@ import { getCurriculum } from '../curriculum.js';
 import { endActivity } from '../end-activity/actions.js';
 import { defaultGroupSize } from '../groups/actions.js';
 import { withExampleLanguage } from '../groups/activity.js';
-import { groupLobbyText } from '../groups/lobby/text.js';
+import { groupLobbyText } from '../groups/text.js';
 import { createStartAction, getBusyReason, latestTeachingSession } from '../lesson/actions.js';
 import { leaveLesson } from '../lesson/teaching-session.js';
 import { saveAnswerKey } from '../polls/answer-key.js';

@@ -11,7 +11,7 @@ import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone } from '../../figure/value-tone.js';
 import { getSuspects } from '../../protocols/reliable/view.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { broadcastFigureText } from './text.js';
+import { broadcastFigureText } from '../text.js';
 
 type Delivery = Extract<TraceEvent, { readonly type: 'delivery' }>;
 

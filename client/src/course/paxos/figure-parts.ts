@@ -7,8 +7,8 @@ import { keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../figure/value-tone.js';
 import { getPaxosNodeState } from '../../protocols/paxos/ballots.js';
+import { paxosFigureText } from '../text.js';
 import { listChosenValues } from './set-up.js';
-import { paxosFigureText } from './text.js';
 
 /** Returns an acceptor with the value that it has accepted, and the numbers on its disk. */
 export function describeAcceptor(run: TracedRun, id: NodeId): Actor {

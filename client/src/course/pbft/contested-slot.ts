@@ -4,7 +4,7 @@ import type { HoldableEvent } from '@quorate/shared/runtime';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected } from '../../activities/stage/start.js';
-import { manualText } from '../../workbench/byzantine/manual/text.js';
+import { manualText } from '../../workbench/byzantine/text.js';
 import { findQueuedDigest } from './queries.js';
 import { viewTimeout } from './set-up.js';
 

@@ -12,8 +12,8 @@ import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../figure/value-tone.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { pbftFigureText } from '../text.js';
 import { findSlot } from './queries.js';
-import { pbftFigureText } from './text.js';
 
 /** Returns the command with this digest. Pizza is the one to which the first primary's own log gives number 1. */
 export function describeRequest(

@@ -6,10 +6,10 @@ import { type Detail, voteCount } from '../../figure/parts/details.js';
 import { network, triangle } from '../../figure/parts/network.js';
 import { keepLatest } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
+import { raftFigureText } from '../text.js';
 import { timeoutRange } from './election-timers.js';
 import { describeElection } from './figure-parts.js';
 import { electionTimeout } from './set-up.js';
-import { raftFigureText } from './text.js';
 
 /** Draws three nodes with the time left on their election timers, and the leader's heartbeats. */
 export function drawTimers(run: TracedRun): Panel {

@@ -6,7 +6,7 @@ import type { LogRow } from '../../figure/parts/logs.js';
 import { keepLatest, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone } from '../../figure/value-tone.js';
-import { raftFigureText } from './text.js';
+import { raftFigureText } from '../text.js';
 
 /** Returns a node with its applied value, its role, its term and a candidate's votes. */
 export function describeNode(run: TracedRun, id: NodeId): Actor {

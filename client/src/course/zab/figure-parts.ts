@@ -8,8 +8,8 @@ import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.j
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { findValueTone } from '../../figure/value-tone.js';
+import { zabFigureText } from '../text.js';
 import { rankVoters } from './set-up.js';
-import { zabFigureText } from './text.js';
 
 export type Transaction = {
   readonly index: number;

@@ -6,7 +6,7 @@ import { type Detail, voteCount } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import type { DrawnRun, MessageDescription, NodeDescription, ReportedNode } from '../protocol-figure.js';
-import { labelsText } from './figure.text.js';
+import { labelsText } from './text.js';
 
 /** Stands for a value whose trace event this page has not received. */
 export const unknownValue = '⋯';

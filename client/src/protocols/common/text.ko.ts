@@ -1,7 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { listFewNames, summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { eventText, invariantsText, quorumText, wordingText } from './text.js';
+import type { eventText, invariantsText, labelsText, quorumText, wordingText } from './text.js';
 
 export const wording: typeof wordingText.value = {
   leader: '리더',
@@ -99,4 +99,55 @@ export const invariants: typeof invariantsText.value = {
   integrity: { name: '무결성', description: '브로드캐스트된 메시지만, 내용 그대로 전달됩니다.' },
   fifo: { name: 'FIFO 순서', description: '보낸 순서대로 전달됩니다.' },
   'fifo-order': { name: 'FIFO 순서', description: '보낸 순서대로 전달됩니다.' },
+};
+
+export const figureLabels: typeof labelsText.value = {
+  heartbeat: '하트비트',
+  request: '요청',
+  reply: '응답',
+  redirect: '리더 아님',
+  rejected: '거절',
+  voteGranted: '찬성',
+  voteDenied: '반대',
+  voteFor: (name) => `${name}에게 투표`,
+  stored: (index) => `${index}번 저장함`,
+  commit: (index) => `하트비트, ${index}번 커밋`,
+  chosen: (slot) => `하트비트, ${slot}번 선택됨`,
+  duplicate: '중복',
+  bogus: '제안된 적 없음',
+  counts: {
+    votes: (count) => `득표 ${count}`,
+    copies: (count) => `복제 ${count}`,
+    promises: (count) => `약속 ${count}`,
+    accepts: (count) => `수락 ${count}`,
+    acks: (count) => `ACK ${count}`,
+    prepares: (count) => `PREPARE ${count}`,
+    commits: (count) => `COMMIT ${count}`,
+  },
+  needs: (tally, quorum) => `${tally}, 필요 ${quorum}`,
+  headings: {
+    index: '인덱스',
+    slot: '슬롯',
+    sequence: '번호',
+    order: '순서',
+    delivered: '전달 순서',
+    outputs: '출력',
+  },
+  paxosColumns: ['약속', '수락', '학습'],
+  wants: (value) => `${value} 제안 중`,
+  lacks: (sequence) => `${sequence}번 대기 중`,
+  holdsLease: '리스 보유',
+  grantedLease: '리스 승인',
+  sender: (value) => `보냄: ${value}`,
+  delivered: (value) => `전달됨: ${value}`,
+  notDelivered: (value) => `미전달: ${value}`,
+  relayed: (value, by) => `${by} 중계: ${value}`,
+  suspects: (names) => `${names.join('·')} 의심`,
+  suspectsMany: (count) => `노드 ${count}개 의심`,
+  tree: 'znode',
+  paths: '경로별 최신 값',
+  learned: '학습한 값',
+  broadcasts: '브로드캐스트',
+  reached: (nodes) => `노드 ${nodes}개가 전달`,
+  spread: (hops, copies) => `${hops}홉, 사본 ${copies}개`,
 };

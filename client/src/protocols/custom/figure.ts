@@ -1,6 +1,6 @@
 import { parseValueText } from '@quorate/shared/store';
 import { createValueCell, unknownValue } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
+import { labelsText } from '../common/text.js';
 import type { ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getProgramId } from './problem.js';
 

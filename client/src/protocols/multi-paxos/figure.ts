@@ -8,7 +8,6 @@ import {
   describeRole,
   raisesField,
 } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
 import {
   describeEntries,
   describeEntryMessage,
@@ -16,6 +15,7 @@ import {
   findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
+import { labelsText } from '../common/text.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 
 export const multiPaxosFigure: ProtocolFigure = {

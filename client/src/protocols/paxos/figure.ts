@@ -8,7 +8,7 @@ import {
   describeBackground,
   describeRole,
 } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
+import { labelsText } from '../common/text.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getPaxosNodeState } from './ballots.js';
 import { paxosText } from './text.js';

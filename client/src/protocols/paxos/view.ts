@@ -7,7 +7,7 @@ import { withTimelineEvent } from '../../cluster/state/narration/with-timeline-e
 import type { EventTime, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
-import { labelsText } from '../common/figure.text.js';
+import { labelsText } from '../common/text.js';
 import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { getPaxosNodeState } from './ballots.js';

@@ -12,7 +12,7 @@ import {
   findLatestValue,
   unknownValue,
 } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
+import { labelsText } from '../common/text.js';
 import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
 

@@ -6,7 +6,6 @@ import {
   isReplyTo,
   raisesField,
 } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
 import {
   countCopies,
   describeEntries,
@@ -15,6 +14,7 @@ import {
   findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
+import { labelsText } from '../common/text.js';
 import type { ProtocolFigure } from '../protocol-figure.js';
 
 export const raftFigure: ProtocolFigure = {

@@ -19,7 +19,6 @@ import {
   describeRole,
   isReplyTo,
 } from '../common/figure.js';
-import { labelsText } from '../common/figure.text.js';
 import {
   countCopies,
   describeEntries,
@@ -28,6 +27,7 @@ import {
   findLatestEntry,
   getEntryLog,
 } from '../common/log/figure.js';
+import { labelsText } from '../common/text.js';
 import type { DrawnRun, ProtocolFigure } from '../protocol-figure.js';
 import { zabText } from './text.js';
 

@@ -1,11 +1,11 @@
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../cluster/state/membership/tabs.js';
 import { computeReplayRange, type ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
-import { runControlsText } from '../controls.text.js';
 import { narrationText } from '../headline/text.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
 import { canTypeFreely, getRoomInfo } from '../stores/room.js';
+import { runControlsText } from '../text.js';
 import type { Action } from './action.js';
 import { controlRun } from './action.js';
 import { actionText } from './action.text.js';

@@ -2,7 +2,7 @@ import { type ClaimSlotKind, getOwn } from '@quorate/shared/core';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { behaviourText, byzantineText, evidenceText, SentValues } from './text.js';
+import type { behaviourText, byzantineText, evidenceText, manualText, SentValues } from './text.js';
 
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) => `뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}의 PRE-PREPARE`,
@@ -116,4 +116,16 @@ export const behaviour: typeof behaviourText.value = {
   tooMany: '장애가 너무 많아 아무것도 보장되지 않습니다.',
   limit: (of, tolerated, faulty) =>
     `레플리카 ${of}개는 장애를 ${tolerated}개까지 견디는데, 지금은 ${faulty}개입니다.`,
+};
+
+export const manualPlay: typeof manualText.value = {
+  requests: { 0: '피자', 1: '녹차' },
+  nothing: '없음',
+  messageFrom: (phase, name) => `${name}의 ${phase}`,
+  to: (name) => `${name}에게`,
+  earlier: (phase, request) => `보낸 ${phase}: ${request}`,
+  byzantine: (names) => `비잔틴: ${names}`,
+  picture: '정상 레플리카가 받은 메시지',
+  fromTo: '송신 ↓ 수신 →',
+  executed: '실행',
 };

@@ -1,4 +1,4 @@
-import { type ClaimSlotKind, getOwn } from '@quorate/shared/core';
+import { type ClaimSlotKind, getOwn, type ManualPhase } from '@quorate/shared/core';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';
@@ -135,4 +135,24 @@ export const behaviourText = defineText('behaviour', {
   tooMany: 'Too many faults: nothing is guaranteed.',
   limit: (of: number, tolerated: number, faulty: number) =>
     `${of} replicas tolerate ${formatCount(tolerated, 'faulty node')}, not ${faulty}.`,
+});
+
+/** The paper's names for the messages, which are the same in every language. */
+export const phaseNames: { readonly [Phase in ManualPhase]: string } = {
+  PrePrepare: 'PRE-PREPARE',
+  Prepare: 'PREPARE',
+  Commit: 'COMMIT',
+};
+
+/** Text for playing a Byzantine node by hand. */
+export const manualText = defineText('manualPlay', {
+  requests: { 0: 'pizza', 1: 'tea' },
+  nothing: 'nothing',
+  messageFrom: (phase: string, name: string) => `${phase} from ${name}`,
+  to: (name: string) => `To ${name}`,
+  earlier: (phase: string, request: string) => `your ${phase}: ${request}`,
+  byzantine: (names: string) => `Byzantine: ${names}`,
+  picture: 'What each correct replica received',
+  fromTo: 'From ↓ to →',
+  executed: 'Executed',
 });

@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button.js';
 import { actionText } from '../actions/action.text.js';
 import { Slot } from '../feature.js';
 import { useStores } from '../stores/index.js';
-import { commandText } from './text.js';
+import { commandText } from '../text.js';
 import './command.css';
 
 /** Maximum length of a value. Longer ones would be truncated and indistinguishable in the picture. */

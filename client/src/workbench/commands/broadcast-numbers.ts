@@ -1,7 +1,7 @@
 import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Action } from '../actions/action.js';
-import { chatText } from './text.js';
+import { chatText } from '../text.js';
 
 /** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
 const numberedMessageCount = 5;

@@ -6,7 +6,7 @@ import { formatNumber, markUpNodeName } from '../../ui/text/sentence.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import { useStores } from '../stores/index.js';
 import type { TraceJump } from '../stores/timeline.js';
-import { eventLogText } from './text.js';
+import { eventLogText } from '../text.js';
 import './events.css';
 
 const shown = 30;

@@ -4,7 +4,7 @@ import type { Arrow } from '../../figure/parts/arrow.js';
 import type { TimedArrow, TimedEvent } from '../../figure/parts/sequence-order.js';
 import { figureText } from '../../figure/text.js';
 import type { ProtocolText } from '../../protocols/protocol-text.js';
-import { messagesText } from './text.js';
+import { messagesText } from '../text.js';
 
 /** The part of a run that the diagram shows: these nodes, up to this cluster time. */
 type Scope = { readonly nodes: readonly string[]; readonly untilMs: number };

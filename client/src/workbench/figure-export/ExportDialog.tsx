@@ -7,8 +7,8 @@ import { isOfflineFile } from '../../ui/platform/routes.js';
 import { saveFile } from '../../ui/platform/save.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Stores, useCommands } from '../stores/index.js';
+import { figureExportText } from '../text.js';
 import { type ExportedFigure, formatEmbedCode, renderPng } from './exported-figure.js';
-import { figureExportText } from './text.js';
 import './figure-export.css';
 
 type Props = { readonly figure: ExportedFigure };

@@ -1,7 +1,7 @@
 import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';
 import { language } from '../../ui/text/language.js';
 import { theme } from '../../ui/theme.js';
-import { figureExportText } from './text.js';
+import { figureExportText } from '../text.js';
 
 /** The size at which every figure is laid out, in CSS pixels. `public/embed.html` has the same size. */
 const figureSize = { width: '1280', height: '720' };

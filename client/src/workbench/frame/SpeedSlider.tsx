@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { runControlsText } from '../controls.text.js';
 import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from '../setup/speed.js';
+import { runControlsText } from '../text.js';
 import './bar.css';
 
 /**

@@ -23,11 +23,11 @@ import { redact } from '../../ui/redaction/redact.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, controlRun } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
-import { stepText } from '../playback/text.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
 import { errorsText } from '../stores/text.js';
+import { stepText } from '../text.js';
 import { faultsText, messageText } from './text.js';
 
 /* The actions on one node, one message or one timer. */

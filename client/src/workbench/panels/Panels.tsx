@@ -3,7 +3,7 @@ import { MessagesPanel } from '../events/MessagesPanel.js';
 import { LogsPicture } from '../picture/ClusterPicture.js';
 import { InvariantsPanel, InvariantsStatus } from '../safety/InvariantsPanel.js';
 import { useStores } from '../stores/index.js';
-import { panelsText } from './text.js';
+import { panelsText } from '../text.js';
 import './panels.css';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';

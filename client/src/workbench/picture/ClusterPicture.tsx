@@ -8,9 +8,8 @@ import type { SelectHandler } from '../../figure/ShapeView.js';
 import { fontSize } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { byzantineStateText } from '../text.js';
+import { byzantineStateText, pictureText } from '../text.js';
 import { Motion } from './Motion.js';
-import { pictureText } from './text.js';
 import { type Picture, usePicture } from './use-picture.js';
 import './picture.css';
 

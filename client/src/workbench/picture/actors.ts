@@ -12,8 +12,7 @@ import type {
   ProtocolFigure,
   ReportedNode,
 } from '../../protocols/protocol-figure.js';
-import { byzantineStateText, membershipStatusText, nodeStateText } from '../text.js';
-import { pictureText } from './text.js';
+import { byzantineStateText, membershipStatusText, nodeStateText, pictureText } from '../text.js';
 
 /** Everything from which the picture of a run is built. */
 export type PictureSource = DrawnRun & {

@@ -5,9 +5,9 @@ import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { type Interval, truncate } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { describeBackground } from '../../protocols/common/figure.js';
+import { pictureText } from '../text.js';
 import { isResponding, type PictureSource } from './actors.js';
 import { areLinksSelectable, isCut } from './links.js';
-import { pictureText } from './text.js';
 
 type MessageArrow = Arrow & {
   readonly tracked: TrackedMessage;

@@ -5,8 +5,8 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import type { Link } from '../../figure/parts/link.js';
 import type { LinkEnds } from '../../figure/shapes.js';
+import { pictureText } from '../text.js';
 import { findReport, isResponding, type PictureSource } from './actors.js';
-import { pictureText } from './text.js';
 
 /** Maximum number of nodes between which every link is drawn and can be selected. */
 export const maxMeshNodes = 5;

@@ -12,10 +12,10 @@ import { getClusterMembers } from '../members.js';
 import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { type Stores, useStores } from '../stores/index.js';
+import { pictureText } from '../text.js';
 import { findReport, type PictureSource, toActor } from './actors.js';
 import { listArrows, toArrow } from './arrows.js';
 import { listLinks } from './links.js';
-import { pictureText } from './text.js';
 
 /** Minimum real time for which a message is drawn, in ms. */
 const minDisplayMs = 1_300;

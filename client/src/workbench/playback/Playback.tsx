@@ -1,12 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { type Cluster, getProtocolKind, getRunId, isRunActive } from '../../cluster/cluster.js';
 import { PauseIcon } from '../../ui/icons.js';
-import { runControlsText } from '../controls.text.js';
 import { formatSpeed } from '../frame/SpeedSlider.js';
 import { narrationText } from '../headline/text.js';
 import { useStores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
-import { stepText } from './text.js';
+import { runControlsText, stepText } from '../text.js';
 import './playback.css';
 import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';

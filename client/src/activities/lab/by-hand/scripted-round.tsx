@@ -3,12 +3,12 @@ import type { Arrow } from '../../../figure/parts/arrow.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { without } from '../../stage/nodes.js';
 import type { Round, RoundContext, RoundViewProps } from '../lab.js';
+import { byHandText } from '../text.js';
 import { HandFigure } from './ByHand.js';
 import { drawAllNodes, drawOwnNode, type NamedNode } from './node-figure.js';
 import { playStep, type Scene, type Script, type ScriptFacts, type ScriptStep } from './script.js';
 import { type Alias, getAlias, type Message, type Turn } from './scripted-run.js';
 import type { StepByHand, Task, Viewer } from './task.js';
-import { byHandText } from './text.js';
 
 type Context = RoundContext<ScriptFacts>;
 

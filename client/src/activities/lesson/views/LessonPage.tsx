@@ -16,7 +16,7 @@ import { SceneView } from './SceneView.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import './lesson-page.css';
 import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
-import { figureExportText } from '../../../workbench/figure-export/text.js';
+import { figureExportText } from '../../../workbench/text.js';
 import { describeStepFigure } from '../step-figure.js';
 import { RehearsedWording } from '../wording.js';
 

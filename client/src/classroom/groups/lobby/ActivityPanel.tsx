@@ -10,7 +10,7 @@ import { SettingsButton } from '../../lobby/SettingsButton.js';
 import { leaveSetup, startActivity } from '../actions.js';
 import { describeActivity, listLabActivities } from '../activity.js';
 import { LabHint } from '../LabHint.js';
-import { groupLobbyText } from './text.js';
+import { groupLobbyText } from '../text.js';
 import '../../../ui/styles/select.css';
 import '../../lobby/start-card.css';
 import './group-lobby.css';

@@ -10,10 +10,10 @@ import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames } from '../names.js';
 import { PossibleSeats } from '../seats/Seats.js';
+import { groupLobbyText } from '../text.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import { listTables } from './tables.js';
-import { groupLobbyText } from './text.js';
 import '../../lobby/start-card.css';
 import './group-lobby.css';
 

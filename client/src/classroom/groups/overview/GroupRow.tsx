@@ -6,8 +6,8 @@ import { groupText } from '../../../workbench/stores/text.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../names.js';
+import { groupStatusText } from '../text.js';
 import type { GroupStatus } from './group-status.js';
-import { groupStatusText } from './text.js';
 import './overview.css';
 
 type Props = { readonly activity: GroupActivity; readonly group: GroupInfo };

@@ -12,9 +12,8 @@ import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { LabHint } from '../LabHint.js';
 import { listUnseated } from '../lobby/tables.js';
-import { groupsText } from '../text.js';
+import { groupStatusText, groupsText } from '../text.js';
 import { GroupRow } from './GroupRow.js';
-import { groupStatusText } from './text.js';
 import { useGroupStatus } from './useGroupStatus.js';
 import './overview.css';
 

@@ -17,7 +17,7 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { getCurriculum } from '../../curriculum.js';
 import { findOpenQuestion } from '../../lesson/group-lesson.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
-import { groupStatusText } from './text.js';
+import { groupStatusText } from '../text.js';
 
 /** What the overview says about a group. */
 export type GroupStatus = {

@@ -3,15 +3,14 @@ import type { GroupActivity } from '../../../api/types.js';
 import { PanelView } from '../../../figure/FigureView.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { pictureText } from '../../../workbench/picture/text.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getAssignment, getCurrentGroup } from '../../../workbench/stores/room.js';
+import { pictureText } from '../../../workbench/text.js';
 import { describeActivity, findAssignedLab } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { showGroupPage } from '../group-page.js';
-import { groupsText } from '../text.js';
+import { groupResultsText, groupsText } from '../text.js';
 import { decodePicture, encodePicture } from './final-picture.js';
-import { groupResultsText } from './text.js';
 import './group-results.css';
 
 /** Time for the last trace events before a verdict to reach this page, in real ms. */

@@ -13,9 +13,8 @@ import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { isPublicScreen, showGroupPage } from '../group-page.js';
 import { findTabName } from '../names.js';
-import { groupsText } from '../text.js';
+import { groupResultsText, groupsText } from '../text.js';
 import { collectResults, type GroupResult, isQuestionClosed, type QuestionResults } from './results.js';
-import { groupResultsText } from './text.js';
 import './group-results.css';
 
 /** Compares the groups' predictions and outcomes for one question. `shown` is its position, from 1. */

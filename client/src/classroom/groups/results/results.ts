@@ -17,8 +17,7 @@ import type { SimulatedLesson } from '../../lesson/simulation.js';
 import type { RecordedRun } from '../../record/record.js';
 import { recordText } from '../../record/text.js';
 import { findAssignedLab } from '../activity.js';
-import { groupsText } from '../text.js';
-import { groupResultsText } from './text.js';
+import { groupResultsText, groupsText } from '../text.js';
 
 export type GroupResult = {
   readonly number: number;

@@ -17,7 +17,7 @@ import {
   isStudyGroup,
 } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { seatsText } from './text.js';
+import { seatsText } from '../text.js';
 import '../lobby/group-lobby.css';
 import type { SeatClaim } from '../../../api/groups.js';
 import { Notice } from '../../../ui/Notice.js';

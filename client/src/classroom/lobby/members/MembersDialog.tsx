@@ -9,9 +9,8 @@ import { type Action, ActionButton, controlRoom } from '../../../workbench/actio
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
 import { RenameForm } from '../participants/ParticipantDetails.js';
-import { roomControlText } from '../text.js';
+import { membersText, roomControlText } from '../text.js';
 import { listNamedMembers } from './member-names.js';
-import { membersText } from './text.js';
 import './members.css';
 
 /** The periods, in minutes, for which the recent arrivals can be selected. */

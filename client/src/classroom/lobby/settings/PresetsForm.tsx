@@ -1,11 +1,10 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
-import { submitText } from '../../../workbench/commands/text.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getPresets, getRoomInfo, requireRoom } from '../../../workbench/stores/room.js';
-import { roomControlText } from '../text.js';
-import { roomSettingsText } from './text.js';
+import { submitText } from '../../../workbench/text.js';
+import { roomControlText, roomSettingsText } from '../text.js';
 import './settings.css';
 
 /** A form in which the host or a co-host edits the preset messages that users submit with one press. */

@@ -16,12 +16,11 @@ import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../workbe
 import { addSpares } from '../add-spares.js';
 import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
 import { getLobbyText } from '../lobby-text.js';
-import { lobbyText, roomControlText } from '../text.js';
+import { lobbyText, roomControlText, roomSettingsText } from '../text.js';
 import { UnsavedData } from '../UnsavedData.js';
 import { LeaveButton } from '../WaitingPanel.js';
 import { MeshDiagram } from './MeshDiagram.js';
 import { PresetsForm } from './PresetsForm.js';
-import { roomSettingsText } from './text.js';
 import './settings.css';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */

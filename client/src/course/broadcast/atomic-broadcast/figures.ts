@@ -7,8 +7,8 @@ import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import { getClientId, keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { broadcastFigureText } from '../../text.js';
 import { findBroadcast, formatValue, listCopies } from '../figure-parts.js';
-import { broadcastFigureText } from '../text.js';
 import { text } from './text.js';
 
 /** The number of messages that the lesson broadcasts in one run, at most. */

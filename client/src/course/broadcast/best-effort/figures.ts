@@ -2,8 +2,8 @@ import type { Figure } from '../../../figure/figure.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { keepFirst } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { broadcastFigureText } from '../../text.js';
 import { describeCopies, drawBroadcast, findBroadcast, hasDelivered, listCopies } from '../figure-parts.js';
-import { broadcastFigureText } from '../text.js';
 
 /** Draws the first broadcast, and the retransmission that replaces a lost copy. */
 export function drawRetransmission(run: TracedRun): Figure {

@@ -5,6 +5,7 @@ import { figureText } from '../../../figure/text.js';
 import { keepFirst } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getSuspects } from '../../../protocols/reliable/view.js';
+import { broadcastFigureText } from '../../text.js';
 import {
   describeCopies,
   drawBroadcast,
@@ -12,7 +13,6 @@ import {
   hasDelivered,
   type TracedBroadcast,
 } from '../figure-parts.js';
-import { broadcastFigureText } from '../text.js';
 
 export function drawRelays(run: TracedRun, isOver = false): Figure {
   const broadcast = findBroadcast(run, run.voters[0] ?? '');

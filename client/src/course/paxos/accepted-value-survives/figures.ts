@@ -4,6 +4,7 @@ import { overlap } from '../../../figure/parts/overlap.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { paxosFigureText } from '../../text.js';
 import {
   describeAcceptor,
   describeMessage,
@@ -13,7 +14,6 @@ import {
   placeAcceptors,
 } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
-import { paxosFigureText } from '../text.js';
 import { text } from './text.js';
 
 export function drawFirstProposal(run: TracedRun): Figure {

@@ -7,9 +7,9 @@ import { figureText } from '../../../figure/text.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
+import { paxosFigureText } from '../../text.js';
 import { describeMessage, describeProposer, listRounds, placeAcceptors } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
-import { paxosFigureText } from '../text.js';
 
 const acceptorCount = 3;
 

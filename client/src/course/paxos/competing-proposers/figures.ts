@@ -6,9 +6,9 @@ import { markDepartures, type Row, type Sequence, sequence } from '../../../figu
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
+import { paxosFigureText } from '../../text.js';
 import { describeAcceptor, describeMessage, findWantedValue } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
-import { paxosFigureText } from '../text.js';
 import { text } from './text.js';
 
 type Exchange = { readonly request: TracedMessage; readonly reply: TracedMessage | undefined };

@@ -9,7 +9,7 @@ import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/media-queries.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { requestIndexes } from '../../../workbench/byzantine/manual/slot-messages.js';
-import { manualText } from '../../../workbench/byzantine/manual/text.js';
+import { manualText } from '../../../workbench/byzantine/text.js';
 import { useRoster, useStores } from '../../../workbench/stores/index.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
 import { text } from './text.js';

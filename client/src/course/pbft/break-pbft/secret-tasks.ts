@@ -16,7 +16,7 @@ import {
   readSlotHistory,
   requestIndexes,
 } from '../../../workbench/byzantine/manual/slot-messages.js';
-import { phaseNames } from '../../../workbench/byzantine/manual/text.js';
+import { phaseNames } from '../../../workbench/byzantine/text.js';
 import { findCorrectVote } from './correct-replica.js';
 import { getSlot, type SecretFacts } from './facts.js';
 import { taskText } from './task-text.js';

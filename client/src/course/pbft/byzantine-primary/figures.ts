@@ -2,6 +2,7 @@ import type { Figure } from '../../../figure/figure.js';
 import { eventHeight, type LocalEvent } from '../../../figure/parts/lanes.js';
 import { type Phase, phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { pbftFigureText } from '../../text.js';
 import {
   describePhases,
   describeReplica,
@@ -10,7 +11,6 @@ import {
   listProgress,
   listSent,
 } from '../figure-parts.js';
-import { pbftFigureText } from '../text.js';
 import { text } from './text.js';
 
 export function drawEquivocation(run: TracedRun): Figure {

@@ -6,9 +6,9 @@ import { type Phase, phases } from '../../../figure/parts/phases.js';
 import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { pbftFigureText } from '../../text.js';
 import { describeClientPhases, describePhases, describeReplica, listSent } from '../figure-parts.js';
 import { listExecutedCommands } from '../queries.js';
-import { pbftFigureText } from '../text.js';
 import { type Costs, concernsFirstCommand, countMessages } from './message-counts.js';
 import { text } from './text.js';
 

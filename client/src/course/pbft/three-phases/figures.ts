@@ -6,6 +6,7 @@ import { overlap } from '../../../figure/parts/overlap.js';
 import { phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { pbftFigureText } from '../../text.js';
 import {
   describeClientPhases,
   describePhases,
@@ -13,7 +14,6 @@ import {
   explainVotes,
   listProgress,
 } from '../figure-parts.js';
-import { pbftFigureText } from '../text.js';
 import { text } from './text.js';
 
 /** Draws the PBFT paper's Figure 1 for one sequence number. */

@@ -6,9 +6,9 @@ import { logs } from '../../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
+import { raftFigureText } from '../../text.js';
 import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
 import { describeNode } from '../figure-parts.js';
-import { raftFigureText } from '../text.js';
 import { labels } from './text.js';
 
 type Rows = readonly Row[];

@@ -4,6 +4,7 @@ import { disk } from '../../../figure/parts/details.js';
 import { overlap } from '../../../figure/parts/overlap.js';
 import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { zabFigureText } from '../../text.js';
 import {
   countAcks,
   describeClientExchange,
@@ -15,7 +16,6 @@ import {
   listNodes,
   listTransactions,
 } from '../figure-parts.js';
-import { zabFigureText } from '../text.js';
 import { text } from './text.js';
 
 /** Draws the old leader's proposal, and any discovery that has overtaken it. */

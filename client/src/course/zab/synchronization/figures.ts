@@ -6,6 +6,7 @@ import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
+import { zabFigureText } from '../../text.js';
 import {
   countAcks,
   describeClientExchange,
@@ -19,7 +20,6 @@ import {
   showAsReady,
   type Transaction,
 } from '../figure-parts.js';
-import { zabFigureText } from '../text.js';
 import { text } from './text.js';
 
 export function drawDivergence(run: TracedRun): Figure {

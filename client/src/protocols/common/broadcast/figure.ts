@@ -4,7 +4,7 @@ import type { TrackedMessage } from '../../../cluster/state/view-state/state.js'
 import type { Detail } from '../../../figure/parts/details.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../../protocol-figure.js';
 import { createValueCell, describeBackground, unknownValue } from '../figure.js';
-import { labelsText } from '../figure.text.js';
+import { labelsText } from '../text.js';
 
 export const broadcastFigure: ProtocolFigure = {
   describeNode(node, run) {

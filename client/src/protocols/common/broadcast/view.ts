@@ -8,7 +8,7 @@ import { relativeMessageRedundancy } from '../../../cluster/state/view-state/spr
 import { countMissingEvents } from '../../../cluster/state/view-state/trace-counts.js';
 import { combineText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
-import { labelsText } from '../figure.text.js';
+import { labelsText } from '../text.js';
 import { type BroadcastTraits, describeBroadcast } from './describe.js';
 import { broadcastFigure } from './figure.js';
 import { type BroadcastText, broadcastFamilyText } from './text.js';

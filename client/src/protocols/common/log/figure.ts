@@ -21,7 +21,7 @@ import {
   maxLookBack,
   unknownValue,
 } from '../figure.js';
-import { labelsText } from '../figure.text.js';
+import { labelsText } from '../text.js';
 
 /* The parts of a figure that Raft, Multi-Paxos and ZAB share. */
 

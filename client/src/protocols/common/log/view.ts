@@ -3,7 +3,7 @@ import { getStoreContents } from '../../../cluster/state/narration/store-content
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
-import { labelsText } from '../figure.text.js';
+import { labelsText } from '../text.js';
 import { describeLog, type LogText } from './describe.js';
 import type { HeadlineRules } from './headline-rules.js';
 import { logFamilyText } from './text.js';

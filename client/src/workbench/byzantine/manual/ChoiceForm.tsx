@@ -2,9 +2,9 @@ import type { ManualPhase, NodeId } from '@quorate/shared/core';
 import { type Cluster, getRunId, requireControl } from '../../../cluster/cluster.js';
 import { Button } from '../../../ui/Button.js';
 import { useStores } from '../../stores/index.js';
+import { manualText, phaseNames } from '../text.js';
 import { formatRequest } from './SlotTables.js';
 import { listOfferedChoices } from './slot-messages.js';
-import { manualText, phaseNames } from './text.js';
 import './manual.css';
 
 /** Returns the nodes that are played by hand, as far as this page may know. */

@@ -4,8 +4,8 @@ import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
+import { manualText, phaseNames } from '../text.js';
 import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';
-import { manualText, phaseNames } from './text.js';
 import './manual.css';
 
 const refreshIntervalMs = 500;

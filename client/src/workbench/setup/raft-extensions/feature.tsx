@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';
 import { useCluster } from '../../stores/index.js';
+import { raftExtensionsText } from '../../text.js';
 import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../run-choices.js';
-import { raftExtensionsText } from './text.js';
 import './raft-extensions.css';
 
 const extendedRaft = { preVote: true, checkQuorum: true };
