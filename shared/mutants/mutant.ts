@@ -69,7 +69,6 @@ export const simulatorInvariantNames: readonly string[] = [
   'quiescence',
   'no-quorum',
   'linearizability',
-  'sequential-consistency',
   'fifo-client-order',
   'fresh-reads',
   'lease-exclusivity',

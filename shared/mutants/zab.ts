@@ -1,15 +1,12 @@
 import type { Mutant, MutantList } from './mutant.js';
 
 const broadcast = 'protocols/zab/broadcast';
-const client = 'protocols/common/client/client';
 const durability = 'protocols/common/log/durability';
 const election = 'protocols/zab/election';
 const fifoOrder = 'protocols/common/client/fifo-order';
 const follower = 'protocols/zab/follower';
 const history = 'protocols/zab/history';
 const leader = 'protocols/zab/leader';
-const localReads = 'protocols/common/client/local-reads';
-const observers = 'protocols/zab/extensions/observers';
 const reads = 'protocols/zab/extensions/reads';
 const replication = 'protocols/zab/replication';
 const requests = 'protocols/zab/requests';
@@ -328,60 +325,6 @@ const mutants: readonly Mutant[] = [
     foundBy: ['progress'],
   },
   {
-    name: 'count-an-observer',
-    description: 'An observer does not count towards the quorum of voters that confirms a read.',
-    edits: [
-      {
-        file: observers,
-        find: 'voters.includes(node) ? role.followers : role.observers',
-        replace: 'role.followers',
-      },
-    ],
-    nodes: 5,
-    maxSeeds: 1000,
-    foundBy: ['sequential-consistency', 'progress', 'node-assertion'],
-  },
-  {
-    name: 'answer-from-an-older-state',
-    description: 'A server never answers a local read from an older state than the client has seen.',
-    edits: [{ file: reads, find: 'if (appliedIndex < seen)', replace: 'if (false)' }],
-    nodes: 3,
-    maxSeeds: 200,
-    foundBy: ['sequential-consistency'],
-  },
-  {
-    name: 'forget-own-writes',
-    description: 'A client’s own writes count as state that it has seen.',
-    edits: [
-      {
-        file: client,
-        find: 'state.seen = Math.max(state.seen, applied);',
-        replace: "if (request.mode !== 'write') state.seen = Math.max(state.seen, applied);",
-      },
-    ],
-    nodes: 3,
-    maxSeeds: 200,
-    foundBy: ['sequential-consistency'],
-  },
-  {
-    name: 'local-read-after-restart',
-    description:
-      'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
-    edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
-    nodes: 3,
-    maxSeeds: 600,
-    foundBy: ['sequential-consistency'],
-  },
-  {
-    name: 'sync-without-the-leader',
-    description:
-      'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
-    edits: [{ file: localReads, find: "tryDecodeOperation(operation)?.op !== 'sync'", replace: 'true' }],
-    nodes: 3,
-    maxSeeds: 200,
-    foundBy: ['sequential-consistency'],
-  },
-  {
     name: 'propose-writes-in-arrival-order',
     description: 'The leader proposes a session’s writes in the order in which the client submitted them.',
     edits: [
@@ -398,7 +341,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'send-reads-and-writes-together',
     description: 'A read reflects its client’s earlier writes and none of its later ones.',
-    edits: [{ file: fifoOrder, find: 'isReadMode(pending.mode) === isRead', replace: 'true' }],
+    edits: [{ file: fifoOrder, find: "(pending.mode === 'read') === isRead", replace: 'true' }],
     nodes: 3,
     maxSeeds: 200,
     foundBy: ['fifo-client-order'],

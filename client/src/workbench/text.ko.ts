@@ -127,7 +127,7 @@ export const command: typeof commandText.value = {
   valueOrCommand: '값 또는 명령',
   send: '보내기',
   helpLong:
-    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: 다음 읽기에 이전 쓰기가 모두 반영됨 · 그 밖의 입력: 로그 순서대로 원자적 브로드캐스트',
+    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · 그 밖의 입력: 로그 순서대로 원자적 브로드캐스트',
   problems: {
     empty: '단어나 명령을 입력하세요. 예: put /class/a 42',
     path: '/class/a 같은 경로를 입력하세요.',

@@ -121,7 +121,7 @@ export const commandText = defineText('command', {
   valueOrCommand: 'Value or command',
   send: 'Submit',
   helpLong:
-    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: the next read sees all earlier writes · any other text: atomic broadcast, in log order',
+    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · any other text: atomic broadcast, in log order',
   problems: {
     empty: 'Enter a word, or a command such as put /class/a 42.',
     path: 'Add a path, such as /class/a.',

@@ -129,7 +129,6 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     servers: voters,
     retired: [],
     excluded: [],
-    observers: false,
     options: {},
     running: true,
     speed: 1,

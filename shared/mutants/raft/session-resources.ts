@@ -89,7 +89,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
     name: 'accept-read-without-session-events',
     description: 'A client with watches accepts only replies that carry its session’s events.',
     edits: [
-      { file: session, find: 'if (isReadMode(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
+      { file: session, find: "if (mode === 'read' && ownership.sessionMs > 0)", replace: 'if (false)' },
       {
         file: session,
         find: 'if (lacksEnvelope && session !== null && ownership.sessionMs > 0)',

@@ -185,8 +185,6 @@ export class StoreModel {
         if (type !== 'ok' || completion === null) return null;
         return { operation, optional, condition: this.#listed(invoke.key, completion.value), effect: null };
       }
-      case 'sync':
-        return null;
       case 'put':
       case 'delete': {
         const equal = type !== 'fail';

@@ -165,11 +165,6 @@ export interface Protocol<State, ClientState, Message, Options> {
     /** Whether the client accepts `control` requests, which change the voters or the leader during a run. */
     readonly canChange: boolean;
     /**
-     * Returns whether non-voting nodes can serve reads as observers under these options. Such reads may be
-     * stale, but are monotonic for each client.
-     */
-    allowsObservers?(options: Options): boolean;
-    /**
      * Returns the node that requests a change of voters or leader in this message, or null if there is no
      * such request. Only administrators may request one.
      */

@@ -8,24 +8,20 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 /** What a watch observes: a path's value, or the list of its children. */
 export type WatchKind = 'value' | 'children';
 
-/**
- * The store commands that do not involve watches or ephemeral entries. After a `sync`, a read of any path
- * reflects every write that completed before the `sync` was submitted.
- */
+/** The store commands that do not involve watches or ephemeral entries. */
 export type BasicStoreCommand =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
   | { readonly op: 'cas'; readonly path: string; readonly from: Json; readonly to: Json }
   /** `after` continues a long list. It is the last path of the previous result. */
-  | { readonly op: 'list'; readonly path: string; readonly after?: string }
-  | { readonly op: 'sync'; readonly path: string };
+  | { readonly op: 'list'; readonly path: string; readonly after?: string };
 
 /** The read-only commands, which need no log entry. */
-export type ReadCommand = Extract<BasicStoreCommand, { op: 'get' | 'list' | 'sync' }>;
+export type ReadCommand = Extract<BasicStoreCommand, { op: 'get' | 'list' }>;
 
 export function isReadCommand(command: Command): command is ReadCommand {
-  return command.op === 'get' || command.op === 'list' || command.op === 'sync';
+  return command.op === 'get' || command.op === 'list';
 }
 
 /**
@@ -93,7 +89,6 @@ export type CommandResult =
       readonly index: number;
     }
   | ({ readonly ok: true; readonly op: 'list'; readonly path: string } & PathPage)
-  | { readonly ok: true; readonly op: 'sync'; readonly path: string }
   /**
    * The result of setting a watch, which includes the path's current value or children. `index` is the log
    * index of the command, and serves as the watch's id.
@@ -266,7 +261,6 @@ const CommandSchema = v.variant(
     v.strictObject({ op: op('delete'), path: PathSchema, ifVersion: v.exactOptional(VersionSchema) }),
     v.strictObject({ op: op('cas'), path: PathSchema, from: value('from'), to: value('to') }),
     v.strictObject({ op: op('list'), path: ListPathSchema, after: v.exactOptional(PathSchema) }),
-    v.strictObject({ op: op('sync'), path: ListPathSchema }),
     v.strictObject({
       op: op('create'),
       path: PathSchema,
@@ -282,7 +276,7 @@ const CommandSchema = v.variant(
       sessionMs: v.exactOptional(SessionMsSchema),
     }),
   ],
-  'op is one of get, put, delete, cas, list, sync, create, watch',
+  'op is one of get, put, delete, cas, list, create, watch',
 );
 
 /** Command schemas by `op`. A lookup is faster than `CommandSchema`, which tries each schema in turn. */
@@ -361,7 +355,6 @@ const ResultSchema = v.union([
   }),
   v.strictObject({ ok, op: op('delete'), path, existed: v.boolean(), index: whole }),
   v.strictObject({ ok, op: op('list'), path, ...page }),
-  v.strictObject({ ok, op: op('sync'), path }),
   v.strictObject({
     ok,
     op: op('watch'),

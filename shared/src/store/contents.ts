@@ -57,7 +57,6 @@ export class StoreContents {
   read(command: ReadCommand): Uint8Array {
     const { op, path } = command;
     if (op === 'get') return encodeResult({ ok: true, op, path, ...this.lookUp(path) });
-    if (op === 'sync') return encodeResult({ ok: true, op, path });
     const { after } = command;
     if (after !== undefined && !after.startsWith(path === '/' ? path : `${path}/`))
       return encodeCommandRejection(`after is a path below ${path}`);

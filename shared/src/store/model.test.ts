@@ -22,7 +22,6 @@ class NaiveStore {
 
   run(command: BasicStoreCommand, index: number): CommandResult {
     const { op, path } = command;
-    if (op === 'sync') return { ok: true, op, path };
     const { value, version } = this.#entries.get(path) ?? { value: null, version: 0 };
     const refused = (reason: 'version-mismatch' | 'value-mismatch'): CommandResult =>
       op === 'get' || op === 'list'
@@ -70,7 +69,7 @@ const condition = (ifVersion: number | undefined): object => (ifVersion === unde
 const commands: fc.Arbitrary<BasicStoreCommand> = fc.oneof(
   fc.record({ op: fc.constant('get' as const), path: paths }),
   fc.record({
-    op: fc.constantFrom('list' as const, 'sync' as const),
+    op: fc.constant('list' as const),
     path: fc.oneof(paths, fc.constant('/')),
   }),
   fc.record({ op: fc.constant('cas' as const), path: paths, from: values, to: values }),

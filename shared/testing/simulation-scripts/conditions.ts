@@ -112,8 +112,6 @@ export function describeRequestAnswer(answer: ScriptedAnswer): string {
       return result.version === 0 ? 'absent' : `${JSON.stringify(result.value)}, version ${result.version}`;
     case 'list':
       return result.paths.join(' ');
-    case 'sync':
-      return 'synchronized';
     case 'delete':
       return result.existed ? 'deleted' : 'not found';
     case 'propose':

@@ -82,7 +82,7 @@ const command = fc.oneof(
   fc.record({ op: type('cas'), path, from: json, to: json }),
   fc.record({ op: type('get'), path }),
   fc.record({
-    op: fc.constantFrom('list' as const, 'sync' as const),
+    op: type('list'),
     path: fc.oneof(path, fc.constant('/')),
   }),
 );

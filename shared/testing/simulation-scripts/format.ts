@@ -88,7 +88,6 @@ export function formatStoreCommand(command: BasicStoreCommand): string {
       return `delete ${command.path}${formatIfVersion(command)}`;
     case 'get':
     case 'list':
-    case 'sync':
       return `${command.op} ${command.path}`;
     default:
       return unreachable(command);

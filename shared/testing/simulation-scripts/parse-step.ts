@@ -51,7 +51,6 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ],
   ['cas', takeRequest(takeCas)],
   ['list', takeRequest((words) => ({ op: 'list', path: parsePathOrRootToken(words) }))],
-  ['sync', takeRequest((words) => ({ op: 'sync', path: parsePathOrRootToken(words) }))],
   ['broadcast', takeValueCommand('broadcast')],
   ['propose', takeValueCommand('propose')],
   ['show', (words) => ({ type: 'show', kinds: words.takeIf('nothing') ? [] : parseMessageKinds(words) })],

@@ -37,30 +37,6 @@ describe('cluster operations in a room', () => {
     });
   });
 
-  test('a partitioned ZAB non-voter still serves reads from its local state', async () => {
-    const sim = createSimulatedRoom(5, 4);
-    const { tabs, host } = sim;
-    const voters = tabs.slice(0, 3).map(({ id }) => id);
-    await sim.waitFor(host.quorate.start({ protocol: 'zab', voters, options: { localReads: true } }));
-    const { id, quorate } = sim.tab(4);
-    const put = (value: number) => host.quorate.submit({ op: 'put', path: '/a', value });
-    const get = () => sim.waitFor(quorate.submit({ op: 'get', path: '/a' }));
-    await sim.waitFor(put(1));
-    expect(await get()).toMatchObject({ value: 1 });
-    sim.advance(1_000);
-    await sim.waitFor(
-      host.quorate.faults.set([
-        { kind: 'cut', from: id, to: '*' },
-        { kind: 'cut', from: '*', to: id },
-      ]),
-    );
-    await sim.waitFor(put(2));
-    expect(await get()).toMatchObject({ value: 1 });
-    await sim.waitFor(host.quorate.clearFaults());
-    await sim.waitFor(quorate.submit({ op: 'sync', path: '/' }));
-    expect(await get()).toMatchObject({ value: 2 });
-  });
-
   test('PBFT with four replicas keeps committing after the primary closes and a backup reloads', async () => {
     const sim = createSimulatedRoom(4, 10);
     const { tabs, host } = sim;

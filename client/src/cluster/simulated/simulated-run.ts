@@ -45,7 +45,7 @@ export class SimulatedRun {
     const ids = identities.map(({ id }) => id);
     const protocol =
       setup.protocol === customProtocol?.name ? customProtocol : requireImplementation(setup.protocol);
-    const { min, max, allowsObservers } = protocol.voters;
+    const { min, max } = protocol.voters;
     const voters = validateVoters(setup.voters, { known: ids, present: ids }, min, max);
     const options = checkProtocolOptions(() => protocol.parseOptions(setup.options ?? {}));
     this.setup = { ...setup, voters, options };
@@ -57,7 +57,6 @@ export class SimulatedRun {
       protocolOptions: options,
       identities,
       voters,
-      servers: allowsObservers?.(options) === true ? ids : voters,
       seed,
       speed: parseSpeed(setup.speed),
       startWallMs: startMs,

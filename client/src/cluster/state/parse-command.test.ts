@@ -15,7 +15,6 @@ describe('parseCommand', () => {
     expect(commandOf('get /a')).toEqual({ op: 'get', path: '/a' });
     expect(commandOf('delete /a')).toEqual({ op: 'delete', path: '/a' });
     expect(commandOf('list /')).toEqual({ op: 'list', path: '/' });
-    expect(commandOf('sync')).toEqual({ op: 'sync', path: '/' });
     expect(commandOf('cas /a 42 "four two"')).toEqual({ op: 'cas', path: '/a', from: 42, to: 'four two' });
   });
 

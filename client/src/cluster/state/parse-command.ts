@@ -11,17 +11,15 @@ export type CommandParseResult =
 const problem = (which: CommandParseError): CommandParseResult => ({ ok: false, problem: which });
 
 /**
- * Parses a command line such as `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`,
- * `list /class` or `sync`. A value is parsed as JSON if possible and is otherwise a string. In `cas`, a
+ * Parses a command line such as `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`
+ * or `list /class`. A value is parsed as JSON if possible and is otherwise a string. In `cas`, a
  * string with spaces needs double quotes.
  */
 export function parseCommand(line: string): CommandParseResult {
-  const [, verb = '', given = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
+  const [, verb = '', path = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
   const op = verb.toLowerCase();
   if (op === '') return problem('empty');
-  if (!['put', 'get', 'delete', 'cas', 'list', 'sync'].includes(op)) return problem('unknown');
-  // `sync` covers all paths, so its path is optional.
-  const path = op === 'sync' && given === '' ? '/' : given;
+  if (!['put', 'get', 'delete', 'cas', 'list'].includes(op)) return problem('unknown');
   if (!path.startsWith('/')) return problem('path');
   switch (op) {
     case 'put':
@@ -38,7 +36,6 @@ export function parseCommand(line: string): CommandParseResult {
     case 'get':
     case 'delete':
     case 'list':
-    case 'sync':
       return rest === '' ? { ok: true, command: { op, path } } : problem('extra');
     default:
       return problem('unknown');

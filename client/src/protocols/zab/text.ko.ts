@@ -30,7 +30,6 @@ export const zab: typeof zabText.value = {
     'prospective-leader': '예비 리더',
     leading: '리더',
     following: '팔로워',
-    observing: '옵저버',
   },
   phases: {
     election: '선출',

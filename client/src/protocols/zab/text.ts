@@ -34,7 +34,6 @@ export const zabText = defineText('zab', {
     'prospective-leader': 'prospective leader',
     leading: 'leader',
     following: 'follower',
-    observing: 'observer',
   },
   phases: {
     election: 'election',

@@ -14,7 +14,6 @@ import {
 import { sendForgedMessage } from '../../../testing/simulated-room/send-message.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import type { Json } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import { encodeControlMessage } from '../control-plane/messages.js';
 
@@ -30,11 +29,11 @@ const put = { op: 'put', path: '/a', value: 1 } as const;
 const termOf = ({ quorate }: VirtualTab): number => quorate.status().epoch ?? 0;
 
 /** Starts a run in which every tab votes except the last one, the outsider. */
-async function startWithOutsider(protocol: string, options: Json = {}) {
+async function startWithOutsider(protocol: string) {
   const count = protocol === 'pbft' ? 4 : 3;
   const sim = createSimulatedRoom(count + 1, 1);
   const voters = sim.tabs.slice(0, count);
-  const start = sim.host.quorate.start({ protocol, voters: voters.map(({ id }) => id), options });
+  const start = sim.host.quorate.start({ protocol, voters: voters.map(({ id }) => id) });
   const run = await sim.waitFor(start);
   sim.advance(1_000);
   return { sim, run, voters, outsider: sim.tab(count) };
@@ -92,34 +91,31 @@ const clientReply = { type: 'clientResponses', leader: null, applied: 0, respons
 const digest = '0'.repeat(64);
 
 test.each([
-  ['raft', {}, 'server', { type: 'timeoutNow', term: 1 }],
-  ['raft', {}, 'client', clientReply],
-  ['zab', {}, 'server', { type: 'followerInfo', acceptedEpoch: 9 }],
-  ['zab', { localReads: true }, 'server', { type: 'leaderInfo', epoch: 9 }],
-  ['zab', { localReads: true }, 'client', clientReply],
-  ['multi-paxos', {}, 'server', { type: 'fetch', from: 1 }],
-  ['paxos', {}, 'server', { type: 'chosen', ballot: 1, value: { by: 'x', payload: encodeValue('forged') } }],
-  ['pbft', {}, 'server', { type: 'commit', view: 0, sequence: 1, digest }],
-  ['pbft', {}, 'client', { type: 'reply', view: 0, number: 1, tentative: false, results: [] }],
-])(
-  '%s %j: a %s ignores a non-voting tab that poses as a protocol server',
-  async (protocol, options, instance, body) => {
-    const { sim, run, outsider } = await startWithOutsider(protocol, options);
-    const { host } = sim;
-    await sim.waitFor(host.quorate.speed.set(0.1));
-    host.quorate.trace();
-    sim.advance(500);
-    sendForgedMessage(outsider, host, run, body, instance);
-    const isDropped = (): boolean =>
-      host.quorate
-        .trace()
-        .some(
-          (event) => event.type === 'lost' && event.from === outsider.id && event.reason === 'unauthorised',
-        );
-    sim.advanceUntil(isDropped);
-    expect(isDropped()).toBe(true);
-  },
-);
+  ['raft', 'server', { type: 'timeoutNow', term: 1 }],
+  ['raft', 'client', clientReply],
+  ['zab', 'server', { type: 'followerInfo', acceptedEpoch: 9 }],
+  ['zab', 'server', { type: 'leaderInfo', epoch: 9 }],
+  ['zab', 'client', clientReply],
+  ['multi-paxos', 'server', { type: 'fetch', from: 1 }],
+  ['paxos', 'server', { type: 'chosen', ballot: 1, value: { by: 'x', payload: encodeValue('forged') } }],
+  ['pbft', 'server', { type: 'commit', view: 0, sequence: 1, digest }],
+  ['pbft', 'client', { type: 'reply', view: 0, number: 1, tentative: false, results: [] }],
+])('%s: a %s ignores a non-voting tab that poses as a protocol server', async (protocol, instance, body) => {
+  const { sim, run, outsider } = await startWithOutsider(protocol);
+  const { host } = sim;
+  await sim.waitFor(host.quorate.speed.set(0.1));
+  host.quorate.trace();
+  sim.advance(500);
+  sendForgedMessage(outsider, host, run, body, instance);
+  const isDropped = (): boolean =>
+    host.quorate
+      .trace()
+      .some(
+        (event) => event.type === 'lost' && event.from === outsider.id && event.reason === 'unauthorised',
+      );
+  sim.advanceUntil(isDropped);
+  expect(isDropped()).toBe(true);
+});
 
 test("a voter in one group's cluster cannot disrupt another group's cluster", async () => {
   const sim = createSimulatedRoom(6, 1);

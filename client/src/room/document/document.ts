@@ -73,10 +73,6 @@ export const RunEntrySchema = v.object({
    * their messages.
    */
   retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
-  /**
-   * True if every participant that is not a voter also runs the protocol's server, as a non-voting observer.
-   */
-  observers: v.optional(v.boolean(), false),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The members of a group who have left or been continued without. They are not voters until they return. */
@@ -281,11 +277,8 @@ export function isUnusedSpare(document: RoomDocument | null, run: RunEntry | nul
   return findSpare(document, node) !== undefined && !isServer;
 }
 
-export function nodeRunsServer(
-  { servers, observers }: Pick<RunEntry, 'servers' | 'observers'>,
-  node: NodeId,
-): boolean {
-  return observers || servers.includes(node);
+export function nodeRunsServer({ servers }: Pick<RunEntry, 'servers'>, node: NodeId): boolean {
+  return servers.includes(node);
 }
 
 /** Returns whether a tab takes part in the document's activity. In a group's activity, only its members and their spares do. */

@@ -84,7 +84,6 @@ export function buildNewRunEntry(
     servers: voters,
     retired: [],
     excluded: [],
-    observers: protocol.voters.allowsObservers?.(parsed) === true,
     options: parsed,
     running: true,
     speed: document.speed,

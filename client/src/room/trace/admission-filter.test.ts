@@ -12,7 +12,6 @@ const raft: RunMembership = {
   protocol: 'raft',
   voters,
   servers: voters,
-  observers: false,
 };
 
 function event(node: string, seq = 1, instance = 'server'): TraceEvent {
@@ -31,11 +30,6 @@ describe('filtering of the trace events that nodes report', () => {
   test('admits server events only from servers, and client events from any node', () => {
     const [voter, client] = [event('a'), event('d', 1, 'client')];
     expect(admitted(raft, voter, event('e'), client)).toEqual([voter, client]);
-  });
-
-  test('accepts server events from non-voters when the run lets them act as observing servers', () => {
-    const emitted = [event('a'), event('e')];
-    expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
   });
 
   test('in a gossip run, accepts server events from every node', () => {

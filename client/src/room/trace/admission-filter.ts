@@ -13,7 +13,7 @@ const maxBufferedWeight = 4_096;
 const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'speed', 'crashed']);
 
 /** The fields of a run that determine which nodes act as its servers. */
-export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'voters' | 'servers' | 'observers'>;
+export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'voters' | 'servers'>;
 
 /**
  * Filters trace events so that a node cannot pose as a server. An event passes only if the room document

@@ -150,8 +150,6 @@ function describeResult(command: string, result: CommandResult): string | null {
       return result.paths.length === 0
         ? text.notFound(command)
         : text.returned(command, quoteUserText(result.paths.join(', ') + (result.hasMore ? ', …' : '')));
-    case 'sync':
-      return text.upToDate;
     case 'delete':
       return result.existed ? null : text.notFound(command);
     default:

@@ -75,7 +75,6 @@ export const ownCommand: typeof ownCommandText.value = {
     `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '은/는')} 선택될 수 없습니다.`,
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,
   notFound: (command) => `“${command}”에 해당하는 값이 없습니다.`,
-  upToDate: '다음 읽기에는 이전 쓰기가 모두 반영됩니다.',
   mismatch: (value) => `바꾸지 않았습니다. 현재 값은 “${value}”입니다.`,
   noSpace: {
     'quota-exceeded': '저장 공간 할당량을 다 써서 쓰지 못했습니다.',

@@ -82,7 +82,6 @@ export const ownCommandText = defineText('ownCommand', {
   final: (own: string) => `A chosen value never changes, so “${own}” can’t replace it.`,
   returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
   notFound: (command: string) => `Your “${command}” found nothing.`,
-  upToDate: 'Your next read will see all earlier writes.',
   mismatch: (value: string) => `Nothing was swapped, because the value is “${value}”.`,
   noSpace: {
     'quota-exceeded': 'Nothing was written, because your share of the store is full.',

@@ -1,6 +1,5 @@
 import { addTraceNote, type Index, kthLargest, majority, type NodeId } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../common/client/index.js';
-import { getFollowersAndObservers } from './extensions/observers.js';
 import { confirmReadPingRound, startReadPingRound } from './extensions/reads.js';
 import type { Ack } from './messages.js';
 import { replicateToFollower, updateFollowerProgress } from './replication.js';
@@ -58,12 +57,12 @@ function ackedIndex({ self, durability }: ZabState, { followers }: LeadingRole, 
 }
 
 /**
- * Sends the commit index to every follower and observer that is receiving proposals. A lost message does no
- * harm, because the next one supersedes it.
+ * Sends the commit index to every follower that is receiving proposals. A lost message does no harm,
+ * because the next one supersedes it.
  */
 function sendCommit(step: ZabStepContext, role: LeadingRole): void {
   const { commitIndex: index } = step.state;
-  for (const [node, { isSynchronizing }] of getFollowersAndObservers(role)) {
+  for (const [node, { isSynchronizing }] of Object.entries(role.followers)) {
     if (isSynchronizing) send(step, node, { type: 'commit', epoch: role.epoch, index });
   }
 }

@@ -36,8 +36,7 @@ const maxBackoffDoublings = 3;
 export function startServer(step: ZabStepContext): void {
   const { self, voters, options, epochs } = step.state;
   const [first = self] = voters;
-  if (!options.fastElections || epochs.acceptedEpoch > 0 || !voters.includes(self))
-    lookForLeader(step, 'started');
+  if (!options.fastElections || epochs.acceptedEpoch > 0) lookForLeader(step, 'started');
   else if (self === first) becomeProspectiveLeader(step, true);
   else becomeFollower(step, first, true);
 }
@@ -131,9 +130,9 @@ function castVote(step: ZabStepContext, role: LookingForLeaderRole): void {
 
 /** Sends a newly connected voter this server's vote, or announces that this server is leading. */
 export function onVoterUp(step: ZabStepContext, voter: NodeId): void {
-  const { role, round } = step.state;
+  const { role } = step.state;
   if (role.name === 'looking') sendVote(step, role, voter);
-  if (role.name === 'leading') announceLeadership(step, voter, round);
+  if (role.name === 'leading') announceLeadership(step, voter);
 }
 
 export function onVoterDown(step: ZabStepContext, role: LookingForLeaderRole, voter: NodeId): void {
@@ -149,18 +148,17 @@ export function endElection(step: ZabStepContext, role: LookingForLeaderRole, le
   stopSettling(step, role);
   if (leader !== state.self) return becomeFollower(step, leader);
   becomeProspectiveLeader(step);
-  for (const node of Object.keys(role.notifications)) announceLeadership(step, node, state.round);
+  for (const node of Object.keys(role.notifications)) announceLeadership(step, node);
 }
 
 export function onNotification(step: ZabStepContext, from: NodeId, message: ElectionNotification): void {
   const { state } = step;
   const { role } = state;
-  if (state.voters.includes(from) && !mayAdoptPeerCounter(state, message.round, state.round)) return;
+  if (!mayAdoptPeerCounter(state, message.round, state.round)) return;
   if (role.name === 'leading') {
     if (message.state !== 'looking') return;
-    // An observer's round number must not affect the voters' rounds.
-    if (state.voters.includes(from)) state.round = Math.max(state.round, message.round);
-    return announceLeadership(step, from, message.round);
+    state.round = Math.max(state.round, message.round);
+    return announceLeadership(step, from);
   }
   if (role.name === 'following') {
     // The leader has stepped down only if it is looking in a newer round. Older notifications may be delayed.
@@ -180,13 +178,10 @@ export function onNotification(step: ZabStepContext, from: NodeId, message: Elec
   endElection(step, role, from);
 }
 
-/**
- * Announces this server's leadership to a server that is looking for a leader. The message carries at least
- * the recipient's election round, because the recipient ignores older rounds.
- */
-function announceLeadership(step: ZabStepContext, to: NodeId, requestRound: number): void {
+/** Announces this server's leadership to a server that is looking for a leader. */
+function announceLeadership(step: ZabStepContext, to: NodeId): void {
   const { state } = step;
-  const round = Math.max(state.round, requestRound);
+  const { round } = state;
   const history = getOwnEpochAndLastZxid(state);
   const vote = { leader: state.self, ...history };
   send(step, to, { type: 'notification', round, state: 'leading', history, vote, acked: true });
@@ -220,7 +215,7 @@ function receiveVote(
 /** Returns the best candidate once all connected voters have reported their histories and form a quorum. */
 function predictWinner(step: ZabStepContext, { notifications }: LookingForLeaderRole): Vote | null {
   const { self, voters, connectedVoters } = step.state;
-  if (!voters.includes(self) || connectedVoters.length + 1 < majority(voters.length)) return null;
+  if (connectedVoters.length + 1 < majority(voters.length)) return null;
   let best: Vote = { leader: self, ...getOwnEpochAndLastZxid(step.state) };
   for (const leader of connectedVoters) {
     const history = notifications[leader]?.history;
@@ -264,7 +259,7 @@ function updateVote(step: ZabStepContext, role: LookingForLeaderRole): boolean {
   // others.
   const isWritten = durability.durableWrite === durability.lastWrite;
   const candidates = reached.flatMap(([node, { vote }]) => (vote?.leader === node ? [vote] : []));
-  const mayBeCandidate = voters.includes(self) && isWritten && now >= candidacyBackoff.untilMs;
+  const mayBeCandidate = isWritten && now >= candidacyBackoff.untilMs;
   if (mayBeCandidate && behind.length + 1 >= majority(voters.length)) candidates.push(own);
   const before = role.vote;
   for (const vote of candidates)

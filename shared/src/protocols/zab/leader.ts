@@ -8,11 +8,6 @@ import {
   nextCounterValue,
 } from '../../core/index.js';
 import { createLeaderPendingRequests, lastIndex, sendWhenDurable } from '../common/log/index.js';
-import {
-  dropSilentObservers,
-  getFollowerOrObserverTable,
-  getFollowersAndObservers,
-} from './extensions/observers.js';
 import { startTickTimer } from './follower.js';
 import { compareHistories } from './history.js';
 import type { AckEpoch } from './messages.js';
@@ -34,7 +29,6 @@ export function becomeProspectiveLeader(step: ZabStepContext, isFirstEpoch = fal
     phase: 'discovery',
     epoch: 0,
     followers: {},
-    observers: {},
     since: now,
     initialIndex: 0,
     proposedSequences: [],
@@ -76,7 +70,7 @@ function newFollower(acceptedEpoch: Epoch, now: number, previous?: FollowerProgr
 
 /**
  * Handles a server's request to follow this leader (FOLLOWERINFO, or CEPOCH in the paper). A repeated request
- * restarts that follower's synchronization. Returns a reason to step down if a voter has promised a later
+ * restarts that follower's synchronization. Returns a reason to step down if it has promised a later
  * epoch.
  */
 export function onFollowerInfo(
@@ -85,17 +79,13 @@ export function onFollowerInfo(
   from: NodeId,
   acceptedEpoch: Epoch,
 ): ElectionReason | null {
-  const { epochs, voters } = step.state;
-  if (voters.includes(from) && !mayAdoptPeerCounter(step.state, acceptedEpoch, epochs.acceptedEpoch))
-    return null;
+  const { epochs } = step.state;
+  if (!mayAdoptPeerCounter(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
-    // An observer must not depose the leader. It finds the newer leader by itself.
-    if (!voters.includes(from)) return null;
     persistEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
   }
-  const table = getFollowerOrObserverTable(step.state, role, from);
-  table[from] = newFollower(acceptedEpoch, step.now, table[from]);
+  role.followers[from] = newFollower(acceptedEpoch, step.now, role.followers[from]);
   if (role.epoch === 0) proposeEpoch(step, role);
   else sendWhenDurable(step, from, { type: 'leaderInfo', epoch: role.epoch });
   return null;
@@ -198,8 +188,7 @@ export function onLeaderTick(step: ZabStepContext, role: LeadingRole): ElectionR
   startTickTimer(step);
   if (role.epoch === 0) return null;
   role.round += 1;
-  dropSilentObservers(role, now, limitMs);
-  for (const [node, follower] of getFollowersAndObservers(role)) {
+  for (const [node, follower] of Object.entries(role.followers)) {
     if (follower.last === null) sendWhenDurable(step, node, { type: 'leaderInfo', epoch: role.epoch });
     else sendPing(step, role, node, follower);
     follower.isNewLeaderSent = false;

@@ -9,12 +9,7 @@ export const zabManifest = {
   name: 'zab',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
-  voters: {
-    min: 3,
-    max: maxVoters,
-    canChange: false,
-    allowsObservers: ({ localReads }: ZabOptions) => localReads,
-  },
+  voters: { min: 3, max: maxVoters, canChange: false },
   parseOptions,
   mutator: { strategies: ['equivocating'] },
   faultModel: {},

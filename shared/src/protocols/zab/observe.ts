@@ -6,9 +6,8 @@ import type { ZabState } from './state.js';
 import { formatZxid } from './zxid.js';
 
 /** Returns the server's role, leader and epoch. The epoch is `acceptedEpoch`, which never decreases. */
-export function getLeadershipStatus({ role, epochs, leader, self, voters }: ZabState): LeadershipStatus {
-  const isObserving = role.name === 'following' && !voters.includes(self);
-  return { role: isObserving ? 'observing' : roleOf(role), epoch: epochs.acceptedEpoch, leader };
+export function getLeadershipStatus({ role, epochs, leader }: ZabState): LeadershipStatus {
+  return { role: roleOf(role), epoch: epochs.acceptedEpoch, leader };
 }
 
 function roleOf(role: ZabState['role']): string {

@@ -49,11 +49,6 @@ export type ZabOptions = LeaderClientOptions & {
   /** Maximum uncommitted transactions at the leader. */
   readonly outstandingMax: number;
   /**
-   * Lets any server answer `get` and `list` from its own copy, which may be stale unless the client calls `sync`
-   * first. It also makes non-voters observers, which keep a copy.
-   */
-  readonly localReads: boolean;
-  /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
    * `reject-older-epochs`, `most-recent-history`, `deduplication`.
    */
@@ -77,7 +72,6 @@ export const optionSpecs = {
   // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
   pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   outstandingMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
-  localReads: false,
   ...clientOptionSpecs,
   eagerSessions: false,
   unsafeDisabledRules: createDisabledRulesParser(

@@ -31,18 +31,6 @@ const senders: PermittedSenderTable<ZabMessage> = {
   ping: 'server',
 };
 
-/**
- * Specifies who may send each message type when the `localReads` option is on. That option lets any node
- * replicate from the leader as a non-voting observer.
- */
-const sendersWithObservers: PermittedSenderTable<ZabMessage> = {
-  ...senders,
-  notification: 'participant',
-  followerInfo: 'participant',
-  ackEpoch: 'participant',
-  ack: 'participant',
-};
-
 /** The ZAB protocol definition, as used by the runtime and the simulator. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   ...zabManifest,
@@ -52,7 +40,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   },
   parseMessage,
   isSentOnRequest: isForwardedRequest,
-  senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
+  senderOf: ({ type }) => senders[type],
   mutator: zabMessageMutator,
   describe: describeZabMessage,
   entryIn: (write) => {

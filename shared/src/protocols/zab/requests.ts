@@ -10,8 +10,7 @@ import {
 import { lastIndex, sumEntryBytesInRange } from '../common/log/index.js';
 import { advanceCommit } from './broadcast.js';
 import { recordProposedSequence, splitByClientOrder } from './client-order.js';
-import { getFollowersAndObservers } from './extensions/observers.js';
-import { queueLinearizableReads, readLocally } from './extensions/reads.js';
+import { queueLinearizableReads } from './extensions/reads.js';
 import { lastZxid, type Transaction } from './history.js';
 import { replicateToFollower } from './replication.js';
 import type { LeadingRole } from './state.js';
@@ -21,20 +20,13 @@ import { nextZxid } from './zxid.js';
 /** Maximum total size of a leader's uncommitted transactions, in bytes. */
 const maxOutstandingBytes = 16 * 1024 * 1024;
 
-/**
- * Handles client requests. Local reads are served on any server. A non-leader forwards other requests, or
- * asks the client to retry.
- */
+/** Handles client requests. A non-leader forwards them, or asks the client to retry. */
 export function onClientRequests(step: ZabStepContext, message: ClientRequests): void {
-  const { role, leader, self, voters } = step.state;
-  const { client, hops, seen, requests } = message;
-  if (seen !== undefined && requests.every(({ mode }) => mode === 'read'))
-    return readLocally(step, seen, message);
+  const { role, leader } = step.state;
+  const { client, hops, requests } = message;
   if (role.name === 'leading' && role.phase === 'broadcast')
     return acceptRequests(step, role, client, requests);
-  // The leader accepts forwarded requests only from voters.
-  const mayForward = voters.includes(self) && hops < maxForwardingHops;
-  if (leader === null || !mayForward) return respondWithRetry(step, client, requests);
+  if (leader === null || hops >= maxForwardingHops) return respondWithRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
@@ -78,7 +70,7 @@ function propose(
     recordProposedSequence(role, body);
   }
   appendTransactions(step, transactions);
-  for (const [node, follower] of getFollowersAndObservers(role))
+  for (const [node, follower] of Object.entries(role.followers))
     replicateToFollower(step, role, node, follower);
   advanceCommit(step, role);
 }

@@ -8,7 +8,6 @@ import {
   type RandomState,
   seedRandom,
 } from '../../core/index.js';
-import type { ReadAwaitingStoreResult } from '../common/client/index.js';
 import {
   createDurabilityTracker,
   createLog,
@@ -73,7 +72,7 @@ export type FollowingRole = {
   round: number;
 };
 
-/** The leader's record of one follower or observer. */
+/** The leader's record of one follower. */
 export type FollowerProgress = {
   acceptedEpoch: Epoch;
   /** The follower's last zxid as reported in ACKEPOCH, or null before that message. */
@@ -127,8 +126,6 @@ export type LeadingRole = LeaderPendingRequests & {
   /** The leader's epoch, or 0 until a quorum has sent FOLLOWERINFO. */
   epoch: Epoch;
   readonly followers: { [node: NodeId]: FollowerProgress };
-  /** Non-voting servers, which are replicated to like followers but never count towards a quorum. */
-  readonly observers: { [node: NodeId]: FollowerProgress };
   /** Time at which this server became the prospective leader. */
   readonly since: number;
   /** The last index of the history with which the epoch starts. */
@@ -187,8 +184,6 @@ export type ZabState = CounterJumpGuard &
     readonly snapshotRecipients: NodeId[];
     readonly durability: DurabilityTracker;
     nextQuery: number;
-    /** The local reads that are waiting for the store's result. */
-    readonly queries: ReadAwaitingStoreResult[];
   };
 
 export function createZabState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
@@ -210,7 +205,6 @@ export function createZabState({ self, voters, options, seed }: ProcessInit<ZabO
     snapshotRecipients: [],
     durability: createDurabilityTracker(),
     nextQuery: 1,
-    queries: [],
   };
 }
 

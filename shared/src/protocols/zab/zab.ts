@@ -24,11 +24,6 @@ import {
   onVoteTimeout,
   startServer,
 } from './election.js';
-import {
-  getFollowerOrObserverTable,
-  getFollowersAndObservers,
-  isAllowedToFollow,
-} from './extensions/observers.js';
 import { onSnapshotTaken, takeSnapshotIfDue } from './extensions/snapshots.js';
 import {
   isLeaderSilent,
@@ -98,7 +93,6 @@ function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      respondWithReadResult(step, state, event.query, event.result);
       if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerUp':
@@ -144,7 +138,7 @@ function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): voi
 function onClockJumped({ state: { role }, now }: ZabStepContext): void {
   if (role.name === 'looking') role.since = now;
   else if (role.name === 'following') role.lastMessageAt = now;
-  else for (const [, follower] of getFollowersAndObservers(role)) follower.lastMessageAt = now;
+  else for (const follower of Object.values(role.followers)) follower.lastMessageAt = now;
 }
 
 function onPeerUp(step: ZabStepContext, peer: NodeId): void {
@@ -167,7 +161,7 @@ function onPeerDown(step: ZabStepContext, peer: NodeId): void {
     if (role.to === peer) lookForLeader(step, 'leader-gone');
     return;
   }
-  delete getFollowerOrObserverTable(state, role, peer)[peer];
+  delete role.followers[peer];
   startElectionIf(step, tryStartSynchronization(step, role));
 }
 
@@ -194,7 +188,7 @@ function onDeliver(step: ZabStepContext, from: NodeId, message: ZabMessage): voi
     case 'clientResponses':
       return;
     default:
-      if (isAllowedToFollow(step.state, from)) onServerMessage(step, from, message);
+      if (step.state.voters.includes(from)) onServerMessage(step, from, message);
   }
 }
 
@@ -229,7 +223,7 @@ function onFollowerMessage(
   if (message.type === 'followerInfo')
     return startElectionIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
   if (message.epoch !== role.epoch) return;
-  const follower = getFollowerOrObserverTable(step.state, role, from)[from];
+  const follower = role.followers[from];
   // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
   if (follower === undefined) return startElectionIf(step, onFollowerInfo(step, role, from, message.epoch));
   follower.lastMessageAt = step.now;

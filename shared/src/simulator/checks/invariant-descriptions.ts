@@ -8,7 +8,6 @@ const builtInDescriptions: { readonly [invariant: string]: string } = {
   'false-evidence': 'No evidence of equivocation names a correct node.',
   'fresh-reads': 'A read reflects everything that was committed before it was submitted.',
   'lease-exclusivity': 'No node becomes leader while another holds a lease.',
-  'sequential-consistency': "A client's reads never go back in time and reflect its own writes.",
   'fifo-client-order': "A client's requests execute in the order in which it submitted them.",
   administrators: 'Only administrators can change the voters.',
   linearizability:

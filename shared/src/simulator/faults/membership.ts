@@ -29,16 +29,15 @@ export type MembershipPlan = {
 };
 
 /**
- * Randomly selects the initial voters. A third of the seeds leave some nodes out, if the protocol supports
- * non-voting nodes. Otherwise all nodes vote.
+ * Randomly selects the initial voters. A third of the seeds leave some nodes out, unless the protocol
+ * replicates a log.
  */
 export function sampleVoters(
   { kind, voters }: AnyProtocol,
-  options: unknown,
   nodes: readonly NodeId[],
   seed: number,
 ): readonly NodeId[] {
-  if (nodes.length <= voters.min || (kind === 'log' && !voters.allowsObservers?.(options))) return nodes;
+  if (nodes.length <= voters.min || kind === 'log') return nodes;
   const random = seedRandom(seed, 'voters');
   return nextBoolean(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
 }

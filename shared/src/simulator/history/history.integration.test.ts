@@ -31,8 +31,7 @@ function optionsFor(name: string, options: object = {}) {
   const protocol = findProtocol(name);
   assert(protocol !== null, 'the protocol is registered');
   const protocolOptions = protocol.parseOptions(options);
-  const servers = protocol.kind === 'log' ? voters : ids;
-  return { room: 'room', run: 'run', protocol, protocolOptions, identities, voters, servers, seed: 1 };
+  return { room: 'room', run: 'run', protocol, protocolOptions, identities, voters, seed: 1 };
 }
 
 /** Returns a history that has had time to elect a leader. */

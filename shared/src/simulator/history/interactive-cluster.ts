@@ -28,8 +28,6 @@ export type InteractiveClusterOptions = {
   readonly identities: readonly SimulatedIdentity[];
   /** The initial voters. */
   readonly voters: readonly NodeId[];
-  /** The nodes that run a server, by default the voters. The others are only clients. */
-  readonly servers?: readonly NodeId[];
   readonly seed: number;
   /** The initial speed. The default is 1, which is real time. */
   readonly speed?: number;
@@ -64,7 +62,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
     { room, identities, speed = 1, startWallMs = 0, ...options }: InteractiveClusterOptions,
     listeners: ClusterListeners,
   ) {
-    const { seed, voters, servers = voters } = options;
+    const { seed, voters } = options;
     const nodes = identities.map(({ id }) => id);
     const unpack = (node: NodeId, signature: Uint8Array) => ({
       publicKey: identities.find(({ id }) => id === node)?.publicKey,
@@ -75,7 +73,7 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
       ...options,
       ...listeners,
       nodes,
-      servers,
+      servers: voters,
       onTrace: (events) => {
         const last = events.at(-1);
         if (last === undefined) return;

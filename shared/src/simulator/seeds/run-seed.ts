@@ -251,15 +251,13 @@ function sampleRun(options: SeedSimulationOptions) {
   const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
   const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
   const isDetector = isStandaloneDetector(protocol);
-  const initialVoters = isDetector ? nodes : sampleVoters(protocol, protocolOptions, nodes, seed);
+  const initialVoters = isDetector ? nodes : sampleVoters(protocol, nodes, seed);
   const tolerated =
     protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
     maxToleratedCrashes(initialVoters.length);
-  // A log protocol does not depend on its observers, so only voters are lost permanently.
-  const needed = protocol.kind === 'log' ? initialVoters : nodes;
   const budget = sampleFaultBudget(
     seed,
-    needed,
+    nodes,
     protocol.faultModel.clocks?.(protocolOptions) ?? null,
     tolerated,
   );

@@ -14,7 +14,6 @@ import type { EquivocationProof, RuntimeOptions } from '../../runtime/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { ConvergenceChecker } from '../checks/convergence.js';
 import type { ProcessStep, SimulationViolation } from '../checks/invariant-monitor.js';
-import { SequentialConsistencyChecker } from '../checks/sequential-consistency.js';
 import { type NetworkConditions, VirtualNetwork } from '../cluster/network.js';
 import { connectTimeoutMs, type VirtualNode } from '../cluster/node.js';
 import { type NetworkContext, VirtualCluster } from '../cluster/virtual-cluster.js';
@@ -84,8 +83,6 @@ export function createSimulatedNodeIds(count: number): NodeId[] {
 export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   readonly hash = new TraceHash();
   readonly transcript: TranscriptLog | null;
-  /** Checks clients' results in runs where reads may be stale. Null if reads are linearizable. */
-  readonly consistencyChecker: SequentialConsistencyChecker | null;
   /** Called when a node's store client emits a notification, such as a watch event. */
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from guests. */
@@ -100,7 +97,6 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
 
   constructor(options: SeedClusterOptions) {
     const { protocol, protocolOptions, nodes, voters, seed, diskLatencyMaxMs, transcript, onTrace } = options;
-    const servesLocalReads = protocol.voters.allowsObservers?.(protocolOptions) === true;
     super({
       run: simulatedRunId,
       protocol: withClientMuting(protocol, () => this.areClientsMuted),
@@ -110,7 +106,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
       seed,
       createNetwork: (context) => createNetwork(options, context),
       flushMs: (random) => 0.2 + nextFloat(random) * diskLatencyMaxMs,
-      allowsStaleReads: servesLocalReads || options.respectsClockBound === false,
+      allowsStaleReads: options.respectsClockBound === false,
       configureNode: (node) => ({ ...node, connectTimeoutMs: sampleConnectTimeoutMs(node.seed) }),
       configureRuntime: (defaults) => this.adjustRuntime(defaults),
       onTrace: transcript === null && onTrace === undefined ? undefined : (events) => this.noteTrace(events),
@@ -122,7 +118,6 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     });
     this.seedOptions = options;
     this.transcript = transcript;
-    this.consistencyChecker = servesLocalReads ? new SequentialConsistencyChecker() : null;
     for (const [node, spec] of options.byzantineNodes ?? noByzantineNodes) {
       this.setByzantine(node, spec);
       this.log(node, `is Byzantine: ${spec.strategies.join(', ')}`);
@@ -258,7 +253,6 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     if (!this.monitor.isByzantine(node)) this.convergence.afterStep(node, event, effects);
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
-      this.consistencyChecker?.committed(effect.entries);
       for (const { index, command } of effect.entries) this.onCommit?.(index, command);
     }
     const requester =

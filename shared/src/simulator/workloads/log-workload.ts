@@ -141,11 +141,7 @@ export class LogWorkload implements Workload {
   ): SeedOutcome {
     const exceedsBound =
       clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
-    const { lines } = this.clients;
-    // Reads that may be stale were already checked when they were answered.
-    const checked =
-      this.cluster.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
-    const history = checkLinearizability(checked, { order: 'lines' });
+    const history = checkLinearizability(this.clients.lines, { order: 'lines' });
     if (history.verdict === 'linearizable') {
       if (exceedsBound) return { verdict: 'beyond-clock-bound', invariant: null, reason: '' };
       return { verdict: expected === 'progress' ? 'clean' : expected, invariant: null, reason: '' };

@@ -26,11 +26,6 @@ const operationsPerKey = 50;
  */
 const listedChance = 0.1;
 const operationsPerList = 80;
-/**
- * Probability that a client submits a `sync` command, which makes its later reads up to date. Used only in
- * runs where reads may be stale.
- */
-const syncChance = 0.1;
 /** Number of most recently written paths that are read back at the end. */
 const maxReadBackPaths = 40;
 
@@ -154,12 +149,7 @@ export class StoreClients {
         const node = this.nodeOf(client, isReader);
         if (node === null) return this.scheduleNext(client);
         const command = isReader ? this.sampleGet() : this.sampleCommand();
-        const next = (): void => this.scheduleNext(client);
-        this.submit(
-          node,
-          command,
-          command.op === 'sync' ? () => this.submit(node, this.getNewest(), next) : next,
-        );
+        this.submit(node, command, () => this.scheduleNext(client));
       },
     );
   }
@@ -213,8 +203,6 @@ export class StoreClients {
 
   private sampleCommand(): BasicStoreCommand {
     const path = this.samplePath();
-    if (this.cluster.consistencyChecker !== null && nextBoolean(this.random, syncChance))
-      return { op: 'sync', path: '/' };
     if (nextBoolean(this.random, listedChance)) return this.sampleListOperation();
     if (nextBoolean(this.random, this.plan.readChance)) return { op: 'get', path };
     return this.sampleWrite(path);
@@ -232,11 +220,6 @@ export class StoreClients {
       default:
         return { op: 'put', path, value };
     }
-  }
-
-  /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
-  private getNewest(): BasicStoreCommand {
-    return { op: 'get', path: [...this.changed].at(-1) ?? this.samplePath() };
   }
 
   private sampleGet(): BasicStoreCommand {
@@ -288,7 +271,6 @@ export class StoreClients {
     };
     line('invoke', written);
     if (!isReadCommand(command)) this.noteChanged(command.path);
-    const checkAnswer = this.cluster.consistencyChecker?.onRequest(node.id, command);
     const kind = isReadCommand(command) ? 'read' : 'propose';
     const onAnswer = (answer: RequestResult): void => {
       if (!answer.ok) {
@@ -305,18 +287,10 @@ export class StoreClients {
           reason: `${what} was answered with an invalid result`,
         });
       }
-      const reason = checkAnswer?.(result, answer.result) ?? null;
-      if (reason !== null)
-        this.cluster.monitor.report({
-          invariant: 'sequential-consistency',
-          node: node.id,
-          reason: `${what} ${reason}`,
-        });
       // A `full` result does not reveal whether the command's condition held.
       if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
       else if (result.op === 'get') line('ok', result.value);
       else if (result.op === 'list') line('ok', result.paths);
-      else if (result.op === 'sync') line('ok', null);
       else {
         this.countAcknowledged(result.index);
         line('ok', written);

@@ -20,7 +20,7 @@ export type PendingClientRequest = {
   /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
-  mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
+  readonly mode: 'write' | 'read' | 'openSession' | 'control';
   readonly operation: Uint8Array;
   /** Whether this command may share a log entry with others. */
   mayBatch: boolean;
@@ -101,11 +101,6 @@ export type ClientState = CounterJumpGuard & {
    */
   leader: NodeId | null;
   rotation: number;
-  /**
-   * The highest applied log index that any server has reported to this client. Later reads must reflect the
-   * log at least up to this index.
-   */
-  seen: Index;
   /** True if this node also runs a server. */
   hasLocalServer: boolean;
   /** The server to which the latest message was sent. The rotation does not show it once the links have changed. */

@@ -21,7 +21,6 @@ import {
   holdResult,
   isUserCommand,
 } from './fifo-order.js';
-import { convertToLeaderRead } from './local-reads.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
 import {
@@ -81,7 +80,6 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     ownership: createEmptySessionResources(),
     leader: null,
     rotation: Math.max(0, voters.indexOf(self)),
-    seen: 0,
     hasLocalServer: voters.includes(self),
     lastAsked: null,
     connectedPeers: [],
@@ -243,8 +241,7 @@ function onResponse(step: ClientStepContext, response: ClientResponse, applied: 
   }
   if (response.status === 'retry') return scheduleRetry(step, findRetryStart(state, request), 'retry');
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
-  state.seen = Math.max(state.seen, applied);
-  if (request.mode !== 'localRead') expediteRetry(step);
+  expediteRetry(step);
   if (state.fifo !== null && isUserCommand(request)) holdResult(state, request, response.result, applied);
   else completeRequest(step, request, response.result);
 }
@@ -266,7 +263,6 @@ function scheduleRetry(
 ): void {
   const { state, now } = step;
   if (request.messageId === 0) return;
-  if (request.mode === 'localRead') convertToLeaderRead(request);
   removeFromInFlightMessage(state, request);
   request.resendAt = now;
   if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
@@ -290,8 +286,6 @@ function expediteRetry({ state, now }: ClientStepContext): void {
 function onRetryTimeout(step: ClientStepContext): void {
   const { state, now } = step;
   state.wakeAt = null;
-  for (const request of state.requests)
-    if (request.mode === 'localRead' && request.resendAt <= now) convertToLeaderRead(request);
   // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so evaluate the
   // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);

@@ -8,7 +8,6 @@ import {
 import type { ClientState, ClientStepContext, FifoOrderState, PendingClientRequest } from './client-state.js';
 import {
   enqueueRequest,
-  isReadMode,
   reissueRead,
   removeFromInFlightMessage,
   reportRequestError,
@@ -75,7 +74,7 @@ function deliverHeldResults(step: ClientStepContext, fifo: FifoOrderState): void
     command.held = null;
     command.resendAt = step.now;
     completeRequest(step, command, held.result);
-    if (!isReadMode(mode)) continue;
+    if (mode !== 'read') continue;
     const isRepeated = state.requests.some((each) => each.request === request);
     if (isRepeated) break;
     fifo.lastRead = { applied: held.applied, nextRequest: state.nextRequest };
@@ -85,7 +84,7 @@ function deliverHeldResults(step: ClientStepContext, fifo: FifoOrderState): void
 
 /** Returns whether a read was in flight together with the last completed read, and saw an older state. */
 function isStaleRead({ lastRead }: FifoOrderState, { id, mode, held }: PendingClientRequest): boolean {
-  return isReadMode(mode) && held !== null && id < lastRead.nextRequest && held.applied < lastRead.applied;
+  return mode === 'read' && held !== null && id < lastRead.nextRequest && held.applied < lastRead.applied;
 }
 
 function startQueuedCommands(step: ClientStepContext, fifo: FifoOrderState): void {
@@ -106,7 +105,7 @@ function startQueuedCommands(step: ClientStepContext, fifo: FifoOrderState): voi
 function mayStart({ requests }: ClientState, fifo: FifoOrderState, isRead: boolean): boolean {
   if (isRead && fifo.abandonedSequence > 0) return false;
   const pending = requests.find(isUserCommand);
-  return pending === undefined || isReadMode(pending.mode) === isRead;
+  return pending === undefined || (pending.mode === 'read') === isRead;
 }
 
 /** Returns whether `operation` is a read that would delay a later write by waiting for the earlier ones. */

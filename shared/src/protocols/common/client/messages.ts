@@ -26,14 +26,12 @@ export type ClientRequest = {
  * A batch of requests from one client.
  * - `hops`: the number of servers that have forwarded it.
  * - `configuration`: the latest cluster configuration that the client knows.
- * - `seen`: if set, the requests are reads that any server may answer once it has applied this log index.
  */
 export type ClientRequests = {
   readonly type: 'clientRequests';
   readonly client: NodeId;
   readonly hops: number;
   readonly configuration: ClusterConfigurationId;
-  readonly seen?: Index;
   readonly requests: readonly ClientRequest[];
 };
 /** An administrator's request to change the voters or the leader. It is answered with a `ClientResponse`. */
@@ -173,7 +171,6 @@ export const clientMessageSchemas = {
     client: ReceivedNodeIdSchema,
     hops,
     configuration: configurationIdSchema,
-    seen: v.exactOptional(nonNegativeInt),
     requests: v.pipe(
       v.array(
         v.strictObject({

@@ -72,15 +72,10 @@ export function failUserCommands(
   if (request !== null) for (const id of batchedRequests ?? [request]) reportRequestError(step, id, error);
 }
 
-/** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
+/** Requeues a read under a new id, so that responses to earlier attempts are ignored. */
 export function reissueRead(state: ClientState, request: PendingClientRequest): void {
   removeRequest(state, request);
-  state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0, held: null });
-}
-
-/** Returns whether a request is a read, either local or at the leader. */
-export function isReadMode(mode: PendingClientRequest['mode']): boolean {
-  return mode === 'read' || mode === 'localRead';
+  state.requests.push({ ...request, id: state.nextRequest++, resendAt: 0, held: null });
 }
 
 /** Makes the requests due for resending immediately, after the target server has changed. */

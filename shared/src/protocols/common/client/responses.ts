@@ -30,7 +30,7 @@ export type PendingRead = {
   readonly operation: Uint8Array;
 };
 /** A client's read that is waiting for the store's result. */
-export type ReadAwaitingStoreResult = {
+type ReadAwaitingStoreResult = {
   readonly query: number;
   readonly client: NodeId;
   readonly request: number;
@@ -157,7 +157,7 @@ export function respondToAppliedWrites(
 /** Sends the store's result for a read to the client that requested it. */
 export function respondWithReadResult(
   step: ServerResponseContext,
-  { queries }: Pick<UnansweredRequests, 'queries'>,
+  { queries }: UnansweredRequests,
   query: number,
   result: Uint8Array,
 ): void {

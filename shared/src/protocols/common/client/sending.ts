@@ -7,7 +7,6 @@ import type {
   PendingClientRequest,
   SubmittedCommand,
 } from './client-state.js';
-import { chooseLocalReadServer, chooseReadMode } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
@@ -36,7 +35,7 @@ export function startCommand(
   { request, isRead, operation, mayBatch, deadlineAt }: SubmittedCommand,
 ): void {
   const { state } = step;
-  const mode = isRead ? chooseReadMode(state, operation) : 'write';
+  const mode = isRead ? 'read' : 'write';
   if (mode === 'write' && state.session === null && !state.opening) openSession(step);
   // An empty operation only opens a session.
   if (operation.length === 0) {
@@ -48,7 +47,6 @@ export function startCommand(
   added.mayBatch = mayBatch && !state.options.oneEntryPerCommand && isBatchable(operation);
   added.deadlineAt = deadlineAt;
   scheduleRetryTimerNoLaterThan(step, deadlineAt);
-  if (mode === 'localRead') sendLocalRead(step, added);
 }
 
 /** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
@@ -66,7 +64,6 @@ export function sendCommands(step: ClientStepContext): void {
     (request) =>
       isDue(step, request) &&
       request.action === null &&
-      request.mode !== 'localRead' &&
       (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
   );
   for (let from = 0; from < waiting.length && state.messagesInFlight.length < maxMessagesInFlight; ) {
@@ -111,20 +108,8 @@ export function sendAdminRequests(step: ClientStepContext): void {
   }
 }
 
-/**
- * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
- * flight does not apply, so that these reads work even when the leader is unreachable.
- */
-function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
-  const { state } = step;
-  markSent(step, read, state.nextMessageId++);
-  const { self: client, configuration, seen } = state;
-  const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
-  const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
-  sendToServer(step, message, chooseLocalReadServer(state));
-}
-
-function sendToServer(step: ClientStepContext, message: ClientMessage, to = targetServer(step.state)): void {
+function sendToServer(step: ClientStepContext, message: ClientMessage): void {
+  const to = targetServer(step.state);
   step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
 }
 

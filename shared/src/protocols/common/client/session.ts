@@ -12,7 +12,6 @@ import {
   enqueueRequest,
   failRequest,
   failUserCommands,
-  isReadMode,
   reissueRead,
   removeRequest,
   replyToUser,
@@ -64,7 +63,7 @@ export function encodeRequestBody(
   const { self: client, session, ownership } = state;
   const { lastEventSeen } = ownership;
   if (session === null) return operation;
-  if (isReadMode(mode) && ownership.sessionMs > 0)
+  if (mode === 'read' && ownership.sessionMs > 0)
     return encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, lastEventSeen, operation });
   if (sequence === 0) return operation;
   const first = getFirstUnansweredSequence(state);
@@ -86,7 +85,7 @@ export function completeRequest(
   request: PendingClientRequest,
   result: Uint8Array,
 ): void {
-  if (isReadMode(request.mode)) return onReadResult(step, request, result);
+  if (request.mode === 'read') return onReadResult(step, request, result);
   removeRequest(step.state, request);
   if (request.mode === 'openSession') onSessionOpened(step, result);
   else if (request.mode === 'write') onWriteResult(step, request, result);
@@ -185,6 +184,6 @@ function expireSession(step: ClientStepContext): void {
   if (state.fifo !== null) state.fifo.abandonedSequence = 0;
   for (const { operation } of state.requests) updateSessionRenewalForCommand(step, operation);
   if (hasLost)
-    for (const read of state.requests.filter(({ mode }) => isReadMode(mode))) reissueRead(state, read);
+    for (const read of state.requests.filter(({ mode }) => mode === 'read')) reissueRead(state, read);
   if (!state.opening && state.requests.some(({ mode }) => mode === 'write')) openSession(step);
 }

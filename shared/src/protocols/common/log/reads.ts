@@ -70,9 +70,9 @@ export function serveReadsUnderLease<Message>(
   queryStoreForReads(step, leader, reads, atIndex);
 }
 
-export function queryStoreForReads<Message>(
+function queryStoreForReads<Message>(
   { state, effects }: Step<Message>,
-  { queries }: Pick<LeaderPendingRequests, 'queries'>,
+  { queries }: LeaderPendingRequests,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {

@@ -1,6 +1,6 @@
-import { type Index, majority } from '../../../core/index.js';
-import { type ClientRequests, type PendingRead, respondWithRetry } from '../../common/client/index.js';
-import { completeReadIndexRound, queryStoreForReads, startReadRound } from '../../common/log/index.js';
+import { majority } from '../../../core/index.js';
+import type { PendingRead } from '../../common/client/index.js';
+import { completeReadIndexRound, startReadRound } from '../../common/log/index.js';
 import { sendPing } from '../replication.js';
 import type { LeadingRole } from '../state.js';
 import type { ZabStepContext } from '../step.js';
@@ -16,18 +16,6 @@ export function queueLinearizableReads(
 ): void {
   role.waiting.push(...reads);
   startReadPingRound(step, role);
-}
-
-/**
- * Serves reads from this server's own copy of the data, which may be stale. If the client has already seen a
- * later log index (`seen`), it is asked to retry at the leader.
- */
-export function readLocally(step: ZabStepContext, seen: Index, { client, requests }: ClientRequests): void {
-  const { state } = step;
-  const { appliedIndex } = state;
-  if (appliedIndex < seen) return respondWithRetry(step, client, requests);
-  const reads = requests.map(({ request, body: operation }) => ({ client, request, operation }));
-  queryStoreForReads(step, state, reads, appliedIndex);
 }
 
 export function startReadPingRound(step: ZabStepContext, role: LeadingRole): void {

@@ -83,8 +83,8 @@ describe('FIFO client order', () => {
     expect(answers).toEqual(writesInOrder(300));
   });
 
-  test.each([false, true])('places a read between its neighbouring writes (localReads: %s)', (localReads) => {
-    const { answers, run, submit } = start({ localReads });
+  test('places a read between its neighbouring writes', () => {
+    const { answers, run, submit } = start();
     submit(put(1), get, put(2), get);
     run(100);
     expect(answers).toEqual(['1: version 1', '2: version 1', '3: version 2', '4: version 2']);
@@ -156,9 +156,8 @@ describe('FIFO client order', () => {
     expect(answers.slice(1)).toEqual(['2: session-expired', '3: version 0', '4: version 1', '5: version 2']);
   });
 
-  test.each([false, true])('holds under loss, duplication and reordering (localReads: %s)', (localReads) => {
+  test('holds under loss, duplication and reordering', () => {
     const cluster = startSeedCluster(zab, 3, {
-      protocolOptions: zab.parseOptions({ localReads }),
       network: { ...perfectNetwork, lossChance: 0.1, duplicateChance: 0.1, straggleChance: 0.1 },
     });
     new PipeliningClients(cluster, seedRandom(1));

@@ -45,14 +45,15 @@ describe('the observation of a ZAB server', () => {
     });
   });
 
-  test.each([
-    ['following', ['a', 'b', 'c']],
-    ['observing', ['b', 'c', 'd']],
-  ])('shows the role `%s` once the server has a leader', (role, voters) => {
-    const a = createServer(voters, { localReads: true });
+  test('shows the role `following` once the server has a leader', () => {
+    const a = createServer(['a', 'b', 'c']);
     a.start('b', 'c');
     expect(summarizeZabState(a.state).role).toBe('looking');
     synchronizeWithLeader(a, 'b', 1);
-    expect(summarizeZabState(a.state)).toMatchObject({ role, epoch: 1, detail: { pendingRequests: 0 } });
+    expect(summarizeZabState(a.state)).toMatchObject({
+      role: 'following',
+      epoch: 1,
+      detail: { pendingRequests: 0 },
+    });
   });
 });

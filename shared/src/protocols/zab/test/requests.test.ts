@@ -49,32 +49,6 @@ describe('a server that is not the leader', () => {
   });
 });
 
-describe('a local read', () => {
-  const local = (request: number, seen: number): ClientRequests => ({ ...readRequest(request), seen });
-
-  test('is served from the local store, even without a leader', () => {
-    const a = startServer();
-    const operation = Uint8Array.of(1);
-    expect(a.deliver('z', local(1, 0))).toEqual([{ type: 'query', query: 1, operation, atIndex: 0 }]);
-    const answered = a.step({ type: 'queried', query: 1, index: 0, result: operation });
-    expect(statuses(answered)).toEqual([[1, 'ok']]);
-  });
-
-  test('is not served by a server that has applied less than the client has seen', () => {
-    const a = startServer();
-    expect(statuses(a.deliver('z', local(1, 1)))).toEqual([[1, 'retry']]);
-  });
-
-  test('is not served locally when it is batched with a write', () => {
-    const a = startServer();
-    const both = { ...together(readRequest(1), writeRequest(2)), seen: 0 };
-    expect(statuses(a.deliver('z', both))).toEqual([
-      [1, 'retry'],
-      [2, 'retry'],
-    ]);
-  });
-});
-
 describe('a leader', () => {
   test('proposes writes in their order, and answers each once it has been applied', () => {
     const a = createEstablishedLeader();

@@ -1,4 +1,4 @@
-import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../../core/index.js';
+import { nextInt, pickRandom, type RandomState } from '../../../core/index.js';
 import { sampleClientOptions } from '../../common/client/index.js';
 import { maxTransactionsPerMessage, optionSpecs, parseOptions, type ZabOptions } from '../options.js';
 
@@ -25,6 +25,5 @@ export function sampleOptions(random: RandomState): ZabOptions {
     pendingRequestsMax: pickRandom(random, [64, 4_096]),
     outstandingMax: pickRandom(random, [64, 16_384]),
     ...sampleClientOptions(random),
-    localReads: nextBoolean(random, 0.3),
   });
 }
