@@ -4,7 +4,7 @@ const file = 'protocols/common/log/lease';
 const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
 /**
- * Mutants (deliberate bugs) in the lease code that Raft and Multi-Paxos share.
+ * Mutants (deliberate bugs) in the timing of Multi-Paxos’s leases.
  * Only simulations that pause the cluster or change its speed (the `controls` fault kind) can detect them.
  */
 export const leaseTimingMutants: readonly Mutant[] = [

@@ -304,6 +304,21 @@ const reads: readonly Mutant[] = [
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
+    name: 'runtime-ignores-wall-clock',
+    description:
+      'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
+    edits: [
+      {
+        file: 'runtime/time/sleep-detector',
+        find: 'const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);',
+        replace: 'const unseenMs = 0;',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
+  },
+  {
     name: 'lost-link-ends-the-lease',
     description: 'A lease does not end when the link to its holder closes.',
     edits: [

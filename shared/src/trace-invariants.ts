@@ -27,7 +27,7 @@ const sources: Readonly<Record<ProtocolName, InvariantSource>> = {
     ...multiPaxosTraceInvariants,
     ...getLeaseInvariants(options),
   ],
-  raft: (options: InvariantOptions) => [...raftTraceInvariants, ...getLeaseInvariants(options)],
+  raft: () => raftTraceInvariants,
   zab: () => zabTraceInvariants,
   pbft: () => pbftTraceInvariants,
   'best-effort': () => createDeliveryInvariants(null),

@@ -1,4 +1,3 @@
-import { leaseTimingMutants } from '../lease-controls.js';
 import type { Mutant, SourceEdit } from '../mutant.js';
 
 const reads = 'protocols/raft/extensions/reads';
@@ -13,7 +12,7 @@ const keepUsedUpSession: SourceEdit = {
   replace: ';',
 };
 
-/** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
+/** Mutants of Raft's reads and sessions (dissertation, chapter 6). */
 export const raftClientMutants: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
@@ -61,38 +60,6 @@ export const raftClientMutants: readonly Mutant[] = [
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
-    name: 'lease-without-quorum',
-    description:
-      'A lease begins once a quorum has answered a round, not when the round is sent (dissertation 6.4.1).',
-    edits: [
-      {
-        file: 'protocols/raft/leader',
-        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
-        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
-          leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
-      },
-    ],
-    nodes: 3,
-    maxSeeds: 340,
-    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
-  },
-  {
-    name: 'lease-longer-than-promised',
-    description:
-      'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
-    edits: [
-      {
-        file: 'protocols/common/log/lease',
-        find: 'return electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
-        replace: 'return 10 * electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
-      },
-    ],
-    nodes: 3,
-    maxSeeds: 340,
-    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
-  },
-  ...leaseTimingMutants,
-  {
     name: 'duplicate-applied-again',
     description:
       'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
@@ -120,20 +87,6 @@ export const raftClientMutants: readonly Mutant[] = [
     nodes: 3,
     maxSeeds: 20,
     foundBy: ['linearizability'],
-  },
-  {
-    name: 'lease-kept-at-transfer',
-    description: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
-    edits: [
-      {
-        file: 'protocols/raft/extensions/transfer',
-        find: 'transfer.timeoutNowSent = true; disableLease(leader.lease);',
-        replace: 'transfer.timeoutNowSent = true;',
-      },
-    ],
-    nodes: 3,
-    maxSeeds: 680,
-    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'use-session-of-another-client',

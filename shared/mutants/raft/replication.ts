@@ -149,8 +149,8 @@ export const replicationMutants: readonly Mutant[] = [
       },
       {
         file: 'protocols/raft/leader',
-        find: 'if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
-        replace: `if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
+        find: 'leader.round += 1;',
+        replace: `leader.round += 1;
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,
       },

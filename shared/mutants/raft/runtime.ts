@@ -78,21 +78,6 @@ export const runtimeMutants: readonly Mutant[] = [
     foundBy: ['durability'],
   },
   {
-    name: 'runtime-ignores-wall-clock',
-    description:
-      'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
-    edits: [
-      {
-        file: 'runtime/time/sleep-detector',
-        find: 'const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);',
-        replace: 'const unseenMs = 0;',
-      },
-    ],
-    nodes: 3,
-    maxSeeds: 300,
-    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
-  },
-  {
     name: 'crash-on-malformed-entry',
     description:
       'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',

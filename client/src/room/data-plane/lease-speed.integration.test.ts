@@ -8,12 +8,12 @@ const path = '/x';
  * Starts a slowed-down cluster, writes the value "old", and then cuts off the leader while it holds a read
  * lease.
  */
-async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
+async function withSilentLeader() {
   const sim = createSimulatedRoom(4, 1);
   const { quorate } = sim.host;
   const voters = sim.tabs.slice(1);
   const options = { leaseReads: true };
-  await sim.waitFor(quorate.start({ protocol, options, voters: voters.map(({ id }) => id) }));
+  await sim.waitFor(quorate.start({ protocol: 'multi-paxos', options, voters: voters.map(({ id }) => id) }));
   const leader = waitForLeader(sim, voters);
   const writer = getTabByIndex(tabsExcept(voters, leader), 0);
   await sim.waitFor(writer.quorate.submit({ op: 'put', path, value: 'old' }));
@@ -38,11 +38,8 @@ async function withSilentLeader(protocol: 'raft' | 'multi-paxos') {
   return { sim, quorate, readAfterWrite };
 }
 
-test.each(['multi-paxos', 'raft'] as const)(
-  '%s: speeding up the cluster does not make a partitioned lease holder serve a stale read',
-  async (protocol) => {
-    const { sim, quorate, readAfterWrite } = await withSilentLeader(protocol);
-    await sim.waitFor(quorate.speed.set(1));
-    expect(await readAfterWrite()).toBe('pending');
-  },
-);
+test('speeding up the cluster does not make a partitioned lease holder serve a stale read', async () => {
+  const { sim, quorate, readAfterWrite } = await withSilentLeader();
+  await sim.waitFor(quorate.speed.set(1));
+  expect(await readAfterWrite()).toBe('pending');
+});

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { raft } from '../../protocols/raft/index.js';
+import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { listTraceInvariants } from '../../trace-invariants.js';
 import { TraceInvariantChecker } from './trace-checker.js';
@@ -11,7 +11,7 @@ import type { InvariantVerdict } from './verdict.js';
  */
 function createHarness(offsets: { readonly [node: string]: number }) {
   const checker = new TraceInvariantChecker(
-    listTraceInvariants('raft', raft.parseOptions({ leaseReads: true })),
+    listTraceInvariants('multi-paxos', multiPaxos.parseOptions({ leaseReads: true })),
   );
   const reports = new Map<string, number>();
   const emit = (node: string, atMs: number, body: TraceEventBody): void => {
@@ -80,6 +80,6 @@ it('a read is not reported as stale if it misses a write by less than the allowe
 });
 
 it('stale reads are not checked when leader leases are disabled', () => {
-  const invariants = listTraceInvariants('raft', raft.parseOptions({}));
+  const invariants = listTraceInvariants('multi-paxos', multiPaxos.parseOptions({ leaseReads: false }));
   expect(invariants.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -1,10 +1,5 @@
 import { addTraceNote, isRuleDisabled, type NodeId, type WriteId } from '../../core/index.js';
-import {
-  blockElectionsForLeaseDuration,
-  isCandidateBlockedByLease,
-  noLeaseGrant,
-  sendWhenDurable,
-} from '../common/log/index.js';
+import { sendWhenDurable } from '../common/log/index.js';
 import { getOtherVoters, isQuorum, isVoter } from './configuration.js';
 import { mayBeCandidate } from './extensions/configuration-history.js';
 import { becomeFollower } from './follower.js';
@@ -36,7 +31,6 @@ export function onElectionTimeout(step: RaftStepContext): void {
   // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
   if (state.installing !== null) return resetElectionTimer(step);
   if (!mayBeCandidate(state)) return;
-  if (isOwnElectionBlocked(step)) return resetElectionTimer(step);
   noteFailedElection(step, state.role);
   state.leader = null;
   if (state.options.preVote) startPreVote(step);
@@ -206,7 +200,7 @@ function voteRejectionReason(
   const { term, lastLogTerm, lastLogIndex } = request;
   if (term < currentTerm) return 'older-term';
   const isVote = request.type === 'requestVote';
-  if (hasActiveLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-active';
+  if (hasActiveLeader(step) && !(isVote && request.leadershipTransfer)) return 'leader-active';
   // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
   if (isRuleDisabled(step.state, 'election-restriction')) return null;
@@ -215,23 +209,8 @@ function voteRejectionReason(
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';
 }
 
-function hasActiveLeader({ state, now }: RaftStepContext, candidate: NodeId): boolean {
-  return (
-    state.options.checkQuorum &&
-    (state.role.name === 'leader' || isCandidateBlockedByLease(candidate, state.grant, now))
-  );
-}
-
-/**
- * Returns whether this node must not start an election because the leader may still hold a read lease. This
- * matters when a user fires the election timer early by hand.
- */
-function isOwnElectionBlocked(step: RaftStepContext): boolean {
-  const { options, self, currentTerm: term, log } = step.state;
-  if (!options.leaseReads) return false;
-  const refusal = voteRejectionReason(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
-  if (refusal !== null) noteVote(step, 'pre-vote', self, term + 1, refusal);
-  return refusal !== null;
+function hasActiveLeader({ state, now }: RaftStepContext): boolean {
+  return state.options.checkQuorum && (state.role.name === 'leader' || now < state.leaderActiveUntil);
 }
 
 /**
@@ -262,12 +241,11 @@ function noteVote(
 
 /**
  * Forgets the leader and becomes a follower after the device has slept, because the leader may have changed
- * meanwhile. With lease reads on, the node also stays out of elections until any lease has expired.
+ * meanwhile.
  */
 export function forgetLeader(step: RaftStepContext): void {
-  const { state, now } = step;
-  state.grant = noLeaseGrant;
-  blockElectionsForLeaseDuration(state, now, null);
+  const { state } = step;
+  state.leaderActiveUntil = 0;
   if (state.role.name !== 'follower') becomeFollower(step, null);
   else resetElectionTimer(step);
 }

@@ -8,7 +8,7 @@ import {
   type NodeId,
 } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../common/client/index.js';
-import { type ClockSpeed, grantLease, recordLeaderClockSpeed, sendWhenDurable } from '../common/log/index.js';
+import { sendWhenDurable } from '../common/log/index.js';
 import * as logs from './log.js';
 import type { AppendEntries, AppendEntriesRejected } from './messages.js';
 import { rejectPendingRequests, respondToLeadershipTransfer } from './requests.js';
@@ -66,7 +66,7 @@ export function stepDown(step: RaftStepContext, reason: 'no-quorum' | 'clock-jum
  * election timer. Returns false if this node is itself the leader of that term, which only a Byzantine node
  * can cause.
  */
-export function acceptLeader(step: RaftStepContext, from: NodeId, speed?: ClockSpeed): boolean {
+export function acceptLeader(step: RaftStepContext, from: NodeId): boolean {
   const { state } = step;
   if (state.role.name === 'leader') {
     addTraceNote(step, 'second-leader', { from, term: state.currentTerm });
@@ -74,8 +74,7 @@ export function acceptLeader(step: RaftStepContext, from: NodeId, speed?: ClockS
   }
   becomeFollower(step, from);
   respondToLeadershipTransfer(step);
-  recordLeaderClockSpeed(step, state.currentTerm, speed);
-  grantLease(state, step.now, null);
+  state.leaderActiveUntil = step.now + state.options.electionTimeoutMinMs;
   resetElectionTimer(step);
   return true;
 }
@@ -83,7 +82,7 @@ export function acceptLeader(step: RaftStepContext, from: NodeId, speed?: ClockS
 /** Handles an AppendEntries RPC (Figure 2). */
 export function onAppendEntries(step: RaftStepContext, from: NodeId, message: AppendEntries): void {
   const { state } = step;
-  if (!acceptLeader(step, from, message.speed)) return;
+  if (!acceptLeader(step, from)) return;
   const { prevLogIndex, entries, leaderCommit, round } = message;
   const conflict = state.installing === null ? findConflict(step, message) : conflictAtLogEnd(step);
   if (conflict !== null) {

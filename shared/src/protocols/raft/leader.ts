@@ -7,19 +7,14 @@ import {
   notifyLocalClientOfLeader,
   recordPendingWrites,
 } from '../common/client/index.js';
-import {
-  createLeaderPendingRequests,
-  createLease,
-  recordHeartbeatRoundStart,
-  recordLeaderClockSpeed,
-} from '../common/log/index.js';
+import { createLeaderPendingRequests } from '../common/log/index.js';
 import { computeQuorumValue, getAllVoters, isQuorum } from './configuration.js';
 import {
   advanceLearnerCatchUp,
   advanceOrAbortReconfiguration,
   advanceReconfiguration,
 } from './extensions/membership.js';
-import { confirmReadIndexRound, serveOrQueueReads, startReadIndexRound } from './extensions/reads.js';
+import { confirmReadIndexRound, queueReads, startReadIndexRound } from './extensions/reads.js';
 import { advanceLeadershipTransfer, retryOrAbortTransfer } from './extensions/transfer.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
@@ -59,13 +54,12 @@ import {
  */
 export function becomeLeader(step: RaftStepContext): void {
   const { state } = step;
-  const { self, log, commitIndex, currentTerm: term } = state;
+  const { self, log, commitIndex } = state;
   const leader: LeaderRole = {
     name: 'leader',
     others: [],
     progress: {},
     ...createLeaderPendingRequests(),
-    lease: createLease(),
     heartbeatDueAt: step.now + state.options.heartbeatMs,
     noticeIndex: null,
     uncommittedBytes: logs.sumEntryBytesInRange(log, commitIndex, logs.lastIndex(log)),
@@ -75,7 +69,6 @@ export function becomeLeader(step: RaftStepContext): void {
   };
   state.role = leader;
   state.leader = self;
-  recordLeaderClockSpeed(step, term);
   notifyLocalClientOfLeader(step);
   respondToLeadershipTransfer(step);
   step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
@@ -101,7 +94,6 @@ export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): v
   leader.heartbeatDueAt = step.now + options.heartbeatMs;
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: options.heartbeatMs });
   leader.round += 1;
-  if (options.leaseReads) recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
   for (const node of leader.others) {
     pauseReplicationIfUnresponsive(step, getFollowerProgress(leader, node));
     if (isEarly || needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
@@ -126,7 +118,7 @@ export function onClientRequests(step: RaftStepContext, leader: LeaderRole, mess
   propose(step, leader, client, writes);
   // Reads wait for a commit in this term, and so do writes that were refused because too much is uncommitted.
   ensureEntryOfCurrentTerm(step, leader);
-  serveOrQueueReads(step, leader, reads);
+  queueReads(step, leader, reads);
 }
 
 /**

@@ -8,7 +8,6 @@ import {
   nodeIdListSchema,
   votersSchema,
 } from '../common/client/index.js';
-import { type ClockSpeed, clockSpeedSchema } from '../common/log/index.js';
 import type { ConfigurationEntry } from './configuration.js';
 import type { LogEntry } from './log.js';
 
@@ -68,11 +67,6 @@ export type AppendEntries = {
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: Index;
   readonly round: number;
-  /**
-   * The speed of the leader's clock relative to real time, or absent for normal speed. Users can slow clocks
-   * down, and a slow leader's lease lasts longer.
-   */
-  readonly speed?: ClockSpeed;
 };
 export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
@@ -190,7 +184,6 @@ export const parseMessage = createMessageParser<RaftMessage>('Raft', {
       entries: v.pipe(v.array(logEntrySchema), v.maxLength(maxEntries)),
       leaderCommit: nonNegativeInt,
       round: nonNegativeInt,
-      speed: v.exactOptional(clockSpeedSchema),
     }),
     v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
   ),

@@ -1,4 +1,4 @@
-import type { Index, LeadershipStatus, LeaseStatus, NodeId, Observation } from '../../core/index.js';
+import type { Index, LeadershipStatus, NodeId, Observation } from '../../core/index.js';
 import { countUnansweredRequests } from '../common/client/index.js';
 import { lastIndex } from './log.js';
 import type { LeaderRole, RaftState } from './state.js';
@@ -28,7 +28,6 @@ export function summarizeRaftState(state: RaftState): Observation {
     voters: configuration.voters,
     ...(configuration.incoming === null ? {} : { incoming: configuration.incoming }),
     learners: configuration.learners,
-    ...(state.options.leaseReads ? { lease: leaseOf(state) } : {}),
     detail: {
       currentTerm: state.currentTerm,
       votedFor: state.votedFor,
@@ -37,11 +36,6 @@ export function summarizeRaftState(state: RaftState): Observation {
       pendingRequests: role.name === 'leader' ? countUnansweredRequests(role) : 0,
     },
   };
-}
-
-function leaseOf({ role, grant }: RaftState): LeaseStatus {
-  const held = role.name === 'leader' ? role.lease.until : 0;
-  return { heldUntilMs: held || null, grantedUntilMs: grant.until || null };
 }
 
 function observeProgress(leader: LeaderRole): {

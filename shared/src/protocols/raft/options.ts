@@ -42,15 +42,6 @@ export type RaftOptions = LeaderClientOptions & {
    */
   readonly noOpIfUncommitted: boolean;
   /**
-   * Lets the leader serve reads locally while it holds a lease (dissertation 6.4.1). Requires `checkQuorum`.
-   */
-  readonly leaseReads: boolean;
-  /**
-   * Maximum assumed difference between two nodes' clock rates, in per cent. Greater drift can cause stale
-   * lease reads.
-   */
-  readonly clockDriftPercent: number;
-  /**
    * How long the leader waits for an AppendEntries with new entries to carry its commit index to the
    * followers. After that, it sends the index in a separate message. 0 sends it immediately.
    */
@@ -111,8 +102,6 @@ export const optionSpecs = {
   checkQuorum: true,
   leaderNoOp: true,
   noOpIfUncommitted: false,
-  leaseReads: false,
-  clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
   commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },
   entriesPerMessageMax: { defaultValue: 512, min: 1, max: 4_096 },
   bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
@@ -156,11 +145,6 @@ function validateCombination(options: RaftOptions): void {
   if (2 * heartbeatMs > electionTimeoutMinMs) {
     throw new OptionsError(
       'heartbeatMs must be at most half of electionTimeoutMinMs, or a late heartbeat would trigger an election.',
-    );
-  }
-  if (options.leaseReads && !options.checkQuorum) {
-    throw new OptionsError(
-      'leaseReads needs checkQuorum, because a lease relies on followers rejecting other candidates.',
     );
   }
   checkClientOptions(options);

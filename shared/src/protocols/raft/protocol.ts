@@ -5,7 +5,6 @@ import {
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
-import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
 import { describeRaftMessage } from './describe.js';
 import type { LogEntry } from './log.js';
 import { manifest } from './manifest.js';
@@ -63,7 +62,6 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   },
   criticalTimeoutMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs,
   faultModel: {
-    clocks: getLeaseClockAssumptions,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
     // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
@@ -79,9 +77,8 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   invariants: {
     ...manifest.invariants,
     createChecker: (voters) => new RaftInvariantChecker(voters),
-    holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
-    // These notes are evidence of double votes, a second leader and stale reads.
-    evidenceNotes: ['vote-granted', 'second-leader', leaseReadTraceCode],
+    // These notes are evidence of double votes and of a second leader.
+    evidenceNotes: ['vote-granted', 'second-leader'],
   },
   cost: {
     messagesPerCommand: (n) => 2 * (n - 1),

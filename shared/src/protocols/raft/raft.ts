@@ -14,14 +14,7 @@ import {
   respondWithReadResult,
   respondWithRetry,
 } from '../common/client/index.js';
-import {
-  blockElectionsForLeaseDuration,
-  changeClockSpeed,
-  endLease,
-  markWritesDurable,
-  recordAppliedEntries,
-  sendWhenDurable,
-} from '../common/log/index.js';
+import { markWritesDurable, recordAppliedEntries, sendWhenDurable } from '../common/log/index.js';
 import { getAllVoters } from './configuration.js';
 import {
   deferToUnknownCandidate,
@@ -87,7 +80,6 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   switch (event.type) {
     case 'start':
       recoverRaftState(state, event.disk);
-      blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step, state.currentTerm === 0);
     case 'deliver':
       // Ignore an InstallSnapshot message that arrives without snapshot data.
@@ -118,11 +110,12 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
       if (role.name === 'leader' && isTrackedFollower(role, event.to))
         onSnapshotSent(step, role, event.to, event.ok);
       return;
-    case 'speedChanged':
-      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
-      return onClockJumped(step, event.byMs);
+      // A jump of 0 means that the clock was resumed or changed speed.
+      if (event.byMs > 0) onWakeFromSleep(step);
+      return;
     // Requests arrive as messages from the client Process. Raft detects failures with its own timers.
+    case 'speedChanged':
     case 'propose':
     case 'read':
     case 'control':
@@ -133,21 +126,10 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   }
 }
 
-/**
- * Handles a discontinuity in this node's clock.
- *
- * If `byMs` is positive, the device slept, and the node becomes a follower with no known leader. If it is 0,
- * the clock was resumed or changed speed. That makes lease timing unreliable, so a leader ends its lease and,
- * with lease reads on, a follower restarts its election timer.
- */
-function onClockJumped(step: RaftStepContext, byMs: number): void {
-  const { role, options } = step.state;
-  if (byMs > 0) {
-    if (role.name === 'leader') stepDown(step, 'clock-jumped');
-    return forgetLeader(step);
-  }
-  if (role.name === 'leader') endLease(role.lease);
-  else if (options.leaseReads) resetElectionTimer(step);
+/** Makes this node a follower with no known leader after its device has slept. */
+function onWakeFromSleep(step: RaftStepContext): void {
+  if (step.state.role.name === 'leader') stepDown(step, 'clock-jumped');
+  forgetLeader(step);
 }
 
 /**

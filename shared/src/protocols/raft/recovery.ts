@@ -6,7 +6,7 @@ import {
   type Index,
   type NodeId,
 } from '../../core/index.js';
-import { recoverLeaderClockSpeed, resetToSnapshot, restoreEntries } from '../common/log/index.js';
+import { resetToSnapshot, restoreEntries } from '../common/log/index.js';
 import { addConfiguration, restoreConfigurations } from './extensions/configuration-history.js';
 import * as logs from './log.js';
 import { configurationEntrySchema, logEntrySchema } from './messages.js';
@@ -56,7 +56,6 @@ export function recoverRaftState(state: RaftState, disk: DiskContents): void {
   const { hardState, snapshot, log } = parsePersistentState(disk, hasDisabledRules(state));
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
-  recoverLeaderClockSpeed(state, disk);
   if (snapshot !== null) {
     resetToSnapshot(state, snapshot);
     restoreConfigurations(state, snapshot.meta.configuration, snapshot.index, false);

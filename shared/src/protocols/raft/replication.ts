@@ -1,5 +1,4 @@
 import { assert, type Index, type NodeId } from '../../core/index.js';
-import { getClockSpeedAnnouncement } from '../common/log/index.js';
 import { getReplicationTargets } from './configuration.js';
 import { sendSnapshot } from './extensions/snapshots.js';
 import * as logs from './log.js';
@@ -118,12 +117,12 @@ export function sendHeartbeat(step: RaftStepContext, leader: LeaderRole, node: N
 
 /**
  * Returns whether a follower needs a heartbeat now (section 5.2). It does not if it was sent a message within
- * half a heartbeat interval, unless the leader must renew its read lease.
+ * half a heartbeat interval.
  */
 export function needsHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
   const { options } = step.state;
   const { mode, sentAt } = getFollowerProgress(leader, node);
-  return options.leaseReads || mode !== 'replicate' || step.now - sentAt >= options.heartbeatMs / 2;
+  return mode !== 'replicate' || step.now - sentAt >= options.heartbeatMs / 2;
 }
 
 /**
@@ -156,7 +155,6 @@ function sendAppend(
     entries,
     leaderCommit,
     round: leader.round,
-    ...getClockSpeedAnnouncement(state),
   });
 }
 

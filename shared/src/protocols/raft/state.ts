@@ -12,12 +12,9 @@ import {
 import { initialClusterConfigurationId } from '../common/client/index.js';
 import {
   createDurabilityTracker,
-  createLeaseState,
   createLogApplyProgress,
   type DurabilityTracker,
   type LeaderPendingRequests,
-  type Lease,
-  type LeaseState,
   type LogApplyProgress,
 } from '../common/log/index.js';
 import { type Configuration, type ConfigurationEntry, createConfiguration } from './configuration.js';
@@ -112,7 +109,6 @@ export type LeaderRole = LeaderPendingRequests & {
   others: readonly NodeId[];
   /** A record for every server that has been in `others` during this term. */
   readonly progress: { [node: NodeId]: RaftFollowerProgress };
-  readonly lease: Lease;
   /** When the heartbeat timer expires, in ms on this node's clock. */
   heartbeatDueAt: number;
   /**
@@ -160,7 +156,6 @@ export type SnapshotMeta = {
 
 /** The state of a Raft server: the variables of Figure 2 plus implementation state. It is plain data. */
 export type RaftState = CounterJumpGuard &
-  LeaseState &
   LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
@@ -176,6 +171,8 @@ export type RaftState = CounterJumpGuard &
     log: Log;
     role: RaftRole;
     leader: NodeId | null;
+    /** One minimum election timeout after the last message from a leader (dissertation 4.2.3). */
+    leaderActiveUntil: number;
     /**
      * A leadership transfer that this node began while it was leader. The clients that requested it get their
      * response once the new leader is known.
@@ -203,7 +200,7 @@ export function createRaftState(init: ProcessInit<RaftOptions>): RaftState {
     ...createLogApplyProgress(),
     role: { name: 'follower' },
     leader: null,
-    ...createLeaseState(),
+    leaderActiveUntil: 0,
     durability: createDurabilityTracker(),
     pendingTransfer: null,
     transferResults: [],

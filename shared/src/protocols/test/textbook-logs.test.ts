@@ -102,8 +102,6 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
           rest.parseOptions({
             ...Object(faultModel.sampleOptions(random)),
             ...options,
-            // Raft's leases need CheckQuorum.
-            ...(name === 'raft' && { leaseReads: false }),
           }),
       },
     };

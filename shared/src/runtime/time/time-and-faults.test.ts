@@ -407,7 +407,7 @@ describe('clock faults', () => {
   );
 
   it('suppress the `clockJumped` event on resume if the clock is too slow for leases to be safe', () => {
-    const protocol = protocols.raft;
+    const protocol = protocols['multi-paxos'];
     const resumesSeen = (leaseReads: boolean): number[] => {
       const harness = new RuntimeHarness({ nodes: 3 }).start(
         {

@@ -4,9 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import type { AnyProtocol } from '../../core/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
-import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { simulatedRunId } from '../seeds/seed-cluster.js';
@@ -17,9 +15,9 @@ const path = '/lunch';
  * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
  * keeps reading at the holder.
  */
-function readWithSlowClock(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
-  const protocolOptions = protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 });
-  const cluster = startSeedCluster(protocol, 5, { seed, protocolOptions, respectsClockBound: false });
+function readWithSlowClock(seed: number, rate: number): 'stale' | 'fresh' {
+  const protocolOptions = multiPaxos.parseOptions({ leaseReads: true, clockDriftPercent: 100 });
+  const cluster = startSeedCluster(multiPaxos, 5, { seed, protocolOptions, respectsClockBound: false });
   const lines: HistoryLine[] = [];
   const ask = (
     node: VirtualNode,
@@ -64,13 +62,11 @@ function readWithSlowClock(protocol: AnyProtocol, seed: number, rate: number): '
   return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
 }
 
-describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
+describe('reads at an isolated lease holder', () => {
   test("are stale, and detected as stale, if the lease holder's clock is ten times too slow", () => {
-    expect(readWithSlowClock(protocol, 1, 0.1)).toBe('stale');
+    expect(readWithSlowClock(1, 0.1)).toBe('stale');
   });
 
   test("are never stale while the lease holder's clock stays within the drift bound", () =>
-    forEachSeed(listSeeds([1], 10), (seed) =>
-      expect(readWithSlowClock(protocol, seed, 1 / 2)).toBe('fresh'),
-    ));
+    forEachSeed(listSeeds([1], 10), (seed) => expect(readWithSlowClock(seed, 1 / 2)).toBe('fresh')));
 });

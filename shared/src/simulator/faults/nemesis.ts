@@ -173,7 +173,7 @@ export class Nemesis {
   }
 
   /**
-   * Starts a leadership transfer, if there is a leader. For a protocol that has leases but no transfer, calls
+   * Starts a leadership transfer, if there is a leader. For a protocol that has leases, calls
    * `#challengeLease` instead.
    */
   private transferLeadership({
@@ -185,7 +185,7 @@ export class Nemesis {
     const successor = leader?.id === to ? next : this.cluster.node(to);
     if (leader === null || successor === undefined) return;
     const epoch = this.cluster.observed(leader.id)?.epoch ?? 0;
-    if (this.cluster.hasLeasesWithoutTransfer) return this.challengeLease(leader, successor, epoch, forMs);
+    if (this.cluster.hasLeases) return this.challengeLease(leader, successor, epoch, forMs);
     leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
       // The invariant checkers verify the outcome.
     });

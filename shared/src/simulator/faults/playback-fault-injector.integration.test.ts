@@ -1,9 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
-import { type AnyProtocol, assert, serverInstanceName } from '../../core/index.js';
+import { assert, serverInstanceName } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
-import { raft } from '../../protocols/raft/index.js';
 import { Runtime } from '../../runtime/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import { Checkpoint } from '../checkpoint.js';
@@ -26,9 +25,9 @@ class Cluster {
   readonly followers: readonly [VirtualNode, VirtualNode];
   readonly client: VirtualNode;
 
-  constructor(protocol: AnyProtocol, speed = 1) {
-    this.world = startSeedCluster(protocol, 3, {
-      protocolOptions: protocol.parseOptions({ leaseReads: true }),
+  constructor(speed = 1) {
+    this.world = startSeedCluster(multiPaxos, 3, {
+      protocolOptions: multiPaxos.parseOptions({ leaseReads: true }),
     });
     this.client = this.world.addGuest('client', (to, frame) => this.world.network.send('client', to, frame));
     this.run(2_000);
@@ -109,16 +108,16 @@ class Cluster {
   }
 }
 
-describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
+describe('Multi-Paxos with leases', () => {
   describe('serves no stale read when', () => {
     test("the leader misses a command to speed up the cluster's clocks", () => {
-      const cluster = new Cluster(protocol, slow);
+      const cluster = new Cluster(slow);
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
     test("the leader misses a command to speed up the cluster's clocks and keeps renewing its lease", () => {
-      const cluster = new Cluster(protocol, slow);
+      const cluster = new Cluster(slow);
       cluster.setSpeed(cluster.followers, 1);
       cluster.run(10_000);
       expect(cluster.readLocally()).toBe('old');
@@ -126,13 +125,13 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     });
 
     test('only the leader lengthens its timeouts while it holds a lease', () => {
-      const cluster = new Cluster(protocol);
+      const cluster = new Cluster();
       cluster.setMinTimeout([cluster.leader], 3_000);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
     test('only the followers shorten their timeouts', () => {
-      const cluster = new Cluster(protocol);
+      const cluster = new Cluster();
       cluster.setMinTimeout(cluster.world.nodes, 3_000);
       cluster.run(5_000);
       expect(cluster.readLocally()).toBe('old');
@@ -141,7 +140,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     });
 
     test('the leader misses several changes of clock speed in a row', () => {
-      const cluster = new Cluster(protocol, slow);
+      const cluster = new Cluster(slow);
       cluster.isolateLeader();
       for (const speed of [1 / 2, 1 / 1000, 1 / 5, 1]) {
         cluster.setSpeed(cluster.followers, speed);
@@ -151,14 +150,14 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     });
 
     test("the followers miss a command to slow down the cluster's clocks", () => {
-      const cluster = new Cluster(protocol);
+      const cluster = new Cluster();
       cluster.setSpeed([cluster.leader], slow);
       cluster.run(5_000);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
     test('the followers restart at a higher clock speed while the lease that they granted is still valid', () => {
-      const cluster = new Cluster(protocol, slow);
+      const cluster = new Cluster(slow);
       cluster.isolateLeader();
       for (const node of cluster.followers) cluster.world.crash(node, 0);
       cluster.setSpeed(cluster.followers, 1);
@@ -167,7 +166,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     });
 
     test('only the leader is paused, and a user delivers a read request to it by hand', () => {
-      const cluster = new Cluster(protocol);
+      const cluster = new Cluster();
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
       cluster.write(cluster.followers[0], 'new');
@@ -185,7 +184,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     test.each([1, 0.95, 2])(
       'the leader resumes later than its followers and its clock runs at rate %d',
       (rate) => {
-        const cluster = new Cluster(protocol);
+        const cluster = new Cluster();
         const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
         cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
         cluster.setSpeed([cluster.leader], 1, true);
@@ -197,7 +196,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     );
 
     test('a user fires the election timers of paused followers by hand', () => {
-      const cluster = new Cluster(protocol, slow);
+      const cluster = new Cluster(slow);
       cluster.isolateLeader();
       cluster.setSpeed(cluster.followers, 1, true);
       const step = { kind: 'fire', instance: serverInstanceName, timer: 'election' } as const;
@@ -210,12 +209,12 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   test.each([1, slow, 1 / 1000])(
     "serves reads from the leader's lease, without messages, at clock speed %d",
     (speed) => {
-      expect(new Cluster(protocol, speed).readLocally()).toBe('old');
+      expect(new Cluster(speed).readLocally()).toBe('old');
     },
   );
 
   test('recovers from a crash of all nodes within the usual time after their clocks were sped up', () => {
-    const cluster = new Cluster(protocol, 1 / 1000);
+    const cluster = new Cluster(1 / 1000);
     cluster.setSpeed(cluster.world.nodes, 1);
     expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
     cluster.run(100);
@@ -225,7 +224,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   });
 
   test("does not restart the wait for an old leader's lease to expire each time the cluster is paused", () => {
-    const cluster = new Cluster(protocol, slow);
+    const cluster = new Cluster(slow);
     cluster.isolateLeader();
     for (let i = 0; i < 30; i++) {
       cluster.setSpeed(cluster.followers, 1, true);
@@ -243,7 +242,7 @@ describe('speed, pause and stop commands injected as faults', () => {
   test.each(['speed', 'pause', 'stop'] as const)(
     'a `%s` command at first reaches only some nodes, and the others catch up later',
     (command) => {
-      const cluster = new Cluster(multiPaxos);
+      const cluster = new Cluster();
       const { world } = cluster;
       const later = (afterMs: number, callback: () => void): void =>
         void world.scheduler.schedule(afterMs, callback);
@@ -261,7 +260,7 @@ describe('speed, pause and stop commands injected as faults', () => {
   );
 
   test('a checkpoint restores the manual steps that a freeze has delayed until after the next command', () => {
-    const cluster = new Cluster(multiPaxos);
+    const cluster = new Cluster();
     const { world } = cluster;
     const controls = new PlaybackFaultInjector({
       cluster: world,

@@ -89,7 +89,7 @@ function scriptFor(protocol: AnyProtocol): readonly SimulationAction[] {
 describe('a cluster restored from a checkpoint', () => {
   it.each([
     ...listProtocolNames().map((name) => [name, {}] as const),
-    ...(isFull ? ['raft', 'multi-paxos'] : []).map((name) => [name, { leaseReads: true }] as const),
+    ...(isFull ? [['multi-paxos', { leaseReads: true }] as const] : []),
   ])('has the trace of the uninterrupted run with a Byzantine node: %s %j', (name, options) => {
     const trace: string[] = [];
     const cluster = new InteractiveCluster(optionsFor(name, options), {

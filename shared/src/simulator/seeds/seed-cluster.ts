@@ -184,10 +184,9 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     return this.options.protocol.kind === 'log';
   }
 
-  /** Whether the protocol has leader leases but no leadership transfer. */
-  get hasLeasesWithoutTransfer(): boolean {
-    const { voters, invariants } = this.options.protocol;
-    return !voters.canChange && invariants.holdsLease !== undefined;
+  /** Whether the protocol has leader leases. */
+  get hasLeases(): boolean {
+    return this.options.protocol.invariants.holdsLease !== undefined;
   }
 
   /** Ends all faults and starts every node that was not removed permanently. */

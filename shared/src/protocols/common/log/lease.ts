@@ -41,7 +41,6 @@ export function getLeaseClockAssumptions({
 export type Lease = {
   /** The expiry time on this node's clock, or 0 if there is no lease. */
   until: number;
-  isDisabled: boolean;
   /**
    * The heartbeat rounds that a quorum has not yet acknowledged, each with the time at which it was sent.
    * Once a round is acknowledged, the lease is measured from that time.
@@ -53,7 +52,7 @@ export type Lease = {
 const maxPendingRounds = 64;
 
 export function createLease(): Lease {
-  return { until: 0, isDisabled: false, rounds: [] };
+  return { until: 0, rounds: [] };
 }
 
 /** Records the start time of a heartbeat round. Call it before the round's messages are sent. */
@@ -76,23 +75,14 @@ export function extendLease(lease: Lease, confirmed: number, leaseMs: number): v
   lease.rounds.splice(0, done);
 }
 
-export function holdsLease({ until, isDisabled }: Lease, now: number): boolean {
-  return !isDisabled && now < until;
+export function holdsLease({ until }: Lease, now: number): boolean {
+  return now < until;
 }
 
 /** Ends the current lease and discards the pending rounds. Only rounds that start later can renew it. */
 export function endLease(lease: Lease): void {
   lease.until = 0;
   lease.rounds.length = 0;
-}
-
-/**
- * Disables the lease for as long as this server remains leader. Use it when another server could be elected
- * before the lease expires.
- */
-export function disableLease(lease: Lease): void {
-  endLease(lease);
-  lease.isDisabled = true;
 }
 
 /**
@@ -109,7 +99,7 @@ export const noLeaseGrant: LeaseGrant = { holder: null, until: 0 };
  */
 export type ClockSpeed = { readonly factor: number; readonly version: number };
 
-/** The clock speed that the leader of `epoch` (a term or ballot) announced. */
+/** The clock speed that the leader of `epoch` (a ballot) announced. */
 type LeaderSpeed = ClockSpeed & { readonly epoch: Epoch };
 
 const initialSpeed: ClockSpeed = { factor: 1, version: 0 };

@@ -1,6 +1,5 @@
 import { addTraceNote, isRuleDisabled, type NodeId } from '../../../core/index.js';
 import { type ClusterConfigurationId, isNewerConfiguration } from '../../common/client/index.js';
-import { endLease } from '../../common/log/index.js';
 import {
   areSameNodes,
   type Configuration,
@@ -151,7 +150,6 @@ function nodesBlockingChange(
 function appendConfiguration(step: RaftStepContext, leader: LeaderRole, configuration: Configuration): void {
   const { currentTerm: term } = step.state;
   appendAsLeader(step, leader, [{ term, kind: 'configuration', configuration }]);
-  endLease(leader.lease);
   syncProgressWithConfiguration(step, leader, leader.others);
   replicateToAllFollowers(step, leader);
   confirmReadIndexRound(step, leader);

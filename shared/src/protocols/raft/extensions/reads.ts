@@ -1,13 +1,5 @@
 import type { PendingRead } from '../../common/client/index.js';
-import {
-  canReadByLease,
-  completeReadIndexRound,
-  computeLeaseDurationMs,
-  extendLease,
-  recordHeartbeatRoundStart,
-  serveReadsUnderLease,
-  startReadRound,
-} from '../../common/log/index.js';
+import { completeReadIndexRound, startReadRound } from '../../common/log/index.js';
 import { computeQuorumValue } from '../configuration.js';
 import * as logs from '../log.js';
 import { getFollowerProgress } from '../progress.js';
@@ -15,18 +7,8 @@ import { sendHeartbeat } from '../replication.js';
 import type { LeaderRole, RaftState } from '../state.js';
 import type { RaftStepContext } from '../step.js';
 
-/**
- * Serves reads under the lease if possible, and otherwise queues them for the next ReadIndex round
- * (dissertation 6.4).
- */
-export function serveOrQueueReads(
-  step: RaftStepContext,
-  leader: LeaderRole,
-  reads: readonly PendingRead[],
-): void {
-  if (canReadByLease(step.state, leader.lease, step.now) && hasCommittedInTerm(step.state)) {
-    return serveReadsUnderLease(step, leader, reads, step.state.commitIndex);
-  }
+/** Queues reads for the next ReadIndex round (dissertation 6.4). */
+export function queueReads(step: RaftStepContext, leader: LeaderRole, reads: readonly PendingRead[]): void {
   leader.waiting.push(...reads);
   startReadIndexRound(step, leader);
 }
@@ -34,21 +16,19 @@ export function serveOrQueueReads(
 /** Starts a ReadIndex round by sending a heartbeat to all followers (dissertation 6.4, steps 1–3). */
 export function startReadIndexRound(step: RaftStepContext, leader: LeaderRole): void {
   if (!hasCommittedInTerm(step.state) || !startReadRound(leader, step.state.commitIndex)) return;
-  recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
   for (const node of leader.others) sendHeartbeat(step, leader, node);
   confirmReadIndexRound(step, leader);
 }
 
 /**
- * Serves the reads that were waiting for a quorum to confirm this node's leadership, and extends its lease
- * (ReadIndex; Raft dissertation, section 6.4).
+ * Serves the reads that were waiting for a quorum to confirm this node's leadership (ReadIndex; Raft
+ * dissertation, section 6.4).
  */
 export function confirmReadIndexRound(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration, self } = step.state;
   const confirmed = computeQuorumValue(configuration, (node) =>
     node === self ? leader.round : getFollowerProgress(leader, node).round,
   );
-  extendLease(leader.lease, confirmed, computeLeaseDurationMs(step.state.options));
   if (confirmed < leader.readRound) return;
   completeReadIndexRound(step, leader);
   startReadIndexRound(step, leader);

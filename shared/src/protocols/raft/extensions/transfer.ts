@@ -1,5 +1,4 @@
 import { addTraceNote, type NodeId } from '../../../core/index.js';
-import { disableLease } from '../../common/log/index.js';
 import { stepDown } from '../follower.js';
 import * as logs from '../log.js';
 import { getFollowerProgress, getReplicatedIndex, isRecentlyActive } from '../progress.js';
@@ -57,12 +56,11 @@ export function advanceLeadershipTransfer(
   if (transfer.timeoutNowSent) return;
   const matchIndex = getReplicatedIndex(getFollowerProgress(leader, transfer.to));
   if (matchIndex < logs.lastIndex(step.state.log)) replicateToFollower(step, leader, transfer.to);
-  else sendTimeoutNow(step, leader, transfer);
+  else sendTimeoutNow(step, transfer);
 }
 
-function sendTimeoutNow(step: RaftStepContext, leader: LeaderRole, transfer: LeadershipTransfer): void {
+function sendTimeoutNow(step: RaftStepContext, transfer: LeadershipTransfer): void {
   transfer.timeoutNowSent = true;
-  disableLease(leader.lease);
   send(step, transfer.to, { type: 'timeoutNow', term: step.state.currentTerm });
 }
 
@@ -74,7 +72,7 @@ export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole):
   const { transfer } = leader;
   if (transfer === null) return;
   if (step.now < transfer.deadlineAt) {
-    if (transfer.timeoutNowSent) sendTimeoutNow(step, leader, transfer);
+    if (transfer.timeoutNowSent) sendTimeoutNow(step, transfer);
     return;
   }
   leader.transfer = null;

@@ -1,5 +1,5 @@
 import { type DiskOp, type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
-import { createLeaderPendingRequests, createLease } from '../../common/log/index.js';
+import { createLeaderPendingRequests } from '../../common/log/index.js';
 import type { LogEntry } from '../log.js';
 import * as logs from '../log.js';
 import type { RaftMessage } from '../messages.js';
@@ -21,7 +21,6 @@ const leaderRole: LeaderRole = {
   others: [],
   progress: {},
   ...createLeaderPendingRequests(),
-  lease: createLease(),
   heartbeatDueAt: 0,
   noticeIndex: null,
   uncommittedBytes: 0,

@@ -15,7 +15,6 @@ import {
 } from '../../../core/index.js';
 import { decodeValue, encodeValue } from '../../../wire/index.js';
 import { type ClientResponse, initialClusterConfigurationId } from '../../common/client/index.js';
-import { noLeaseGrant } from '../../common/log/index.js';
 import { getServersForClients } from '../extensions/configuration-history.js';
 import type { RaftMessage } from '../messages.js';
 import { parseOptions, type RaftOptions } from '../options.js';
@@ -89,7 +88,7 @@ export class RaftCluster extends ManualCluster<RaftState, RaftMessage> {
    * not become leader.
    */
   elect(id: NodeId, reaches?: MessageFilter<RaftMessage>): void {
-    for (const other of this.ids) Object.assign(this.state(other), { grant: noLeaseGrant });
+    for (const other of this.ids) this.state(other).leaderActiveUntil = 0;
     this.fire(id, 'election');
     this.settle(reaches);
     if (this.state(id).role.name !== 'leader') throw new Error(`${id} was not elected`);

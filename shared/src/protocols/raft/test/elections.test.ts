@@ -452,9 +452,9 @@ describe('CheckQuorum (dissertation 6.2)', () => {
 
   it('a follower stops treating the leader as active after its clock jumps', () => {
     const cluster = createClusterWithLeader(3);
-    expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
+    expect(cluster.state('s2').leaderActiveUntil).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
-    expect(cluster.state('s2').grant.until).toBe(0);
+    expect(cluster.state('s2').leaderActiveUntil).toBe(0);
   });
 });
 

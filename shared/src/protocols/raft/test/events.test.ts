@@ -164,7 +164,7 @@ it('a follower reacts to a clock jump only by resetting its election timer', () 
 });
 
 describe('a change of a node’s clock speed', () => {
-  it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
+  it('affects neither the leader’s role nor a follower’s timer', () => {
     const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
     const server = leader();
     expect(server.step(speedChange)).toEqual([]);

@@ -6,7 +6,6 @@ import {
   commandEntry,
   createServer,
   electAsLeader,
-  makeAppendEntries,
   makeAppendSuccess,
   makeConfigurationEntry,
   makeStableConfiguration,
@@ -14,10 +13,10 @@ import {
 } from './index.js';
 
 describe('the observation of a Raft server', () => {
-  it('shows a follower’s log, without votes or a lease', () => {
+  it('shows a follower’s log, without votes', () => {
     const observation = summarizeRaftState(createServer({ currentTerm: 2, terms: [1, 2] }).state);
     expect(observation).toMatchObject({ role: 'follower', epoch: 2, firstIndex: 1, lastIndex: 2 });
-    expect([observation.votes, observation.lease]).toEqual([undefined, undefined]);
+    expect(observation.votes).toBeUndefined();
   });
 
   it.each([true, false])('shows the votes during an election (PreVote: %s)', (preVote) => {
@@ -27,21 +26,13 @@ describe('the observation of a Raft server', () => {
     expect(summarizeRaftState(server.state).votes).toEqual({ a: 'yes' });
   });
 
-  it('shows a leader’s lease and pending requests, and the lease that a follower has granted', () => {
-    const leases = { leaseReads: true, clockDriftPercent: 25 };
-    const leader = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, leases));
+  it('shows a leader’s pending requests', () => {
+    const leader = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
     leader.fireAt('heartbeat', testNowMs);
     leader.deliver('b', makeAppendSuccess(1, 1, 1));
     leader.deliver('z', makeClientMessage([{ request: 1, mode: 'write', body: Uint8Array.of(1) }]));
     expect(summarizeRaftState(leader.state)).toMatchObject({
-      lease: { heldUntilMs: testNowMs + 120 },
       detail: { pendingRequests: 1 },
-    });
-    const follower = createServer({ currentTerm: 1 }, leases);
-    follower.deliver('b', makeAppendEntries([]));
-    expect(summarizeRaftState(follower.state).lease).toEqual({
-      heldUntilMs: null,
-      grantedUntilMs: testNowMs + 150,
     });
   });
 

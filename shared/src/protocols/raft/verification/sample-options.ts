@@ -8,7 +8,6 @@ import { optionSpecs, parseOptions, type RaftOptions } from '../options.js';
  */
 const extremeChance = 0.05;
 const optionsWithExtremes = [
-  'clockDriftPercent',
   'commitNoticeMs',
   'entriesPerMessageMax',
   'bytesPerMessageMax',
@@ -28,10 +27,8 @@ const optionsWithExtremes = [
  * (section 5.2).
  */
 export function sampleRaftOptions(random: RandomState): RaftOptions {
-  const leaseReads = nextBoolean(random, 0.4);
-  const times = sampleTimeouts(random, leaseReads);
+  const times = sampleTimeouts(random);
   const usual = {
-    clockDriftPercent: pickRandom(random, [0, 10, 50]),
     commitNoticeMs: nextInt(random, 0, 10),
     entriesPerMessageMax: pickRandom(random, [1, 2, 8, 512]),
     bytesPerMessageMax: pickRandom(random, [1_024, 128 * 1024]),
@@ -48,7 +45,7 @@ export function sampleRaftOptions(random: RandomState): RaftOptions {
     const { min, max } = optionSpecs[name];
     if (nextBoolean(random, extremeChance)) usual[name] = pickRandom(random, [min, max]);
   }
-  const checkQuorum = nextBoolean(random, 0.8) || leaseReads;
+  const checkQuorum = nextBoolean(random, 0.8);
   const preVote = nextBoolean(random, 0.7);
   return parseOptions({
     ...times,
@@ -56,21 +53,18 @@ export function sampleRaftOptions(random: RandomState): RaftOptions {
     ...sampleClientOptions(random),
     preVote,
     checkQuorum,
-    leaseReads,
   });
 }
 
-function sampleTimeouts(random: RandomState, leaseReads: boolean): Partial<RaftOptions> {
-  // Long leases give a new leader time to commit while the old leader still serves reads, which exposes stale
-  // reads.
-  const isLong = !nextBoolean(random, leaseReads ? 0.5 : 0.8);
+function sampleTimeouts(random: RandomState): Partial<RaftOptions> {
+  const isLong = nextBoolean(random, 0.3);
   const usualMs = isLong ? nextInt(random, 300, 1_500) : nextInt(random, 100, 300);
   const electionTimeoutMinMs = nextBoolean(random, extremeChance)
     ? optionSpecs.electionTimeoutMinMs.min
     : usualMs;
-  // With a wide timeout range, a partitioned leader stays in its role long after it is replaced. Only the
-  // lease then prevents stale reads.
-  const isWide = nextBoolean(random, leaseReads ? 0.7 : 0.2);
+  // With a wide timeout range, a partitioned leader stays in its role long after it is replaced. Only
+  // ReadIndex then prevents stale reads.
+  const isWide = nextBoolean(random, 0.4);
   const spreadMs = isWide ? nextInt(random, 300, 2_000) : nextInt(random, 20, 300);
   const heartbeatMaxMs = Math.floor(electionTimeoutMinMs / 2);
   return {

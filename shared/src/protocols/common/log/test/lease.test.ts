@@ -11,7 +11,6 @@ import {
   createDurabilityTracker,
   createLease,
   createLeaseState,
-  disableLease,
   endLease,
   extendLease,
   getClockSpeedAnnouncement,
@@ -46,10 +45,6 @@ test('a lease that was ended is renewed only by a heartbeat sent afterwards', ()
   recordHeartbeatRoundStart(lease, 2, 110);
   extendLease(lease, 2, 80);
   expect(holdsLease(lease, 120)).toBe(true);
-  disableLease(lease);
-  recordHeartbeatRoundStart(lease, 3, 130);
-  extendLease(lease, 3, 80);
-  expect(holdsLease(lease, 140)).toBe(false);
 });
 
 test('a lease tracks only the 64 newest heartbeat rounds that a quorum has not acknowledged', () => {
