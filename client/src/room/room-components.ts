@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { Listeners } from '../net/index.js';
-import { TicketHolders } from './admission/ticket-holders.js';
+import { TicketHolders } from './admission/admitted-members.js';
 import { ByzantineController } from './byzantine/byzantine-controller.js';
 import { getRoomRole } from './changes/permissions.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';

@@ -3,7 +3,7 @@ import type { QuorateError } from '../api/error.js';
 import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
-import type { StoredHolders } from './admission/ticket-holders.js';
+import type { StoredHolders } from './admission/admitted-members.js';
 import type { ByzantineRecords } from './byzantine/byzantine-records.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';

@@ -1,4 +1,4 @@
-import type { TicketHolders } from './admission/ticket-holders.js';
+import type { TicketHolders } from './admission/admitted-members.js';
 import { createFailureLogger, type DoneCallback } from './done-callback.js';
 import type { StoredGroups } from './replication/group-report.js';
 import type { RoomDocuments } from './replication/room-documents.js';

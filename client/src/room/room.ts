@@ -6,7 +6,7 @@ import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
-import type { TicketHolders } from './admission/ticket-holders.js';
+import type { TicketHolders } from './admission/admitted-members.js';
 import { WaitingList } from './admission/waiting-list.js';
 import type { ByzantineController } from './byzantine/byzantine-controller.js';
 import { isControl } from './changes/change-rules.js';
