@@ -147,7 +147,11 @@ test('a tab rejects room settings that are forged, replayed or signed by another
   const own = await signer();
   const ended = { ...createRoomDocument(code, own.node, Date.now()), version: version + 1, ended: true };
   const foreign = await signNewRoom(own, ended);
-  const forged = { ...foreign, charter: current.charter, charterSignature: current.charterSignature };
+  const forged = {
+    ...foreign,
+    coHostList: current.coHostList,
+    coHostListSignature: current.coHostListSignature,
+  };
   await eve.sendControlMessage({ type: 'document', document: forged });
   await expect.poll(() => rejectionKinds(ada)).toEqual(['forged']);
   await eve.sendControlMessage({ type: 'document', document: foreign });
@@ -349,8 +353,8 @@ async function readStoredDocument(eve: HostileTab): Promise<SignedDocument> {
   const bytes = new Map(fields.map(([name, values]) => [name, new Uint8Array(values)]));
   const field = (name: string): Uint8Array<ArrayBuffer> => bytes.get(name) ?? new Uint8Array(0);
   return {
-    charter: field('charter'),
-    charterSignature: field('charterSignature'),
+    coHostList: field('coHostList'),
+    coHostListSignature: field('coHostListSignature'),
     body: field('body'),
     key: field('key'),
     signature: field('signature'),

@@ -366,8 +366,8 @@ export const roomMutants: readonly BaseMutant[] = [
   },
   {
     name: 'dismissed-co-hosts-sign-on',
-    description: 'A newer charter takes precedence over any document signed under an older one.',
-    edits: [{ file: admissionRules, find: 'a.charter.version - b.charter.version ||', replace: '' }],
+    description: 'A newer co-host list takes precedence over any document signed under an older one.',
+    edits: [{ file: admissionRules, find: 'a.coHostList.version - b.coHostList.version ||', replace: '' }],
     maxSeeds: 3000,
     foundBy: ['one-document', 'rights', 'monotonic-version'],
   },

@@ -4,7 +4,7 @@ import {
   type ApplyRequest,
   type Credentials,
   deriveNodeId,
-  encodeCharter,
+  encodeCoHostList,
   encodeMembershipChallenge,
   encodePolicy,
   encodeTicket,
@@ -56,7 +56,7 @@ export class TestMember {
     const policy = this.signPolicy({
       code,
       host: this.nodeId,
-      charter: this.signCharter(code, 1, []),
+      coHostList: this.signCoHostList(code, 1, []),
       version: 0,
       changedAtMs: 1,
       ended: false,
@@ -72,12 +72,12 @@ export class TestMember {
     return ticket === null ? this.admit(policy, this.applicant) : { ticket, policy };
   }
 
-  signCharter(code: string, version: number, coHosts: string[]): RoomPolicy['charter'] {
+  signCoHostList(code: string, version: number, coHosts: string[]): RoomPolicy['coHostList'] {
     return {
       version,
       coHosts,
       key: this.publicKey,
-      signature: this.#sign(encodeCharter(code, { version, coHosts })),
+      signature: this.#sign(encodeCoHostList(code, { version, coHosts })),
     };
   }
 

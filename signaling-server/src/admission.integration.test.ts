@@ -109,7 +109,7 @@ describe('an applicant', () => {
 
   it('is admitted by a co-host if the host does not respond', async () => {
     const { code, kim, ada, jun } = await openClass();
-    await kim.changePolicy({ charter: kim.key.signCharter(code, 2, [ada.nodeId]) });
+    await kim.changePolicy({ coHostList: kim.key.signCoHostList(code, 2, [ada.nodeId]) });
     kim.socket.off('applicant');
     expect(await jun.join(code)).toMatchObject(ok);
     expect(jun.credentials.ticket.issuer).toBe(ada.key.publicKey);
@@ -167,8 +167,8 @@ describe('a policy', () => {
     ];
     for (const forged of [
       eve.key.signPolicy(policy),
-      eve.key.signPolicy(policy, { charter: eve.key.signCharter(code, 2, [eve.nodeId]) }),
-      eve.key.signPolicy(policy, { charter: { ...policy.charter, coHosts: [eve.nodeId] } }),
+      eve.key.signPolicy(policy, { coHostList: eve.key.signCoHostList(code, 2, [eve.nodeId]) }),
+      eve.key.signPolicy(policy, { coHostList: { ...policy.coHostList, coHosts: [eve.nodeId] } }),
       ...changes.map((change) => ({ ...next, ...change })),
     ])
       expect(await eve.request('policy', forged)).toMatchObject(refusal('bad-ticket'));
@@ -177,10 +177,10 @@ describe('a policy', () => {
 
   it('of a dismissed co-host has no effect, and only listed members keep the tickets that it has issued', async () => {
     const { server, code, kim, eve, jun } = await openClass();
-    await kim.changePolicy({ charter: kim.key.signCharter(code, 2, [eve.nodeId]) });
+    await kim.changePolicy({ coHostList: kim.key.signCoHostList(code, 2, [eve.nodeId]) });
     const { policy } = kim.credentials;
     const dismissal = rules({ listed: [eve.nodeId, jun.nodeId], formerCoHosts: [eve.nodeId] });
-    await kim.changePolicy({ charter: kim.key.signCharter(code, 3, []), ...dismissal });
+    await kim.changePolicy({ coHostList: kim.key.signCoHostList(code, 3, []), ...dismissal });
     const usurped = eve.key.signPolicy(policy, { version: 99, ...rules({ epoch: 99 }) });
     const mal = await openTab(server, 'mal');
     expect(await mal.joinWith(eve.key.admit(usurped, mal.key.applicant))).toMatchObject(

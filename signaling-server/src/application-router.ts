@@ -72,7 +72,7 @@ export class ApplicationRouter {
 }
 
 function listPresentIssuers({ host, policy, memberships }: Room): string[] {
-  return [host, ...policy.charter.coHosts].filter((issuer) => memberships.has(issuer));
+  return [host, ...policy.coHostList.coHosts].filter((issuer) => memberships.has(issuer));
 }
 
 /** Calls `done` only if the issuer replies in time with a well-formed decision. */

@@ -79,7 +79,7 @@ export type CurrentGroup = Group & {
    * that responds, preferably in a visible tab, so it can change at any time. Null if there is none, or if
    * this tab has yet to catch up with the group.
    */
-  readonly coordinator: string | null;
+  readonly actingMember: string | null;
   readonly lab: LabProgress | null;
   /** Null unless the activity is a lesson. */
   readonly lesson: GroupLessonProgress | null;

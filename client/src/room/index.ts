@@ -1,5 +1,5 @@
 export { Admission, verifyPolicy } from './admission/admission.js';
-export { StoredHoldersSchema } from './admission/admitted-members.js';
+export { StoredMembersSchema } from './admission/admitted-members.js';
 export { promisify } from './api/async-commands.js';
 export { createConsoleApi } from './api/console.js';
 export { checkDisplayName } from './api/display-name.js';

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { Listeners } from '../net/index.js';
-import { TicketHolders } from './admission/admitted-members.js';
+import { AdmittedMembers } from './admission/admitted-members.js';
 import { ByzantineController } from './byzantine/byzantine-controller.js';
 import { getRoomRole } from './changes/permissions.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
@@ -53,8 +53,8 @@ export function createRoomComponents(options: RoomOptions) {
   /** The dependencies of most of the remaining components. */
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({ ...base, isHidden, browser: options.browser });
-  const holders = new TicketHolders(base, options.holders);
-  const saver = new RoomSaver({ ...options, document, holders, presence });
+  const admitted = new AdmittedMembers(base, options.admitted);
+  const saver = new RoomSaver({ ...options, document, admitted, presence });
 
   // Communication with other tabs.
   const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(options) });
@@ -106,7 +106,7 @@ export function createRoomComponents(options: RoomOptions) {
     flashed,
     roundTrips: new RoundTrips({ ...base, controlPlane }),
     presence,
-    holders,
+    admitted,
     saver,
     ...transport,
     records,

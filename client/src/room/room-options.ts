@@ -3,7 +3,7 @@ import type { QuorateError } from '../api/error.js';
 import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
-import type { StoredHolders } from './admission/admitted-members.js';
+import type { StoredMembers } from './admission/admitted-members.js';
 import type { ByzantineRecords } from './byzantine/byzantine-records.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
@@ -44,7 +44,7 @@ export type PersistedRoomState = {
   readonly answers: StoredPollAnswers;
   readonly groups: StoredGroups;
   readonly recovery: StoredRecovery;
-  readonly holders: StoredHolders;
+  readonly admitted: StoredMembers;
 };
 
 export type RoomEndReason = 'ended' | 'removed' | 'expired';
@@ -73,7 +73,7 @@ export type RoomOptions = {
   readonly launchSpare: SpareLauncher | null;
   readonly page: PageEnvironment;
   readonly admission: Admission;
-  readonly holders: StoredHolders;
+  readonly admitted: StoredMembers;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
   readonly loadOverlay: OverlayLoader;

@@ -1,4 +1,4 @@
-import type { TicketHolders } from './admission/admitted-members.js';
+import type { AdmittedMembers } from './admission/admitted-members.js';
 import { createFailureLogger, type DoneCallback } from './done-callback.js';
 import type { StoredGroups } from './replication/group-report.js';
 import type { RoomDocuments } from './replication/room-documents.js';
@@ -10,7 +10,7 @@ type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;
 
 export type RoomSaverDependencies = Pick<RoomOptions, 'save' | 'groups' | 'recovery' | keyof RoomSecrets> & {
   readonly document: RoomDocuments;
-  readonly holders: TicketHolders;
+  readonly admitted: AdmittedMembers;
   readonly presence: TabPresenceTracker;
 };
 
@@ -35,13 +35,20 @@ export class RoomSaver {
   }
 
   save(done = createFailureLogger('The room could not be saved to disk')): void {
-    const { document, presence, holders, save } = this.#context;
+    const { document, presence, admitted, save } = this.#context;
     const { version } = document.room;
     if (version === null || this.#isStopped) return done(null);
     const groups = { ...document.storedGroups, reports: this.#reports };
     const recovery = { changes: document.room.storedChanges, runs: [...this.keptRuns] };
     save(
-      { version, groups, recovery, holders: holders.seen, tabs: presence.recordsToStore(), ...this.#secrets },
+      {
+        version,
+        groups,
+        recovery,
+        admitted: admitted.seen,
+        tabs: presence.recordsToStore(),
+        ...this.#secrets,
+      },
       done,
     );
   }

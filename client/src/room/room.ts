@@ -6,7 +6,7 @@ import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
-import type { TicketHolders } from './admission/admitted-members.js';
+import type { AdmittedMembers } from './admission/admitted-members.js';
 import { WaitingList } from './admission/waiting-list.js';
 import type { ByzantineController } from './byzantine/byzantine-controller.js';
 import { isControl } from './changes/change-rules.js';
@@ -46,7 +46,7 @@ export class Room {
   readonly self: NodeId;
   readonly page: PageEnvironment;
   readonly admission: Admission;
-  readonly holders: TicketHolders;
+  readonly admitted: AdmittedMembers;
   readonly waiting: WaitingList;
   readonly reachability: Reachability;
   readonly links: RoomLinks;
@@ -87,7 +87,7 @@ export class Room {
     const components = createRoomComponents(options);
     this.#components = components;
     this.admission = components.admission;
-    this.holders = components.holders;
+    this.admitted = components.admitted;
     this.waiting = new WaitingList(components.admission, options.page.scheduler);
     this.reachability = components.reachability;
     this.links = components.links;
@@ -221,7 +221,7 @@ export class Room {
       group: this.groupSync.info(),
       excluded: this.groupSync.excluded,
       ...fromRecords,
-      removed: this.holders
+      removed: this.admitted
         .completeRemoved(fromRecords.removed)
         .filter(({ id }) => getCurrentKey(this.document, id) === id && !findSpare(this.document, id)),
       unreachable: this.reachability.unreachable,
@@ -257,15 +257,15 @@ export class Room {
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
     this.reachability.setMembers(members);
-    this.addHolders(members);
+    this.addAdmitted(members);
     this.links.update();
     if (this.reachability.isLargeRoom) this.#components.tunnels.start();
     this.#components.changed.emit();
   }
 
   /** Records members that hold a ticket, if this tab is the host or a co-host. */
-  addHolders(members: readonly Member[]): void {
-    if (!this.isSigner || !this.holders.add(members)) return;
+  addAdmitted(members: readonly Member[]): void {
+    if (!this.isSigner || !this.admitted.add(members)) return;
     this.#components.saver.save();
     this.#components.changed.emit();
   }
@@ -372,7 +372,7 @@ export class Room {
     const { controlPlane } = this.#components;
     this.#components.saver.save();
     // A tab that has just been appointed co-host has not recorded the members yet.
-    if (this.holders.seen.length === 0) this.addHolders(this.reachability.members);
+    if (this.admitted.seen.length === 0) this.addAdmitted(this.reachability.members);
     this.admission.adopt(version.policy);
     controlPlane.followScope();
     for (const peer of version.document.removed) {

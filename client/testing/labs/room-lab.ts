@@ -82,7 +82,7 @@ export class RoomPlayers extends VirtualPlayers {
       if (this.#drivers.has(holder ?? player)) continue;
       const tab = this.tabOf(player);
       if (!tab.isOpen) tab.open();
-      await this.until(() => tab.room.groupSync.coordinator !== null);
+      await this.until(() => tab.room.groupSync.actingMember !== null);
       this.#drivers.set(player, driveLab(tab, lab));
     }
   }

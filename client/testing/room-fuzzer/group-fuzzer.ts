@@ -193,7 +193,7 @@ class GroupFuzzer {
     const findDifference = (): string | null => {
       if (this.#hasHost && tabs.some(({ version }) => version?.digest !== host.version?.digest))
         return 'tabs use different room documents';
-      const describe = ({ room }: VirtualTab) => JSON.stringify([room.document, room.groupSync.coordinator]);
+      const describe = ({ room }: VirtualTab) => JSON.stringify([room.document, room.groupSync.actingMember]);
       const isWhole = (group: readonly VirtualTab[]): boolean =>
         new Set(group.map(describe)).size === 1 &&
         group.every((a) => group.every((b) => a === b || a.mesh.links().get(b.id)?.state === 'direct'));

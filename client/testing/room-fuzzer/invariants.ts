@@ -134,9 +134,9 @@ export class RoomInvariantChecker {
  * A version that ends the room is always the newest. Other versions are ordered by the version number of
  * their co-host list, and then by their own.
  */
-function isOlder({ document, charter }: RoomDocumentVersion, before: RoomDocumentVersion): boolean {
+function isOlder({ document, coHostList }: RoomDocumentVersion, before: RoomDocumentVersion): boolean {
   if (document.ended !== before.document.ended) return before.document.ended;
-  if (charter.version !== before.charter.version) return charter.version < before.charter.version;
+  if (coHostList.version !== before.coHostList.version) return coHostList.version < before.coHostList.version;
   return document.version < before.document.version;
 }
 
@@ -185,7 +185,7 @@ export function findUnconvergedState(
 /** Checks that every teacher lists every tab in the room, and that no revoked tab has a link or a place. */
 function findAdmissionMismatch(sim: SimulatedRoom, present: readonly VirtualTab[]): RoomViolation | null {
   for (const { name, room } of present) {
-    const listed = room.holders.listIds();
+    const listed = room.admitted.listIds();
     const unseen = room.isSigner ? present.find(({ id }) => !listed.includes(id)) : undefined;
     if (unseen !== undefined)
       return { invariant: 'roster-converges', reason: `${name} does not list the member ${unseen.name}` };

@@ -19,7 +19,7 @@ export function isPermitted(
 ): boolean {
   if (version === null) return permission === 'none' || permission === 'own-node';
   const { host, studentPermissions, removed } = version.document;
-  const isCoHost = version.charter.coHosts.includes(by);
+  const isCoHost = version.coHostList.coHosts.includes(by);
   if (by === host || permission === 'none') return true;
   if (permission === 'own-node') return isCoHost || studentPermissions !== 'nothing';
   if (removed.includes(by)) return false;

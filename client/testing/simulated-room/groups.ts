@@ -25,7 +25,7 @@ export async function startGroups(
   const serialAt = ({ room }: VirtualTab) => room.document?.groupWork?.assignment?.serial;
   const isWorking = (tab: VirtualTab): boolean =>
     serialAt(tab) === serialAt(sim.host) &&
-    tab.room.groupSync.coordinator !== null &&
+    tab.room.groupSync.actingMember !== null &&
     (activity.kind !== 'protocol' || tab.room.run !== null);
   sim.advanceUntil(() => started.flat().every(isWorking));
   return started;

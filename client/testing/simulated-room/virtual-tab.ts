@@ -44,7 +44,7 @@ const noSecrets = {
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
   recovery: emptyStoredRecovery,
-  holders: [],
+  admitted: [],
 };
 /** Interval at which a tab that has not been admitted applies again. */
 const applicationRetryMs = 1_000;
@@ -107,7 +107,8 @@ export class VirtualTab {
   #version: RoomDocumentVersion | null = null;
   #activeVersion: RoomDocumentVersion | null = null;
   #tabs: readonly StoredTab[] = [];
-  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'recovery' | 'holders'> = noSecrets;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'recovery' | 'admitted'> =
+    noSecrets;
   #credentials: Credentials | null = null;
   #cancelApplication = (): void => undefined;
   #generation = 0;

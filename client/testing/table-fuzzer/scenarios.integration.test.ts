@@ -114,7 +114,7 @@ describe('under Raft', () => {
     expect(await get(di)).toMatchObject({ value: 'pizza' });
   });
 
-  test('a friend is added although the coordinator’s node is cut off', async () => {
+  test('a friend is added although the acting member’s node is cut off', async () => {
     const { room, ada, di, put, expectVoters } = await openTable(3);
     await put(ada, 'pizza');
     await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([ada.id], ['*'])));
@@ -259,7 +259,7 @@ describe('an absent person', () => {
     expectVoters('Ada', 'Bo', 'Cy', 'Di');
   });
 
-  test('stays out although the coordinator reloads, and after a lab', async () => {
+  test('stays out although the acting member reloads, and after a lab', async () => {
     const { room, ada, ed, expectVoters } = await openTable(5, 'pbft');
     room.lock(ed);
     room.advance(6_000);

@@ -26,14 +26,15 @@ export function encodeTicket({ code, host }: RoomId, ticket: UnsignedTicket): Ui
   return encodeStatement('ticket', [code, host, nodeId, name, watch, admittedMs, epoch]);
 }
 
-type Charter = Pick<RoomPolicy['charter'], 'version' | 'coHosts' | 'appointments'>;
+type CoHostList = Pick<RoomPolicy['coHostList'], 'version' | 'coHosts' | 'appointments'>;
 
 /** Returns the bytes that are signed to appoint the first `count` co-hosts, by default all. */
-export function encodeCharter(
+export function encodeCoHostList(
   code: string,
-  { version, coHosts, appointments }: Charter,
+  { version, coHosts, appointments }: CoHostList,
   count?: number,
 ): Uint8Array {
+  // Stored rooms carry signatures on these tags, so they cannot change.
   return encodeStatement(appointments ? 'extensible charter' : 'charter', [
     code,
     version,
@@ -42,7 +43,7 @@ export function encodeCharter(
 }
 
 /** Returns the number of co-hosts that the host has appointed itself. They come first in the list. */
-export function countHostAppointees({ coHosts, appointments = [] }: Charter): number {
+export function countHostAppointees({ coHosts, appointments = [] }: CoHostList): number {
   return coHosts.length - appointments.length;
 }
 
@@ -52,11 +53,11 @@ export function encodePolicy(policy: Omit<RoomPolicy, 'signature'>): Uint8Array 
   return encodeStatement('policy', [code, host, version, changedAtMs, digest, listRules(policy)]);
 }
 
-function listRules({ charter, ended, removed, admission }: Omit<RoomPolicy, 'signature'>): unknown[] {
+function listRules({ coHostList, ended, removed, admission }: Omit<RoomPolicy, 'signature'>): unknown[] {
   const { locked, epoch, listed, formerCoHosts, replaced = [] } = admission;
   return [
-    charter.version,
-    charter.coHosts,
+    coHostList.version,
+    coHostList.coHosts,
     ended,
     removed,
     locked,
@@ -72,12 +73,12 @@ export function getTicketSignature(room: RoomId, ticket: Ticket): SignatureCheck
 }
 
 export function getPolicySignatures(policy: RoomPolicy): SignatureCheck[] {
-  const { code, charter, key, signature } = policy;
+  const { code, coHostList, key, signature } = policy;
   return [
-    ...[charter, ...(charter.appointments ?? [])].map(
+    ...[coHostList, ...(coHostList.appointments ?? [])].map(
       (signer, i): SignatureCheck => [
         hexToBytes(signer.key),
-        encodeCharter(code, charter, countHostAppointees(charter) + i),
+        encodeCoHostList(code, coHostList, countHostAppointees(coHostList) + i),
         hexToBytes(signer.signature),
       ],
     ),
@@ -87,18 +88,18 @@ export function getPolicySignatures(policy: RoomPolicy): SignatureCheck[] {
 
 /** Returns why a policy exceeds its signer's authority, or null if it does not. Signatures are not verified. */
 export function findPolicyProblem(policy: RoomPolicy): string | null {
-  const { host, charter, key, ended, removed } = policy;
-  if (deriveNodeIdFromHex(charter.key) !== host) return 'its charter belongs to another host';
+  const { host, coHostList, key, ended, removed } = policy;
+  if (deriveNodeIdFromHex(coHostList.key) !== host) return 'its co-host list belongs to another host';
   if (!isHostOrCoHost(policy, deriveNodeIdFromHex(key)))
     return 'its signer is neither the host nor a co-host';
-  const count = countHostAppointees(charter);
-  const isUnauthorised = charter.appointments?.some(
+  const count = countHostAppointees(coHostList);
+  const isUnauthorised = coHostList.appointments?.some(
     (signer, i) =>
-      count < 0 || !charter.coHosts.slice(0, count + i).includes(deriveNodeIdFromHex(signer.key)),
+      count < 0 || !coHostList.coHosts.slice(0, count + i).includes(deriveNodeIdFromHex(signer.key)),
   );
   if (isUnauthorised) return 'a co-host was not appointed by an earlier one';
-  if (charter.coHosts.some((node) => removed.includes(node))) return 'it removes a co-host';
-  if (ended && key !== charter.key) return 'only the host can end a room';
+  if (coHostList.coHosts.some((node) => removed.includes(node))) return 'it removes a co-host';
+  if (ended && key !== coHostList.key) return 'only the host can end a room';
   return removed.includes(host) ? 'it removes the host' : null;
 }
 
@@ -110,9 +111,9 @@ export function findPolicyProblem(policy: RoomPolicy): string | null {
 export function comparePolicies(a: RoomPolicy, b: RoomPolicy): number {
   return (
     Number(a.ended) - Number(b.ended) ||
-    a.charter.version - b.charter.version ||
+    a.coHostList.version - b.coHostList.version ||
     a.version - b.version ||
-    Number(a.key === a.charter.key) - Number(b.key === b.charter.key) ||
+    Number(a.key === a.coHostList.key) - Number(b.key === b.coHostList.key) ||
     (a.key === b.key ? 0 : compareIds(deriveNodeIdFromHex(a.key), deriveNodeIdFromHex(b.key))) ||
     a.changedAtMs - b.changedAtMs ||
     compareIds(a.digest, b.digest)
@@ -124,13 +125,13 @@ export function haveSameRules(a: RoomPolicy, b: RoomPolicy): boolean {
   return JSON.stringify(listRules(a)) === JSON.stringify(listRules(b));
 }
 
-export function isHostOrCoHost({ host, charter }: RoomPolicy, node: NodeId): boolean {
-  return node === host || charter.coHosts.includes(node);
+export function isHostOrCoHost({ host, coHostList }: RoomPolicy, node: NodeId): boolean {
+  return node === host || coHostList.coHosts.includes(node);
 }
 
 /** Returns the tabs whose signature can be on a valid ticket. */
-export function listIssuers({ host, charter, admission }: RoomPolicy): NodeId[] {
-  return [host, ...charter.coHosts, ...admission.formerCoHosts];
+export function listIssuers({ host, coHostList, admission }: RoomPolicy): NodeId[] {
+  return [host, ...coHostList.coHosts, ...admission.formerCoHosts];
 }
 
 /** Returns whether a tab's membership is independent of the lock and the epoch. */
@@ -140,9 +141,9 @@ export function isListed(policy: RoomPolicy, node: NodeId): boolean {
 
 /** Returns whether a policy rejects a ticket. The ticket's signature is not verified. */
 export function isTicketRevoked(policy: RoomPolicy, { nodeId, epoch, issuer: key }: Ticket): boolean {
-  const { host, charter, admission, removed } = policy;
+  const { host, coHostList, admission, removed } = policy;
   if (removed.includes(nodeId)) return true;
-  const issuer = key === charter.key ? host : deriveNodeIdFromHex(key);
+  const issuer = key === coHostList.key ? host : deriveNodeIdFromHex(key);
   if (isListed(policy, nodeId)) return !listIssuers(policy).includes(issuer);
   return admission.locked || epoch < admission.epoch || !isHostOrCoHost(policy, issuer);
 }

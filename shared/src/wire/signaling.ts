@@ -12,7 +12,7 @@ import { maxCounter } from '../core/index.js';
  * The signaling protocol version, sent in the handshake as `auth: { version }`. A server with another version
  * refuses the connection.
  */
-export const signalingVersion = 3;
+export const signalingVersion = 4;
 
 /**
  * Limits shared by tabs and the signaling server. Sizes are in UTF-8 bytes, and name lengths are in code
@@ -158,7 +158,7 @@ export const AdmissionRulesSchema = fields({
 });
 
 /**
- * One entry for each co-host at the end of a charter's list that the host has not signed: an earlier co-host's
+ * One entry for each co-host at the end of a co-host list that the host has not signed: an earlier co-host's
  * signature on the list up to that one. It is absent unless the host lets co-hosts appoint others.
  */
 export const AppointmentsSchema = v.exactOptional(
@@ -173,7 +173,7 @@ export const RoomPolicySchema = fields({
   code: RoomCodeSchema,
   host: NodeIdSchema,
   /** The host's public key, and its signature on the list of co-hosts. */
-  charter: fields({
+  coHostList: fields({
     version: counter,
     key: hex(32),
     coHosts: nodeIds(signalingLimits.maxCoHosts),

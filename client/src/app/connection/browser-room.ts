@@ -78,7 +78,7 @@ const loadChanges: RoomOptions['loadChanges'] = (done) => {
 /** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
 export function createBrowserRoom(
   { nodeId: self, identity, code, claim }: LocalMember,
-  { version, tabs, byzantine, answers, groups, recovery, holders }: StoredRoom,
+  { version, tabs, byzantine, answers, groups, recovery, admitted }: StoredRoom,
   signaling: SignalingClient,
   options: Pick<
     RoomOptions,
@@ -105,7 +105,7 @@ export function createBrowserRoom(
     answers,
     groups,
     recovery,
-    holders,
+    admitted,
     signer: claim === null ? null : signer,
     createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),

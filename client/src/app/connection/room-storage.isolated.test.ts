@@ -53,7 +53,7 @@ function createOldRecord() {
 
 /** Returns a stored room whose document the host has signed, whatever its format. */
 function createRecord(document: object) {
-  const body = encodeValue({ charter: sha256(current.signed.charter), document });
+  const body = encodeValue({ charter: sha256(current.signed.coHostList), document });
   const tag = new TextEncoder().encode('quorate room document 1\n');
   const signature = createFakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
   return {
@@ -82,6 +82,14 @@ test('overwrites a room stored in an older format, even if its version number is
   const storage = new RoomStorage();
   await storage.save({ ...emptyStoredRoom, node: host.node, version: current });
   expect((await storage.load(testRoomCode, host.node)).version).toEqual(current);
+});
+
+test('loads a room that version 2.0 has stored', async () => {
+  const { coHostList: charter, coHostListSignature: charterSignature, ...rest } = current.signed;
+  const holders = [{ nodeId: host.node, name: 'Ada', watch: false, admittedMs: 1, epoch: 0 }];
+  stored.record = { ...createOldRecord(), document: { charter, charterSignature, ...rest }, holders };
+  const { version, admitted } = await new RoomStorage().load(testRoomCode, host.node);
+  expect({ version, admitted }).toEqual({ version: current, admitted: holders });
 });
 
 test('resolves a save without waiting for later saves, which share one write', async () => {

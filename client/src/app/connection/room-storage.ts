@@ -17,7 +17,7 @@ import {
   type RoomDocumentVersion,
   SignedDocumentSchema,
   StoredGroupsSchema,
-  StoredHoldersSchema,
+  StoredMembersSchema,
   StoredPollAnswersSchema,
   StoredRecoverySchema,
   StoredTabSchema,
@@ -33,7 +33,9 @@ type StoredRecord = {
   readonly answers: unknown;
   readonly groups: unknown;
   readonly recovery?: unknown;
-  readonly holders: unknown;
+  readonly admitted?: unknown;
+  /** The name of `admitted` in version 2.0. */
+  readonly holders?: unknown;
   readonly ticket: unknown;
   /**
    * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
@@ -60,7 +62,7 @@ export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
 export const emptyStoredRoom: StoredRoom = {
   version: null,
   ticket: null,
-  holders: [],
+  admitted: [],
   tabs: [],
   byzantine: emptyByzantineRecords,
   answers: emptyStoredAnswers,
@@ -100,7 +102,7 @@ export class RoomStorage {
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     const groups = v.safeParse(StoredGroupsSchema, stored.groups);
     const recovery = v.safeParse(StoredRecoverySchema, stored.recovery);
-    const holders = v.safeParse(StoredHoldersSchema, stored.holders);
+    const admitted = v.safeParse(StoredMembersSchema, stored.admitted ?? stored.holders);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
@@ -110,7 +112,7 @@ export class RoomStorage {
       answers: answers.success ? answers.output : emptyStoredAnswers,
       groups: groups.success ? groups.output : emptyStoredGroups,
       recovery: recovery.success ? recovery.output : emptyStoredRecovery,
-      holders: holders.success ? holders.output : [],
+      admitted: admitted.success ? admitted.output : [],
       ticket: v.is(TicketSchema, stored.ticket) ? stored.ticket : null,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
@@ -184,8 +186,19 @@ function isSigned(version: RoomDocumentVersion): Promise<boolean> {
   return new Promise((resolve) => verifyDocumentSignatures(version, verifySignatureWithCallback, resolve));
 }
 
+/** Accepts a document that version 2.0 has stored, which has other names for two fields. */
+const StoredDocumentSchema = v.pipe(
+  v.record(v.string(), v.unknown()),
+  v.transform(({ charter, charterSignature, ...rest }) => ({
+    coHostList: charter,
+    coHostListSignature: charterSignature,
+    ...rest,
+  })),
+  SignedDocumentSchema,
+);
+
 function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
-  const signed = v.safeParse(SignedDocumentSchema, stored.document);
+  const signed = v.safeParse(StoredDocumentSchema, stored.document);
   if (!signed.success) return null;
   try {
     return decodeDocumentVersion(signed.output, room);

@@ -45,8 +45,8 @@ export function createGroupStore({ api, info }: RoomSignals): LabStore {
 
 /** Ranks the players in their order, so that another page sets up each attempt. A hidden page receives no trace. */
 function findRank({ group, tabs }: RoomInfo): number | null {
-  // A page has no coordinator until it has the group's latest document.
-  if (!group?.coordinator) return null;
+  // A page has no acting member until it has the group's latest document.
+  if (!group?.actingMember) return null;
   const rank = chooseActingTabs([...(group.lab?.players ?? []), ...group.members], {
     isAble: (node) => tabs.some((tab) => tab.id === node && !tab.hidden && isTabResponding(tab)),
   }).indexOf(tabs.find(({ self }) => self)?.id ?? '');

@@ -12,35 +12,35 @@ import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 
-/** The ticket holders that a host or co-host has seen, each with the epoch in which it last saw them. */
-export const StoredHoldersSchema = v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema }));
-export type StoredHolders = v.InferOutput<typeof StoredHoldersSchema>;
+/** The members that a host or co-host has seen, each with the epoch in which it last saw them. */
+export const StoredMembersSchema = v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema }));
+export type StoredMembers = v.InferOutput<typeof StoredMembersSchema>;
 
-export type TicketHoldersDependencies = {
+export type AdmittedMembersDependencies = {
   readonly admission: Admission;
   readonly roster: Pick<Roster, 'list'>;
   readonly document: Pick<RoomDocuments, 'version'>;
 };
 
 /** The host's or a co-host's list of everyone who holds a valid ticket, whether or not they have ever connected. */
-export class TicketHolders {
-  readonly #context: TicketHoldersDependencies;
-  #seen: StoredHolders;
+export class AdmittedMembers {
+  readonly #context: AdmittedMembersDependencies;
+  #seen: StoredMembers;
 
-  constructor(context: TicketHoldersDependencies, stored: StoredHolders) {
+  constructor(context: AdmittedMembersDependencies, stored: StoredMembers) {
     this.#context = context;
     this.#seen = stored;
   }
 
-  /** The holders that this tab has admitted or has seen on the server. Removed ones are kept for their names. */
-  get seen(): StoredHolders {
+  /** The members that this tab has admitted or has seen on the server. Removed ones are kept for their names. */
+  get seen(): StoredMembers {
     return this.#seen;
   }
 
   /** Records members that hold a valid ticket now. Returns whether any of them was new. */
   add(members: readonly Member[]): boolean {
     const { removed, admission } = this.#context.admission.policy;
-    const kept = this.#seen.filter((holder) => this.#isValid(holder) || removed.includes(holder.nodeId));
+    const kept = this.#seen.filter((member) => this.#isValid(member) || removed.includes(member.nodeId));
     const known = new Set(kept.map(({ nodeId }) => nodeId));
     const added = members
       .filter(({ nodeId }) => !known.has(nodeId))
@@ -49,7 +49,7 @@ export class TicketHolders {
     return added.length > 0;
   }
 
-  /** Returns the holders in order of admission. A holder that only the room document names has `admittedMs` 0. */
+  /** Returns the members in order of admission. A member that only the room document names has `admittedMs` 0. */
   list(): Member[] {
     const { admission, document, roster } = this.#context;
     const { listed, epoch } = admission.policy.admission;
@@ -67,12 +67,12 @@ export class TicketHolders {
       admission.ticket,
     ];
     const byId = new Map(
-      all.filter((holder) => this.#isValid(holder)).map((holder) => [holder.nodeId, holder]),
+      all.filter((member) => this.#isValid(member)).map((member) => [member.nodeId, member]),
     );
     return [...byId.values()].sort((a, b) => a.admittedMs - b.admittedMs);
   }
 
-  /** Returns the holders whose tickets a new epoch keeps valid. */
+  /** Returns the members whose tickets a new epoch keeps valid. */
   listIds(): NodeId[] {
     return this.list()
       .slice(0, signalingLimits.maxMembers)
@@ -87,7 +87,7 @@ export class TicketHolders {
     return [...withRecords, ...others.map(({ nodeId: id, name }) => ({ id, name }))];
   }
 
-  #isValid({ nodeId, epoch }: StoredHolders[number]): boolean {
+  #isValid({ nodeId, epoch }: StoredMembers[number]): boolean {
     const { policy } = this.#context.admission;
     return (
       findAdmissionRefusal(policy, nodeId) === null &&

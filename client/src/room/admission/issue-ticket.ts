@@ -39,15 +39,15 @@ export function issueTicket(
   const refusal = findAdmissionRefusal(policy, applicant.nodeId);
   if (refusal === 'room-locked') room.waiting.add(applicant);
   if (refusal !== null) return done(refusal);
-  const holders = room.holders.list();
-  const known = holders.find(({ nodeId }) => nodeId === applicant.nodeId);
-  if (known === undefined && holders.length >= signalingLimits.maxMembers) return done('room-full');
+  const admitted = room.admitted.list();
+  const known = admitted.find(({ nodeId }) => nodeId === applicant.nodeId);
+  if (known === undefined && admitted.length >= signalingLimits.maxMembers) return done('room-full');
   const admittedMs = Math.max(
     room.page.scheduler.dateMs(),
-    nextCounterValue(holders.at(-1)?.admittedMs ?? 0),
+    nextCounterValue(admitted.at(-1)?.admittedMs ?? 0),
   );
   // A key that applies again keeps its name, so that an early member cannot take the name of a later one.
   const member = known !== undefined && known.admittedMs > 0 ? known : { ...applicant, admittedMs };
-  room.addHolders([member]);
+  room.addAdmitted([member]);
   signTicket(signer, policy, member, (ticket) => done(ticket ?? 'host-away'));
 }

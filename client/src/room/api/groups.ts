@@ -78,10 +78,10 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   async answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void> {
     const room = this.#preconditions.requireRoom();
     const group = room.groupReports.list().find(({ members }) => members.includes(claim?.seat ?? ''));
-    const holders = room.isSigner ? room.holders.listIds() : [];
+    const admitted = room.isSigner ? room.admitted.listIds() : [];
     const isDeserted = !group?.members.some((node) => room.reachability.isPresent(node));
     const checkpoint = (isDeserted && group?.report?.lab) || null;
-    await this.#change('answerClaim', { claim, isConfirmed, holders, checkpoint });
+    await this.#change('answerClaim', { claim, isConfirmed, admitted, checkpoint });
   }
 
   async start(given: GroupActivity): Promise<void> {

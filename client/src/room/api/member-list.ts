@@ -5,7 +5,7 @@ import { findSpare, listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';
 
 function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: string): boolean {
-  if (!policy.charter.coHosts.includes(node)) return node !== policy.host;
+  if (!policy.coHostList.coHosts.includes(node)) return node !== policy.host;
   return (
     roomVersion?.document.groupWork?.includesHost === true &&
     checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null
@@ -19,7 +19,7 @@ function findConfirmer({ document }: Room, node: string): string | null {
 
 export function listMembers(room: Room): MemberInfo[] {
   const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
-  return room.holders
+  return room.admitted
     .list()
     .filter(({ nodeId }) => !findSpare(room.document, nodeId))
     .map(({ nodeId: id, name, watch, admittedMs }) => ({

@@ -12,9 +12,9 @@ import type { RoomApiPreconditions } from './preconditions.js';
 export function createMembersApi(preconditions: RoomApiPreconditions): Omit<MembersApi, 'list' | 'waiting'> {
   const change = (given: DocumentChange) => changeRoomDocument(preconditions.requireRoom(), given);
   const requireSigner = (): Room => preconditions.requireSigner();
-  const listHolders = () => requireSigner().holders.listIds();
+  const listAdmitted = () => requireSigner().admitted.listIds();
   return {
-    lock: async () => change({ kind: 'lock', holders: listHolders() }),
+    lock: async () => change({ kind: 'lock', admitted: listAdmitted() }),
     unlock: async () => change({ kind: 'unlock' }),
     appoint: async (node) => {
       const { tabs } = preconditions.requireRoom().info();
@@ -23,7 +23,7 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
       await change({ kind: 'appoint', node: preconditions.requireTab(node) });
     },
     dismiss: async (node) =>
-      change({ kind: 'dismiss', node: preconditions.requireTab(node), holders: listHolders() }),
+      change({ kind: 'dismiss', node: preconditions.requireTab(node), admitted: listAdmitted() }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
       assertNameIsFree(preconditions.requireRoom().info().tabs, node, name);
@@ -32,7 +32,7 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
     remove: async (given) => {
       const known = new Set(
         requireSigner()
-          .holders.list()
+          .admitted.list()
           .map(({ nodeId }) => nodeId),
       );
       const nodes = [given]
@@ -42,12 +42,12 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
         .map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
       const { document, admission } = requireSigner();
       // Without a teacher, every member is a co-host.
-      const coHosts = document?.groupWork?.includesHost ? admission.policy.charter.coHosts : [];
+      const coHosts = document?.groupWork?.includesHost ? admission.policy.coHostList.coHosts : [];
       const dismissed = coHosts.filter((id) => nodes.includes(id));
-      for (const node of dismissed) await change({ kind: 'dismiss', node, holders: listHolders() });
+      for (const node of dismissed) await change({ kind: 'dismiss', node, admitted: listAdmitted() });
       // A co-host could have recorded a second key as someone else's spare, which no list of members shows.
       const spares = dismissed.length > 0 ? listIdleSpares(requireSigner()) : [];
-      await change({ kind: 'remove', nodes: [...spares, ...nodes], holders: listHolders() });
+      await change({ kind: 'remove', nodes: [...spares, ...nodes], admitted: listAdmitted() });
     },
     admit: async (node) => {
       if (

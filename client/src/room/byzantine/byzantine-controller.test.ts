@@ -365,7 +365,7 @@ describe('Byzantine commands', () => {
     });
 
     test('when one is removed from the room, the other stops colluding until it is readmitted', () => {
-      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], holders: [] });
+      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], admitted: [] });
       lost.add(mia.node);
       controllerOf(host).follow(version.document);
       expect(applied).toEqual(['eve pbft correct']);
@@ -376,7 +376,7 @@ describe('Byzantine commands', () => {
     });
 
     test('when one is removed from the room, the other stops colluding even if the host reloads', () => {
-      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], holders: [] });
+      version = signChange(version, host, { kind: 'remove', nodes: [mia.node], admitted: [] });
       tabs.delete(mia.node);
       openTab(host);
       controllerOf(eve).refreshCollusion();
@@ -428,7 +428,7 @@ describe('Byzantine commands', () => {
     version = signChange(version, host, { kind: 'setStudentPermissions', permissions: 'everything' });
     makeByzantine(host, ada, 'silent');
     makeByzantine(ada, mia, 'equivocating');
-    version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node, admitted: [] });
     applied = [];
     expect(endAll(ada)).toBe('ok');
     expect(applied).toEqual([]);
@@ -494,7 +494,7 @@ describe('conflicting commands from two tabs', () => {
     tabs.delete(eve.node);
     end(ada, eve);
     makeByzantine(ada, mia, 'equivocating');
-    version = signChange(version, host, { kind: 'dismiss', node: ada.node, holders: [] });
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node, admitted: [] });
     openTab(eve);
     controllerOf(ada).linkUp(eve.node);
     expect(seenBy(eve)).toEqual(['eve silent']);

@@ -32,7 +32,7 @@ test.each([
   const send = refuseWith(code);
   const version = {
     document: { host: 'host', runs: [{ id: 'run', running: true }] },
-    charter: { coHosts: [] },
+    coHostList: { coHosts: [] },
   };
   const reporter = new CollusionReporter({
     document: { version: version as unknown as RoomDocumentVersion },

@@ -21,16 +21,16 @@ export function applyAdmissionChange(
   version: RoomDocumentVersion,
   change: AdmissionChange,
 ): Partial<RoomDocument> {
-  const { document, charter } = version;
+  const { document, coHostList } = version;
   const { admission, removed, speedOverride } = document;
   switch (change.kind) {
     case 'lock':
-      return { admission: { ...startEpoch(admission, change.holders, removed), locked: true } };
+      return { admission: { ...startEpoch(admission, change.admitted, removed), locked: true } };
     case 'unlock':
       return { admission: { ...admission, locked: false } };
     case 'remove':
       return {
-        ...removeMembers(version, change.nodes, change.holders),
+        ...removeMembers(version, change.nodes, change.admitted),
         ...(speedOverride &&
           change.nodes.includes(speedOverride.by) &&
           setSpeed(document, speedOverride.original)),
@@ -45,11 +45,11 @@ export function applyAdmissionChange(
       };
     }
     case 'addSpare':
-      return addSpare(version, change.spare, change.holders);
+      return addSpare(version, change.spare, change.admitted);
     case 'dismiss': {
-      if (!charter.coHosts.includes(change.node)) return {};
+      if (!coHostList.coHosts.includes(change.node)) return {};
       const formerCoHosts = union(admission.formerCoHosts, [change.node]).slice(-maxFormerCoHosts);
-      return { admission: { ...startEpoch(admission, change.holders, removed), formerCoHosts } };
+      return { admission: { ...startEpoch(admission, change.admitted, removed), formerCoHosts } };
     }
   }
 }
@@ -57,7 +57,7 @@ export function applyAdmissionChange(
 function addSpare(
   version: RoomDocumentVersion,
   spare: Spare,
-  holders: readonly NodeId[],
+  admitted: readonly NodeId[],
 ): Partial<RoomDocument> {
   const { document } = version;
   const { node, holder, slot } = spare;
@@ -68,7 +68,7 @@ function addSpare(
   const replaced = listSpares(document, [holder]).flatMap((each) =>
     each.slot === slot && each.node !== node ? each.node : [],
   );
-  const next = { ...document, ...removeMembers(version, replaced, holders) };
+  const next = { ...document, ...removeMembers(version, replaced, admitted) };
   const { admission } = next;
   return {
     removed: next.removed,
@@ -86,20 +86,20 @@ export function unlistIdleSpares(document: RoomDocument, coHosts: readonly NodeI
   return { ...document, admission: { ...admission, listed: without(admission.listed, idle) } };
 }
 
-/** Returns rules under which all existing tickets expire, except those of the listed members and of `holders`. */
+/** Returns rules under which all existing tickets expire, except those of the listed members and of `admitted`. */
 function startEpoch(
   rules: AdmissionRules,
-  holders: readonly NodeId[],
+  admitted: readonly NodeId[],
   removed: readonly NodeId[],
 ): AdmissionRules {
-  const listed = without(union(rules.listed, holders), removed).slice(0, maxMembers);
+  const listed = without(union(rules.listed, admitted), removed).slice(0, maxMembers);
   return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
 }
 
 export function removeMembers(
   { document, policy }: RoomDocumentVersion,
   nodes: readonly NodeId[],
-  holders: readonly NodeId[],
+  admitted: readonly NodeId[],
 ): Partial<RoomDocument> {
   if (nodes.some((node) => isHostOrCoHost(policy, node)))
     throw new QuorateError(
@@ -123,7 +123,7 @@ export function removeMembers(
     groupWork,
     removed: without(removed, forgotten),
     spares: document.spares.filter(({ node }) => !forgotten.includes(node)),
-    admission: startEpoch(admission, holders, removed),
+    admission: startEpoch(admission, admitted, removed),
   };
 }
 

@@ -123,13 +123,13 @@ describe('applyDocumentChange', () => {
 
   test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', () => {
     const appointed = after([{ kind: 'appoint', node: node(1) }]);
-    expect(codeOf(appointed, { kind: 'remove', nodes: [node(1)], holders: [] })).toBe('not-allowed');
-    expect(codeOf(appointed, { kind: 'remove', nodes: [host.node], holders: [] })).toBe('not-allowed');
-    const removed = after([{ kind: 'remove', nodes: [node(2)], holders: [] }], appointed);
+    expect(codeOf(appointed, { kind: 'remove', nodes: [node(1)], admitted: [] })).toBe('not-allowed');
+    expect(codeOf(appointed, { kind: 'remove', nodes: [host.node], admitted: [] })).toBe('not-allowed');
+    const removed = after([{ kind: 'remove', nodes: [node(2)], admitted: [] }], appointed);
     expect(codeOf(removed, { kind: 'appoint', node: node(2) })).toBe('not-allowed');
-    const dismissed = after([{ kind: 'dismiss', node: node(1), holders: [] }], removed);
-    expect(dismissed.charter.coHosts).toEqual([]);
-    expect(codeOf(dismissed, { kind: 'remove', nodes: [node(1)], holders: [] })).toBeNull();
+    const dismissed = after([{ kind: 'dismiss', node: node(1), admitted: [] }], removed);
+    expect(dismissed.coHostList.coHosts).toEqual([]);
+    expect(codeOf(dismissed, { kind: 'remove', nodes: [node(1)], admitted: [] })).toBeNull();
   });
 
   test('stops every run when the room ends and rejects later changes', () => {
@@ -142,7 +142,7 @@ describe('applyDocumentChange', () => {
   test("evicts a former co-host's change counter when the list of counters is full", () => {
     const others = Array.from({ length: maxDocumentSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
-    const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
+    const full = { ...version, document, coHostList: { ...version.coHostList, coHosts: [node(0)] } };
     const next = applyDocumentChange(full, { kind: 'speed', speed: 0.5 }, node(99), 1).document.changes;
     expect(next).toHaveLength(maxDocumentSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);

@@ -401,17 +401,17 @@ function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDoc
 }
 
 function changeCoHosts(
-  { charter, document }: RoomDocumentVersion,
+  { coHostList, document }: RoomDocumentVersion,
   change: DocumentChange,
   signer: NodeId,
 ): readonly NodeId[] {
-  if (change.kind !== 'appoint' && change.kind !== 'dismiss') return charter.coHosts;
+  if (change.kind !== 'appoint' && change.kind !== 'dismiss') return coHostList.coHosts;
   const { host, removed, groupWork } = document;
   // The host must not endorse a key that a co-host has appointed and that nobody sees at the table.
-  const coHosts = charter.coHosts.filter(
+  const coHosts = coHostList.coHosts.filter(
     (id, i) =>
       signer !== host ||
-      i < countHostAppointees(charter) ||
+      i < countHostAppointees(coHostList) ||
       findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, id)),
   );
   if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
@@ -427,11 +427,11 @@ function changeCoHosts(
  * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
  * counters, those of former co-hosts are dropped.
  */
-function countChange({ document, charter }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+function countChange({ document, coHostList }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
   const count = nextCounterValue(countChangesBySigner(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
   while (changes.length > maxDocumentSigners) {
-    const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
+    const former = changes.findIndex(({ by }) => by !== document.host && !coHostList.coHosts.includes(by));
     changes.splice(former, 1);
   }
   return changes;

@@ -59,7 +59,7 @@ export function isRanked(change: DocumentChange, isAutomatic: boolean): boolean 
   return isControl(change) || (change.kind === 'seat' && !isAutomatic);
 }
 
-/** Returns whether a change must be witnessed. An appointment must, because its new charter outranks every version. */
+/** Returns whether a change must be witnessed. An appointment must, because its new co-host list outranks every version. */
 export function needsWitness(change: DocumentChange, isAutomatic: boolean): boolean {
   return isRanked(change, isAutomatic) || change.kind === 'appoint';
 }

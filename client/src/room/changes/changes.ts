@@ -40,8 +40,8 @@ const byzantineFields = {
   strategies: byzantineSpecSchema.entries.strategies,
 };
 const MemberIdsSchema = v.pipe(AdmissionRulesSchema.entries.listed, v.readonly());
-/** The ticket holders that the signer knows. If the change starts an epoch, all other tickets expire. */
-const holders = MemberIdsSchema;
+/** The admitted members that the signer knows. If the change starts an epoch, all other tickets expire. */
+const admitted = MemberIdsSchema;
 const activityFields = ['witnessed', 'groupWork', 'runs', 'speed', 'poll', 'lesson'] as const;
 const ActivitySchema: v.GenericSchema<unknown, Pick<RoomDocument, (typeof activityFields)[number]>> = v.pick(
   RoomDocumentSchema,
@@ -142,7 +142,7 @@ export const DocumentChangeSchema = v.variant('kind', [
     kind: v.literal('answerClaim'),
     claim: v.object({ node: NodeIdSchema, seat: NodeIdSchema }),
     isConfirmed: v.boolean(),
-    holders,
+    admitted,
     checkpoint: v.nullable(LabCheckpointSchema),
   }),
   /** Starts an activity in every group, or ends it if `start` is null. */
@@ -174,15 +174,15 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: DisplayNameSchema }),
-  v.object({ kind: v.literal('lock'), holders }),
+  v.object({ kind: v.literal('lock'), admitted }),
   v.object({ kind: v.literal('unlock') }),
-  v.object({ kind: v.literal('remove'), nodes: MemberIdsSchema, holders }),
+  v.object({ kind: v.literal('remove'), nodes: MemberIdsSchema, admitted }),
   /** Allows a tab to join although it was removed or the room is locked. */
   v.object({ kind: v.literal('admit'), node: NodeIdSchema }),
   /** Records a spare node, and removes any other that has its slot. */
-  v.object({ kind: v.literal('addSpare'), spare: SpareSchema, holders }),
+  v.object({ kind: v.literal('addSpare'), spare: SpareSchema, admitted }),
   v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
-  v.object({ kind: v.literal('dismiss'), node: NodeIdSchema, holders }),
+  v.object({ kind: v.literal('dismiss'), node: NodeIdSchema, admitted }),
   v.object({ kind: v.literal('end') }),
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;

@@ -111,7 +111,7 @@ describe('permissions', () => {
       'not-host',
     );
     expect(checkDocumentChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
-    const removed = signChange(permitted, host, { kind: 'remove', nodes: [eve.node], holders: [] });
+    const removed = signChange(permitted, host, { kind: 'remove', nodes: [eve.node], admitted: [] });
     expect(checkDocumentChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe(
       'not-host',
     );
@@ -124,7 +124,7 @@ describe('permissions', () => {
     const removed = signChange(permit('everything'), host, {
       kind: 'remove',
       nodes: [eve.node],
-      holders: [],
+      admitted: [],
     });
     expect(checkControlPermission(removed, eve.node)).toBe('not-host');
   });

@@ -81,12 +81,12 @@ type PermissionDenial = QuorateErrorCode | null;
 
 export function getRoomRole(version: RoomDocumentVersion | null, node: NodeId): RoomRole {
   if (version?.document.host === node) return 'host';
-  return version?.charter.coHosts.includes(node) === true ? 'co-host' : 'student';
+  return version?.coHostList.coHosts.includes(node) === true ? 'co-host' : 'student';
 }
 
 /** Returns the tabs that may sign the room document: the host first, and then the co-hosts. */
-export function listSigners({ document, charter }: RoomDocumentVersion): readonly NodeId[] {
-  return [document.host, ...charter.coHosts];
+export function listSigners({ document, coHostList }: RoomDocumentVersion): readonly NodeId[] {
+  return [document.host, ...coHostList.coHosts];
 }
 
 export function isActivityChange({ kind }: { readonly kind: DocumentChangeKind }): boolean {
@@ -170,15 +170,15 @@ function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat
   return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
 }
 
-/** If the charter allows it, a co-host can appoint others, and dismiss later ones that the host has not appointed. */
+/** If the co-host list allows it, a co-host can appoint others, and dismiss later ones that the host has not appointed. */
 function mayChangeCoHosts(
-  { charter }: RoomDocumentVersion,
+  { coHostList }: RoomDocumentVersion,
   by: NodeId,
   { kind, node = '' }: { readonly kind: DocumentChangeKind; readonly node?: NodeId },
 ): boolean {
-  const rank = charter.coHosts.indexOf(by);
-  if (!charter.appointments || rank < 0) return false;
-  const isJunior = charter.coHosts.includes(node, Math.max(rank + 1, countHostAppointees(charter)));
+  const rank = coHostList.coHosts.indexOf(by);
+  if (!coHostList.appointments || rank < 0) return false;
+  const isJunior = coHostList.coHosts.includes(node, Math.max(rank + 1, countHostAppointees(coHostList)));
   return kind === 'appoint' || (kind === 'dismiss' && isJunior);
 }
 

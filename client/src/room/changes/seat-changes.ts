@@ -28,14 +28,14 @@ export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Pa
 /** Declines a claim, or gives the seat to the claimant and revokes the absent key. It changes no run. */
 export function answerClaim(
   version: RoomDocumentVersion,
-  { claim: { node, seat }, isConfirmed, holders, checkpoint }: ClaimAnswer,
+  { claim: { node, seat }, isConfirmed, admitted, checkpoint }: ClaimAnswer,
   requester: NodeId,
 ): Partial<RoomDocument> {
   const { document, policy } = version;
   // Several tablemates may confirm at once.
   if (isConfirmed && document.replaced.some((key) => key.node === seat && key.by === node)) return {};
   const work = document.groupWork;
-  if (work === null) return isConfirmed && seat !== null ? replaceStudent(version, seat, node, holders) : {};
+  if (work === null) return isConfirmed && seat !== null ? replaceStudent(version, seat, node, admitted) : {};
   const group = findGroupOf(work.groups, seat);
   if (group === undefined || !work.claims?.some((claim) => claim.node === node && claim.seat === seat))
     throw new QuorateError('conflict', 'That claim has been answered or withdrawn.');
@@ -45,7 +45,7 @@ export function answerClaim(
   const next = replaceKey({ ...document, groupWork }, seat, node, requester);
   // A co-host must be dismissed first. See `maintainGroups`.
   if (isHostOrCoHost(policy, seat)) return next;
-  return { ...next, ...removeMembers({ ...version, document: next }, [seat], holders) };
+  return { ...next, ...removeMembers({ ...version, document: next }, [seat], admitted) };
 }
 
 /** In a room without groups, a teacher can confirm that a new key is an absent student's. It needs no claim. */
@@ -53,7 +53,7 @@ function replaceStudent(
   version: RoomDocumentVersion,
   former: NodeId,
   current: NodeId,
-  holders: readonly NodeId[],
+  admitted: readonly NodeId[],
 ): RoomDocument {
   const { document } = version;
   if (
@@ -62,7 +62,7 @@ function replaceStudent(
   )
     throw new QuorateError('conflict', 'One of those tabs is not a member.');
   const next = replaceKey(document, former, current);
-  return { ...next, ...removeMembers({ ...version, document: next }, [former], holders) };
+  return { ...next, ...removeMembers({ ...version, document: next }, [former], admitted) };
 }
 
 /** Drops the claims and the replaced keys that a change of the seating or a removal has made obsolete. */

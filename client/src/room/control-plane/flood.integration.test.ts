@@ -36,7 +36,7 @@ test('the host can remove a student who floods it with requests to change settin
     flood({ kind: 'speed', speed: 0.5 }, 10);
     sim.advance(1);
     if (ms >= 30)
-      host.room.change({ kind: 'remove', nodes: [eve.id], holders: [] }, (error) =>
+      host.room.change({ kind: 'remove', nodes: [eve.id], admitted: [] }, (error) =>
         outcomes.push(error?.code ?? 'ok'),
       );
   }

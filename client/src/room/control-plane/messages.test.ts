@@ -13,8 +13,8 @@ import {
 
 const host = 'a'.repeat(26);
 const document: SignedDocument = {
-  charter: new Uint8Array(40).fill(1),
-  charterSignature: new Uint8Array(64).fill(2),
+  coHostList: new Uint8Array(40).fill(1),
+  coHostListSignature: new Uint8Array(64).fill(2),
   body: new Uint8Array(100).fill(3),
   key: new Uint8Array(32).fill(4),
   signature: new Uint8Array(64).fill(5),

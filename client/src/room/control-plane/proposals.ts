@@ -177,7 +177,7 @@ export class Proposals implements Witnesses {
       base: hashText(base),
       deadline: this.#context.clocks.convert(witness, { atMs: deadlineMs, timeoutMs: proposalTimeoutMs }),
       content:
-        key === null ? { key, signed: signed && 'charter' in signed ? signed : null } : { key, signed },
+        key === null ? { key, signed: signed && 'coHostList' in signed ? signed : null } : { key, signed },
     });
     if (outcome !== 'overflow') awaited.add(witness);
   }
@@ -195,7 +195,7 @@ export class Proposals implements Witnesses {
     if (reachability.server !== 'online') return false;
     const isOverdue = this.now() - startMs >= hiddenTimeoutMs;
     // A teacher without co-hosts always has the latest room document, so no student needs to be able to block them.
-    if (isOverdue && proposal.key === null && document.version?.charter.coHosts.length === 0) return true;
+    if (isOverdue && proposal.key === null && document.version?.coHostList.coHosts.length === 0) return true;
     const hasWaited = isOverdue && refusals === 0;
     const isAsleep = (node: NodeId): boolean => {
       const link = mesh.links().get(node);

@@ -12,11 +12,11 @@ export const maxKeptRuns = 8;
  */
 export function selectRunsToEnd(
   kept: readonly RunId[],
-  { document, charter }: RoomDocumentVersion,
+  { document, coHostList }: RoomDocumentVersion,
   active: RunId | null,
 ): { readonly kept: readonly RunId[]; readonly ended: readonly RunId[] } {
   const all = active === null ? kept : [...kept.filter((id) => id !== active), active];
-  if (charter.coHosts.length > 0 || document.groupWork?.assignment)
+  if (coHostList.coHosts.length > 0 || document.groupWork?.assignment)
     return { kept: all.slice(-maxKeptRuns), ended: all.slice(0, -maxKeptRuns) };
   // The host is the only signer, so its versions are final.
   const isRunning = (id: RunId): boolean => document.runs.some((run) => run.id === id && run.running);

@@ -175,7 +175,7 @@ export const RoomDocumentSchema = v.object({
   hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
 
-export type GroupState = Omit<CurrentGroup, 'own' | 'coordinator'>;
+export type GroupState = Omit<CurrentGroup, 'own' | 'actingMember'>;
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema> & {
   /** Present if the runs and the poll are those of a group. See `combineDocuments`. */
   readonly group?: GroupState;

@@ -1,12 +1,12 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
-import { countHostAppointees, encodeCharter, encodePolicy, encodeValue } from '@quorate/shared/wire';
+import { countHostAppointees, encodeCoHostList, encodePolicy, encodeValue } from '@quorate/shared/wire';
 import type { RoomDocument } from './document.js';
 import {
+  type CoHostList,
   decodeDocumentVersion,
   extractPolicy,
-  type HostSignedCoHostList,
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignedDocument,
@@ -17,8 +17,8 @@ type OnSigned = (version: RoomDocumentVersion | null) => void;
 
 /** Signs a room's first version as its host. Calls `done` with null if signing fails. */
 export function signFirstDocumentVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
-  const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
-  signAll(signer, charter, document, done);
+  const coHostList = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
+  signAll(signer, coHostList, document, done);
 }
 
 /**
@@ -33,82 +33,89 @@ export function signNextDocumentVersion(
   done: OnSigned,
 ): void {
   const isSame =
-    coHosts.length === base.charter.coHosts.length &&
-    coHosts.every((id, i) => id === base.charter.coHosts[i]);
+    coHosts.length === base.coHostList.coHosts.length &&
+    coHosts.every((id, i) => id === base.coHostList.coHosts[i]);
   // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
-  // charter.
+  // co-host list.
   const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
-  if (isSame && !mustRenumber) return signDocument(signer, base.charter, base.signed, document, done);
-  const { appointments, ...charter } = base.charter;
+  if (isSame && !mustRenumber) return signDocument(signer, base.coHostList, base.signed, document, done);
+  const { appointments, ...coHostList } = base.coHostList;
   if (appointments && signer.node !== document.host) {
     const kept = appointments.filter((_, i) =>
-      charter.coHosts
-        .slice(0, countHostAppointees(base.charter) + i + 1)
+      coHostList.coHosts
+        .slice(0, countHostAppointees(base.coHostList) + i + 1)
         .every((id, at) => id === coHosts[at]),
     );
     return signAppointments(
       signer,
       base,
-      { ...charter, coHosts: [...coHosts], appointments: kept },
+      { ...coHostList, coHosts: [...coHosts], appointments: kept },
       document,
       done,
     );
   }
-  const version = nextCounterValue(base.charter.version);
+  const version = nextCounterValue(base.coHostList.version);
   const first = mustRenumber ? { ...document, version: 1 } : document;
   const extension = document.groupWork?.includesHost && { appointments: [] };
-  signAll(signer, { ...charter, ...extension, version, coHosts: [...coHosts] }, first, done);
+  signAll(signer, { ...coHostList, ...extension, version, coHosts: [...coHosts] }, first, done);
 }
 
-type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
+type SignedCoHostList = Pick<SignedDocument, 'coHostList' | 'coHostListSignature'>;
 
-/** Signs, as a co-host, each appointment that `charter` still lacks, and then the document. */
+/** Signs, as a co-host, each appointment that `coHostList` still lacks, and then the document. */
 function signAppointments(
   signer: Signer,
   base: RoomDocumentVersion,
-  charter: Required<HostSignedCoHostList>,
+  coHostList: Required<CoHostList>,
   document: RoomDocument,
   done: OnSigned,
 ): void {
-  const count = countHostAppointees(base.charter) + charter.appointments.length;
-  if (count >= charter.coHosts.length)
-    return signDocument(signer, charter, { ...base.signed, charter: encodeValue(charter) }, document, done);
-  signer.sign(encodeCharter(charter.code, charter, count + 1), (signature) => {
+  const count = countHostAppointees(base.coHostList) + coHostList.appointments.length;
+  if (count >= coHostList.coHosts.length)
+    return signDocument(
+      signer,
+      coHostList,
+      { ...base.signed, coHostList: encodeValue(coHostList) },
+      document,
+      done,
+    );
+  signer.sign(encodeCoHostList(coHostList.code, coHostList, count + 1), (signature) => {
     if (signature === null) return done(null);
     const added = { key: bytesToHex(signer.publicKey), signature: bytesToHex(signature) };
     signAppointments(
       signer,
       base,
-      { ...charter, appointments: [...charter.appointments, added] },
+      { ...coHostList, appointments: [...coHostList.appointments, added] },
       document,
       done,
     );
   });
 }
 
-function signAll(
-  signer: Signer,
-  charter: HostSignedCoHostList,
-  document: RoomDocument,
-  done: OnSigned,
-): void {
-  const bytes = encodeValue(charter);
-  signer.sign(encodeCharter(charter.code, charter), (signature) => {
+function signAll(signer: Signer, coHostList: CoHostList, document: RoomDocument, done: OnSigned): void {
+  const bytes = encodeValue(coHostList);
+  signer.sign(encodeCoHostList(coHostList.code, coHostList), (signature) => {
     if (signature === null) return done(null);
-    signDocument(signer, charter, { charter: bytes, charterSignature: signature.slice() }, document, done);
+    signDocument(
+      signer,
+      coHostList,
+      { coHostList: bytes, coHostListSignature: signature.slice() },
+      document,
+      done,
+    );
   });
 }
 
 function signDocument(
   signer: Signer,
-  coHostList: HostSignedCoHostList,
-  { charter, charterSignature }: SignedCharter,
+  decoded: CoHostList,
+  { coHostList, coHostListSignature }: SignedCoHostList,
   document: RoomDocument,
   done: OnSigned,
 ): void {
-  const body = encodeValue({ charter: sha256(charter), document });
-  const parts = { charter, charterSignature, body, key: signer.publicKey };
-  signer.sign(encodePolicy(extractPolicy(parts, coHostList, document)), (signature) => {
+  const body = encodeValue({ charter: sha256(coHostList), document });
+  const parts = { coHostList, coHostListSignature, body, key: signer.publicKey };
+  signer.sign(encodePolicy(extractPolicy(parts, decoded, document)), (signature) => {
     if (signature === null) return done(null);
     done(decodeOwnVersion({ ...parts, signature: signature.slice() }, document.code));
   });

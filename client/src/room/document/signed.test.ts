@@ -4,7 +4,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { isDeepStrictEqual } from 'node:util';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
-import { encodeCharter, encodePolicy, encodeValue } from '@quorate/shared/wire';
+import { encodeCoHostList, encodePolicy, encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
@@ -49,13 +49,13 @@ async function isAccepted(signed: SignedDocument): Promise<boolean> {
 /** Signs an arbitrary document, bypassing the checks that correct code performs. */
 function forge(base: RoomDocumentVersion, signer: Signer, document: Partial<RoomDocument>): SignedDocument {
   const forged = { ...base.document, version: base.document.version + 1, ...document };
-  const body = encodeValue({ charter: sha256(base.signed.charter), document: forged });
+  const body = encodeValue({ charter: sha256(base.signed.coHostList), document: forged });
   const parts = { ...base.signed, body, key: signer.publicKey };
   return {
     ...parts,
     signature: createFakeSignature(
       signer.publicKey,
-      encodePolicy(extractPolicy(parts, base.charter, forged)),
+      encodePolicy(extractPolicy(parts, base.coHostList, forged)),
     ),
   };
 }
@@ -68,7 +68,7 @@ describe('version verification', () => {
   });
 
   test('rejects a version with any bit flipped', async () => {
-    const fields = ['charter', 'charterSignature', 'body', 'key', 'signature'] as const;
+    const fields = ['coHostList', 'coHostListSignature', 'body', 'key', 'signature'] as const;
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...fields), fc.nat(), fc.nat(7), async (field, at, bit) => {
         const bytes = byAda.signed[field].slice();
@@ -85,14 +85,14 @@ describe('version verification', () => {
       first,
       appointed,
       byAda,
-      signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] }),
+      signChange(byAda, host, { kind: 'dismiss', node: ada.node, admitted: [] }),
     ];
     const part = fc.constantFrom(...others);
     await fc.assert(
       fc.asyncProperty(part, part, part, part, part, async (a, b, c, d, e) => {
         const mixed = {
-          charter: a.signed.charter,
-          charterSignature: b.signed.charterSignature,
+          coHostList: a.signed.coHostList,
+          coHostListSignature: b.signed.coHostListSignature,
           body: c.signed.body,
           key: d.signed.key,
           signature: e.signed.signature,
@@ -107,7 +107,7 @@ describe('version verification', () => {
   test('rejects a version whose signer is neither the host nor a listed co-host', async () => {
     expect(await isAccepted(forge(appointed, eve, {}))).toBe(false);
     expect(await isAccepted(forge(appointed, ada, {}))).toBe(true);
-    // Ada was appointed in a later charter, not in this one.
+    // Ada was appointed in a later co-host list, not in this one.
     expect(await isAccepted(forge(first, ada, {}))).toBe(false);
   });
 
@@ -117,7 +117,7 @@ describe('version verification', () => {
     );
     expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
-    // The same charter is rejected if its document names the real host.
+    // The same co-host list is rejected if its document names the real host.
     expect(await new Promise((done) => signFirstDocumentVersion(eve, first.document, done))).toBeNull();
   });
 
@@ -134,7 +134,7 @@ describe('version verification', () => {
 
 describe('compareDocumentVersions', () => {
   test('defines a total order, including concurrent versions', () => {
-    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] });
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, admitted: [] });
     const versions = [
       first,
       appointed,
@@ -169,7 +169,7 @@ describe('compareDocumentVersions', () => {
 
   test('a co-host cannot override their own dismissal by signing a higher version number', () => {
     const high = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter }), testRoomCode);
-    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, holders: [] });
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node, admitted: [] });
     expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
     const next = signChange(dismissed, host, { kind: 'speed', speed: 0.1 });
     expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);
@@ -191,7 +191,7 @@ describe('compareDocumentVersions', () => {
   });
 });
 
-test('rejects a co-host list (charter) that is not signed by the host', async () => {
+test('rejects a co-host list that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
   const bad = runSigningSynchronously((done) =>
     signNextDocumentVersion(ada, appointed, next, [ada.node, eve.node], done),
@@ -204,7 +204,7 @@ test('rejects a version in which a co-host removes another', async () => {
   expect(await isAccepted(forge(both, eve, { removed: [ada.node] }))).toBe(false);
 });
 
-describe('a charter that a co-host has extended', () => {
+describe('a co-host list that a co-host has extended', () => {
   const seating = { size: 4, seating: 'dealt', includesHost: true, groups: [] } as const;
   const extensible = signChange(signChange(first, host, { kind: 'setSeating', seating }), host, {
     kind: 'appoint',
@@ -213,10 +213,14 @@ describe('a charter that a co-host has extended', () => {
 
   /** Returns a version that Eve signs after `signer` has appointed her under `key`. */
   function extend(base: RoomDocumentVersion, signer: Signer, key = signer.publicKey): SignedDocument {
-    const list = { ...base.charter, coHosts: [ada.node, eve.node], appointments: [] };
-    const signature = bytesToHex(createFakeSignature(signer.publicKey, encodeCharter(testRoomCode, list)));
-    const charter = { ...list, appointments: [{ key: bytesToHex(key), signature }] };
-    return forge({ ...base, charter, signed: { ...base.signed, charter: encodeValue(charter) } }, eve, {});
+    const list = { ...base.coHostList, coHosts: [ada.node, eve.node], appointments: [] };
+    const signature = bytesToHex(createFakeSignature(signer.publicKey, encodeCoHostList(testRoomCode, list)));
+    const coHostList = { ...list, appointments: [{ key: bytesToHex(key), signature }] };
+    return forge(
+      { ...base, coHostList, signed: { ...base.signed, coHostList: encodeValue(coHostList) } },
+      eve,
+      {},
+    );
   }
 
   test('is accepted only in a room without a teacher', async () => {

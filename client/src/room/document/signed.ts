@@ -32,14 +32,14 @@ const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 /**
  * A signed version of the room document, as tabs exchange it. It has two parts:
  *
- * - The charter lists the host and co-hosts, and is signed by the host. Without a teacher, co-hosts can extend it.
- * - The document refers to that charter, and is signed by the host or a co-host.
+ * - The co-host list names the co-hosts, and is signed by the host. Without a teacher, co-hosts can extend it.
+ * - The document refers to that list, and is signed by the host or a co-host.
  *
  * The second signature covers the document's `RoomPolicy`, which contains the digest of the transmitted bytes.
  */
 export const SignedDocumentSchema = v.object({
-  charter: bytesUpTo(4_096),
-  charterSignature: bytesOf(64),
+  coHostList: bytesUpTo(4_096),
+  coHostListSignature: bytesOf(64),
   /** The encoded room document. The largest valid document is about half of this size limit. */
   body: bytesUpTo(1024 * 1024),
   /** The public key that signed the document. */
@@ -50,7 +50,7 @@ export type SignedDocument = v.InferOutput<typeof SignedDocumentSchema>;
 
 export const { maxCoHosts } = signalingLimits;
 
-const CharterSchema = v.object({
+const CoHostListSchema = v.object({
   code: RoomCodeSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
   /** The host's public key, which is the root of trust for the room. */
@@ -58,12 +58,12 @@ const CharterSchema = v.object({
   coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
   appointments: AppointmentsSchema,
 });
-export type HostSignedCoHostList = v.InferOutput<typeof CharterSchema>;
+export type CoHostList = v.InferOutput<typeof CoHostListSchema>;
 
 const BodySchema = v.object({
   /**
-   * The digest of the charter, which is the host-signed list of co-hosts. It prevents the document from being
-   * combined with another charter.
+   * The digest of the co-host list. It prevents the document from being combined with another list.
+   * The field's name is among the signed bytes of stored rooms, and therefore cannot change.
    */
   charter: bytesOf(32),
   document: RoomDocumentSchema,
@@ -71,7 +71,7 @@ const BodySchema = v.object({
 
 export type RoomDocumentVersion = {
   readonly signed: SignedDocument;
-  readonly charter: HostSignedCoHostList;
+  readonly coHostList: CoHostList;
   readonly document: RoomDocument;
   readonly policy: RoomPolicy;
   readonly signer: NodeId;
@@ -106,19 +106,19 @@ export class InvalidDocumentVersionError extends Error {
 
 /** Extracts the policy, without its signature, from the parts of a version. */
 export function extractPolicy(
-  { charterSignature, body, key }: Omit<SignedDocument, 'signature'>,
-  charter: HostSignedCoHostList,
+  { coHostListSignature, body, key }: Omit<SignedDocument, 'signature'>,
+  coHostList: CoHostList,
   { code, host, version, changedAtMs, ended, admission, removed }: RoomDocument,
 ): Omit<RoomPolicy, 'signature'> {
   return {
     code,
     host,
-    charter: {
-      version: charter.version,
-      key: bytesToHex(charter.key),
-      coHosts: charter.coHosts,
-      ...(charter.appointments && { appointments: charter.appointments }),
-      signature: bytesToHex(charterSignature),
+    coHostList: {
+      version: coHostList.version,
+      key: bytesToHex(coHostList.key),
+      coHosts: coHostList.coHosts,
+      ...(coHostList.appointments && { appointments: coHostList.appointments }),
+      signature: bytesToHex(coHostListSignature),
     },
     version,
     changedAtMs,
@@ -135,19 +135,19 @@ export function extractPolicy(
  * `InvalidDocumentVersionError`. It does not verify the signatures; call `verifyDocumentSignatures` for that.
  */
 export function decodeDocumentVersion(signed: SignedDocument, code: string): RoomDocumentVersion {
-  const charter = parsePart(CharterSchema, signed.charter, 'charter');
+  const coHostList = parsePart(CoHostListSchema, signed.coHostList, 'co-host list');
   const body = parsePart(BodySchema, signed.body, 'document');
   const { document } = body;
-  if (document.code !== code || charter.code !== code)
+  if (document.code !== code || coHostList.code !== code)
     throw new InvalidDocumentVersionError('it belongs to another room');
-  if (!equalBytes(body.charter, sha256(signed.charter)))
-    throw new InvalidDocumentVersionError('it is bound to another charter');
-  if (hasPrivilegedSpare(document, charter.coHosts))
+  if (!equalBytes(body.charter, sha256(signed.coHostList)))
+    throw new InvalidDocumentVersionError('it is bound to another co-host list');
+  if (hasPrivilegedSpare(document, coHostList.coHosts))
     throw new InvalidDocumentVersionError('a spare node has a seat or a role');
-  const policy = { ...extractPolicy(signed, charter, document), signature: bytesToHex(signed.signature) };
+  const policy = { ...extractPolicy(signed, coHostList, document), signature: bytesToHex(signed.signature) };
   const problem = findPolicyProblem(policy);
   if (problem !== null) throw new InvalidDocumentVersionError(problem);
-  return { signed, charter, document, policy, signer: deriveNodeId(signed.key), digest: policy.digest };
+  return { signed, coHostList, document, policy, signer: deriveNodeId(signed.key), digest: policy.digest };
 }
 
 /** Returns whether a spare node has a seat or a role, which no valid document allows. */
@@ -160,7 +160,7 @@ export function hasPrivilegedSpare(
   );
 }
 
-/** Verifies the signatures on a version's list of co-hosts (the charter), and the signer's on the document. */
+/** Verifies the signatures on a version's co-host list, and the signer's on the document. */
 export function verifyDocumentSignatures(
   { policy }: Pick<RoomDocumentVersion, 'policy'>,
   verify: SignatureVerifier,

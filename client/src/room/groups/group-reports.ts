@@ -19,7 +19,7 @@ import { ageReport, continueOutages } from './report-durations.js';
 const checkEveryMs = 500;
 /** The interval at which an unchanged report is confirmed, in real ms. */
 const confirmEveryMs = 2_000;
-/** A group is not reporting if nothing has arrived for this many real ms. It allows for a change of reporter. */
+/** A group is not reporting if nothing has arrived for this many real ms. It allows for a change of reporting member. */
 const reportTimeoutMs = 8_000;
 const saveEveryMs = 2_000;
 
@@ -48,7 +48,7 @@ export type GroupReportsDependencies = {
   readonly links: Pick<RoomLinks, 'setReporting'>;
   readonly saver: RoomSaver;
   readonly antiEntropy: Pick<AntiEntropy, 'sendRecords'>;
-  readonly groupSync: Pick<GroupSync, 'isReporter'>;
+  readonly groupSync: Pick<GroupSync, 'isReporting'>;
 };
 
 /**
@@ -248,10 +248,10 @@ export class GroupReports {
 
   #report(): void {
     const { self, document, groupSync, links, reachability, scheduler, controlPlane } = this.#context;
-    const { isReporter } = groupSync;
-    links.setReporting(isReporter);
+    const { isReporting } = groupSync;
+    links.setReporting(isReporting);
     const built = this.buildReport();
-    if (!isReporter || built === null || document.group === null) return this.#sent.clear();
+    if (!isReporting || built === null || document.group === null) return this.#sent.clear();
     const { key, version } = document.group;
     const witnessed = version?.document.witnessed ?? 0;
     const { report, fingerprint } = built;

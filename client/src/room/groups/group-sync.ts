@@ -68,7 +68,7 @@ export class GroupSync {
     const group = document.version?.document.group;
     return group === undefined
       ? null
-      : { ...group, own: group.members.includes(self), coordinator: this.coordinator };
+      : { ...group, own: group.members.includes(self), actingMember: this.actingMember };
   }
 
   /** See `RoomInfo.excluded`. Until an activity has a run, they are those of the previous activity. */
@@ -79,13 +79,13 @@ export class GroupSync {
   }
 
   /** True if this tab reports to the teacher, because no member before it both responds and can do so. */
-  get isReporter(): boolean {
+  get isReporting(): boolean {
     const isAble = (node: NodeId): boolean => this.#responds(node) && !this.#unableToReport.has(node);
     return chooseActingTabs(this.#members, { isAble })[0] === this.#context.self;
   }
 
-  /** See `CurrentGroup.coordinator`. */
-  get coordinator(): NodeId | null {
+  /** See `CurrentGroup.actingMember`. */
+  get actingMember(): NodeId | null {
     if (this.isCutOff) return null;
     const [first = null] = chooseActingTabs(this.#members, {
       isAble: (node) => this.#responds(node),
@@ -262,7 +262,7 @@ export class GroupSync {
     const isLinked = (member: NodeId): boolean =>
       this.#contacts.has(member) && isWorkingLinkState(mesh.links().get(member)?.state);
     if (node === self || isLinked(node)) return true;
-    // Two members without a link between them must still agree on the coordinator.
+    // Two members without a link between them must still agree on the acting member.
     return (
       reachability.hasFailedLink(node) &&
       this.#members.some((member) => isLinked(member) && roster.linksOf(member).includes(node))

@@ -124,12 +124,12 @@ describe('a group', () => {
 
   test('is coordinated by its first visible member that responds', async () => {
     const { sim, one } = await startTwoGroups(lab);
-    const coordinator = () => at(one, 2).quorate.room().group?.coordinator;
-    expect(coordinator()).toBe(at(one, 0).id);
+    const actingMember = () => at(one, 2).quorate.room().group?.actingMember;
+    expect(actingMember()).toBe(at(one, 0).id);
     at(one, 0).setHidden(true);
-    sim.advanceUntil(() => coordinator() === at(one, 1).id, 1_000);
+    sim.advanceUntil(() => actingMember() === at(one, 1).id, 1_000);
     at(one, 1).freeze();
-    sim.advanceUntil(() => coordinator() === at(one, 2).id, 10_000);
+    sim.advanceUntil(() => actingMember() === at(one, 2).id, 10_000);
   });
 
   test.each([1, 2_000])(
@@ -142,7 +142,7 @@ describe('a group', () => {
       sim.advance(100);
       sim.network.latencyMs = () => delayMs;
       first.open();
-      sim.advanceUntil(() => first.room.groupSync.coordinator === first.id);
+      sim.advanceUntil(() => first.room.groupSync.actingMember === first.id);
       expect(first.room.info().group?.lab?.revision).toBe(1);
     },
   );

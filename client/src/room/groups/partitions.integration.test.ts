@@ -33,10 +33,10 @@ describe('a group with failed links', () => {
     sim.advanceUntil(() => ada.room.isUp(kim.id) && !kim.room.groupSync.isCutOff);
   });
 
-  test('has one coordinator if two members are linked only through a third', async () => {
+  test('has one acting member if two members are linked only through a third', async () => {
     const { cut, ada, jun, kim } = await startLab();
     cut(ada, [jun]);
-    for (const { room } of [ada, jun, kim]) expect(room.groupSync.coordinator).toBe(ada.id);
+    for (const { room } of [ada, jun, kim]) expect(room.groupSync.actingMember).toBe(ada.id);
   });
 
   test('reaches the teacher through its second member while the first cannot', async () => {
@@ -49,7 +49,7 @@ describe('a group with failed links', () => {
     sim.advanceUntil(() => !sim.host.room.reachability.peers.has(jun.id));
   });
 
-  test('replaces its reporter although the teacher has turned signaling off', async () => {
+  test('replaces its reporting member although the teacher has turned signaling off', async () => {
     const { sim, teacher, ada } = await startLab();
     await sim.waitFor(teacher.stopSignaling());
     sim.advance(5_000);

@@ -155,7 +155,7 @@ describe('after the removal of a member', () => {
     await sim.waitFor(ada.quorate.groups.setLesson({ ...firstStep, step: 2 }));
     const { node } = createSigner();
     await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'seat', seats: [{ node, group: 1 }] }));
-    await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'remove', nodes: [node], holders: [] }));
+    await sim.waitFor(changeRoomDocument(sim.host.room, { kind: 'remove', nodes: [node], admitted: [] }));
     sim.advance(8_000);
     expect(ada.quorate.room().group?.lesson?.step).toBe(2);
     await sim.waitFor(teacher.groups.moveTo(3));

@@ -39,7 +39,7 @@ async function startClass(activity = raftActivity) {
     kind: 'answerClaim',
     claim,
     isConfirmed: true,
-    holders: [],
+    admitted: [],
     checkpoint: null,
   } as const;
   const firstSeat = () => teacher.groups.list()[0]?.members[0];
@@ -157,14 +157,14 @@ describe('a claim', () => {
   test('needs a tablemate’s confirmation, which revokes the former key', async () => {
     const { sim, ada, jun, outsider, newcomer, teacher, forge, confirmation, firstSeat } =
       await startClass(lab);
-    const holders = teacher.members.list().length;
+    const admitted = teacher.members.list().length;
     ada.close();
     await claimSeat(sim, newcomer, ada.id);
     for (const tab of [newcomer, outsider]) forge(tab, confirmation);
     expect(firstSeat()).toBe(ada.id);
     forge(jun, confirmation);
     expect(firstSeat()).toBe(newcomer.id);
-    expect(teacher.members.list()).toHaveLength(holders);
+    expect(teacher.members.list()).toHaveLength(admitted);
     ada.open();
     expect(ada.refusal).toBe('removed');
   });
@@ -202,7 +202,7 @@ describe('a claim', () => {
       kind: 'answerClaim',
       claim: { node: 'new', seat },
       isConfirmed: true,
-      holders: [],
+      admitted: [],
       checkpoint: null,
     } as const;
     expect(room.lazyCommands.checkClaim(claim, sim.host.id)).toMatchObject({ code: 'not-allowed' });
@@ -229,7 +229,7 @@ describe('a claim', () => {
     await sim.waitFor(teacher.members.lock());
     newcomer.open();
     forge(jun, { kind: 'claimSeat', ...claim });
-    forge(jun, { ...confirmation, holders: [newcomer.id] });
+    forge(jun, { ...confirmation, admitted: [newcomer.id] });
     expect(newcomer.refusal).toBe('room-locked');
     await sim.waitFor(teacher.members.admit(newcomer.id));
     await claimSeat(sim, newcomer, ada.id);

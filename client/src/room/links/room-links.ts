@@ -43,7 +43,7 @@ export type RoomLinksDependencies = {
  *
  * - its gossip neighbours, plus extra peers if it has too few;
  * - the members of its group, or of the group that it has opened;
- * - the host and co-hosts, if it is one of them, a projector page, its group's reporter or waiting for a group;
+ * - the host and co-hosts, if it is one of them, a projector page, its group's reporting member or waiting for a group;
  * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
  */
 export class RoomLinks {

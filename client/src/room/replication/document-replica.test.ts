@@ -227,7 +227,7 @@ describe('arbitrary delivery order', () => {
       two,
       signChange(base, jun, slower),
       signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
-      signChange(two, host, { kind: 'dismiss', node: ada.node, holders: [] }),
+      signChange(two, host, { kind: 'dismiss', node: ada.node, admitted: [] }),
       signChange(two, jun, { kind: 'speed', speed: 0.125 }),
     ];
     const other = signAsOtherHost(1_000);
@@ -235,7 +235,7 @@ describe('arbitrary delivery order', () => {
       ...good.map(({ signed }) => ({ ...signed, signature: signed.signature.map((byte) => byte ^ 1) })),
       ...good.map(({ signed }) => ({
         ...signed,
-        charterSignature: signed.charterSignature.map((byte) => byte ^ 1),
+        coHostListSignature: signed.coHostListSignature.map((byte) => byte ^ 1),
       })),
       ...good.map(({ signed }) => ({ ...signed, key: eve.publicKey })),
       other.signed,
@@ -292,7 +292,7 @@ describe('making a document change', () => {
     expect(byHost.replica.version?.document.speed).toBe(0.5);
     for (const wanted of [
       restrict,
-      { kind: 'remove', nodes: [jun.node], holders: [] },
+      { kind: 'remove', nodes: [jun.node], admitted: [] },
       { kind: 'rename', node: jun.node, name: 'x' },
       { kind: 'appoint', node: eve.node },
       { kind: 'end' },
@@ -302,7 +302,7 @@ describe('making a document change', () => {
 
   test.each([
     { kind: 'appoint', node: 'x'.repeat(26) },
-    { kind: 'dismiss', node: 'x'.repeat(26), holders: [] },
+    { kind: 'dismiss', node: 'x'.repeat(26), admitted: [] },
     { kind: 'end' },
   ] as const)('allows only the host to make a change of kind $kind', async (wanted) => {
     await expect(change(tab(ada, base), wanted)).rejects.toMatchObject({ code: 'not-host' });
@@ -373,7 +373,7 @@ describe('making a document change', () => {
 
   test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
     const open = signChange(base, host, { kind: 'setStudentPermissions', permissions: 'everything' });
-    const dismissed = tab(ada, signChange(open, host, { kind: 'dismiss', node: ada.node, holders: [] }));
+    const dismissed = tab(ada, signChange(open, host, { kind: 'dismiss', node: ada.node, admitted: [] }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
@@ -389,7 +389,7 @@ describe('making a document change', () => {
     await deliver(
       dismissed,
       host.node,
-      signChange(base, host, { kind: 'dismiss', node: ada.node, holders: [] }),
+      signChange(base, host, { kind: 'dismiss', node: ada.node, admitted: [] }),
     );
     await expect
       .poll(() => dismissed.replica.rejectedUpdates)

@@ -600,6 +600,6 @@ function isSameVersion(a: AnyVersion, b: AnyVersion): boolean {
   return (
     a.digest === b.digest &&
     equalBytes(a.signed?.signature ?? none, b.signed?.signature ?? none) &&
-    equalBytes(a.signed?.charterSignature ?? none, b.signed?.charterSignature ?? none)
+    equalBytes(a.signed?.coHostListSignature ?? none, b.signed?.coHostListSignature ?? none)
   );
 }

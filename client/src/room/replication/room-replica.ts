@@ -53,7 +53,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     return version;
   }
 
-  /** Restores the activity if a version with fewer witnessed controls has won, as one with a new charter does. */
+  /** Restores the activity if a version with fewer witnessed controls has won, as one with a new co-host list does. */
   protected override findMerge(
     { document: replaced }: RoomDocumentVersion,
     version: RoomDocumentVersion,

@@ -103,7 +103,7 @@ test('a document that lists the founder as a spare is invalid, because it would 
   const signWithSpare = (node: string) =>
     new Promise((resolve) => {
       const document = { ...base.document, spares: [{ node, holder: eve.id, slot: 0 }] };
-      signNextDocumentVersion(eve.signer, base, document, base.charter.coHosts, resolve);
+      signNextDocumentVersion(eve.signer, base, document, base.coHostList.coHosts, resolve);
     });
   expect(await signWithSpare('a'.repeat(eve.id.length))).not.toBeNull();
   expect(await signWithSpare(sim.host.id)).toBeNull();

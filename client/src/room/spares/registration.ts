@@ -46,7 +46,7 @@ export function countReserveSpares(room: Room): number {
 }
 
 function findTeacher({ isSigner, self, reachability, admission: { policy } }: Room): NodeId | undefined {
-  return isSigner ? self : reachability.findActingTab([policy.host, ...policy.charter.coHosts]);
+  return isSigner ? self : reachability.findActingTab([policy.host, ...policy.coHostList.coHosts]);
 }
 
 /** Asks a teacher's tab to record a key as this tab's spare, unless the key can already join as one. */
@@ -101,7 +101,7 @@ export class SpareRegistrar {
     if (known && (known.holder !== holder || known.slot !== slot)) return done(createPermissionDeniedError());
     if (known && findAdmissionRefusal(policy, spare.node) === null) return done(null);
     room.page.verify(key, encodeSpareConsent(policy.host, holder), signature, (isValid) => {
-      if (isValid) room.change({ kind: 'addSpare', spare, holders: room.holders.listIds() }, done);
+      if (isValid) room.change({ kind: 'addSpare', spare, admitted: room.admitted.listIds() }, done);
       else done(new QuorateError('not-allowed', 'The key has not agreed to be a spare node.'));
     });
   }

@@ -39,7 +39,7 @@ async function startCluster(people: number): Promise<SimulatedRoom> {
 async function joinLate(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
   tab.open();
   await sim.advanceWithPromises(3_000);
-  sim.advanceUntil(() => tab.room.isSigner && tab.room.groupSync.coordinator !== null);
+  sim.advanceUntil(() => tab.room.isSigner && tab.room.groupSync.actingMember !== null);
 }
 
 describe('a cluster without a teacher', () => {
@@ -95,7 +95,7 @@ describe('a cluster without a teacher', () => {
     await sim.advanceWithPromises(10_000);
     await sim.waitFor(sim.host.quorate.members.remove(jun.id));
     sim.advance(1_000);
-    expect(lea.room.admission.policy.charter.coHosts).toEqual([kim.id, lea.id]);
+    expect(lea.room.admission.policy.coHostList.coHosts).toEqual([kim.id, lea.id]);
   });
 
   it('lets a member remove only those who came later and after the founder had left', async () => {
@@ -125,12 +125,12 @@ describe('a cluster without a teacher', () => {
     const sim = await startCluster(2);
     const [eve, coHost, node] = [sim.tab(1), sim.tab(2).id, sim.tab(3).id];
     const spare = { node, holder: sim.host.id, slot: 7 };
-    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'addSpare', spare, holders: [] }, done)));
+    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'addSpare', spare, admitted: [] }, done)));
     await sim.waitFor(promisify((done) => eve.room.change({ kind: 'appoint', node: coHost }, done)));
     sim.advance(1_000);
     await sim.waitFor(sim.host.quorate.members.remove(eve.id));
-    const { charter, removed } = sim.host.room.admission.policy;
-    expect(charter.coHosts).toEqual([]);
+    const { coHostList, removed } = sim.host.room.admission.policy;
+    expect(coHostList.coHosts).toEqual([]);
     expect(removed).toContain(node);
   });
 
@@ -138,7 +138,7 @@ describe('a cluster without a teacher', () => {
     const sim = await startCluster(2);
     await sim.waitFor(sim.host.quorate.members.remove(sim.tab(1).id));
     sim.advanceUntil(() => sim.tab(1).endReason === 'removed');
-    expect(sim.host.room.admission.policy.charter.coHosts).toEqual([]);
+    expect(sim.host.room.admission.policy.coHostList.coHosts).toEqual([]);
   });
 });
 
@@ -200,7 +200,7 @@ describe('a student’s spare nodes', () => {
     for (let i = 0; i < 10; i++) await register(2, createKey(`key ${i}`));
     await expect(register(2, createKey('one more'))).rejects.toMatchObject({ code: 'room-full' });
     expect(listSpares(sim.host.room.document, [eve.id])).toHaveLength(3);
-    expect(sim.host.room.holders.list()).toHaveLength(6);
+    expect(sim.host.room.admitted.list()).toHaveLength(6);
   });
 
   it('stop with the group work, and cannot be added outside it', async () => {

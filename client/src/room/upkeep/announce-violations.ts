@@ -14,7 +14,7 @@ const catchUpMs = 15_000;
 
 /**
  * Makes the host's tab record in the room document whether agreement is violated in each run. That tab
- * receives every voter's trace anyway, whereas a student's tab has only its own. In a group, the coordinator
+ * receives every voter's trace anyway, whereas a student's tab has only its own. In a group, the acting member
  * does so.
  */
 export function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyReport | null): void {
@@ -38,7 +38,7 @@ export function announceViolations(room: Room, getVerdict: (run: RunEntry) => Sa
   const announcing = new Throttle(announce, () => checkEveryMs, scheduler);
   const request = (): void => {
     const isAnnouncer =
-      room.document?.group === undefined ? room.isHost : room.groupSync.coordinator === room.self;
+      room.document?.group === undefined ? room.isHost : room.groupSync.actingMember === room.self;
     if (isAnnouncer && sinceMs === null) scheduler.after(catchUpMs + 1, request);
     sinceMs = isAnnouncer ? (sinceMs ?? scheduler.now()) : null;
     if (isAnnouncer) announcing.request();

@@ -61,7 +61,7 @@ function declineObsoleteClaim({ document, isActingHost, reachability }: Room): D
         kind: 'answerClaim',
         claim: { ...claim, seat: claim.seat },
         isConfirmed: false,
-        holders: [],
+        admitted: [],
         checkpoint: null,
       }
     : null;
@@ -92,16 +92,16 @@ function seatArrivals(room: Room): DocumentChange | null {
 }
 
 /** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */
-function revokeReplacedCoHost({ roomVersion, self, isActingHost, holders }: Room): DocumentChange | null {
+function revokeReplacedCoHost({ roomVersion, self, isActingHost, admitted }: Room): DocumentChange | null {
   if (!isActingHost || roomVersion === null) return null;
-  const { charter, document } = roomVersion;
+  const { coHostList, document } = roomVersion;
   for (const { node } of document.replaced) {
     const dismissal = { kind: 'dismiss', node } as const;
-    if (charter.coHosts.includes(node)) {
+    if (coHostList.coHosts.includes(node)) {
       if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
-        return { ...dismissal, holders: holders.listIds() };
+        return { ...dismissal, admitted: admitted.listIds() };
     } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
-      return { kind: 'remove', nodes: [node], holders: holders.listIds() };
+      return { kind: 'remove', nodes: [node], admitted: admitted.listIds() };
   }
   return null;
 }
@@ -114,7 +114,7 @@ function appointTablemate({
   admission: { policy },
 }: Room): DocumentChange | null {
   const work = roomVersion?.document.groupWork;
-  if (!isActingHost || !work?.includesHost || policy.charter.coHosts.length >= maxCoHosts) return null;
+  if (!isActingHost || !work?.includesHost || policy.coHostList.coHosts.length >= maxCoHosts) return null;
   if (checkDocumentChangePermission(roomVersion, self, { kind: 'appoint' }) !== null) return null;
   // A dismissed co-host is not appointed again.
   const node = findGroupOf(work.groups, self)?.members.find(

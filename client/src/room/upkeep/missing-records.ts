@@ -41,7 +41,7 @@ function listMissing({ document, reachability, admission }: Room): NodeId[] {
   const group = document?.group ?? (formsStudyGroup(work) ? work?.groups[0] : undefined);
   if (document === null || group === undefined) return [];
   // A friend who has left is still a co-host, and appears in the list of members.
-  const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.charter.coHosts] : [];
+  const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.coHostList.coHosts] : [];
   return [...new Set([...group.members, ...friends, ...(document.runs.at(-1)?.servers ?? [])])]
     .filter((node) => !reachability.isKnown(node) && !document.removed.includes(node))
     .slice(0, maxRequestedRecords);

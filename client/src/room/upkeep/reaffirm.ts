@@ -74,7 +74,7 @@ function isTurnToReaffirm(room: Room, scope: Scope, absent: readonly NodeId[]): 
   const { reachability, roomVersion, admission } = room;
   // A tab that the server lists may be about to link, and to bring the version that its person is looking at.
   if (reachability.members.some(({ nodeId }) => absent.includes(nodeId))) return false;
-  if (scope === 'group') return room.groupSync.coordinator === room.self;
+  if (scope === 'group') return room.groupSync.actingMember === room.self;
   // The server may have reported a lock or a removal that this version lacks, and must not undo.
   return room.isActingHost && roomVersion !== null && haveSameRules(admission.policy, roomVersion.policy);
 }

@@ -46,7 +46,7 @@ type Plan = {
  * Keeps the voters of a group's free cluster equal to the people at its table. Raft changes its membership and keeps
  * its log. A protocol with fixed members starts a new run.
  *
- * The coordinator takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
+ * The acting member takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
  * member can therefore take over in the middle of a change.
  */
 export class RunUpkeep {
@@ -85,7 +85,7 @@ export class RunUpkeep {
   #check(): void {
     const room = this.#room;
     const { document, run } = room;
-    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.coordinator !== room.self) return;
+    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
     if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
     if (document.runs.length === 0)
       return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
@@ -245,7 +245,7 @@ export class RunUpkeep {
     } else if (last.isDone) this.#retire(plan, target);
   }
 
-  /** The leader's own client sends the request, because the coordinator's node may be crashed or partitioned. */
+  /** The leader's own client sends the request, because the acting member's node may be crashed or partitioned. */
   #askLeader({ id: run }: RunEntry, leader: NodeId, leadership: string, voters: readonly NodeId[]): void {
     const request = { leadership, voters, isDone: false };
     this.#request = request;

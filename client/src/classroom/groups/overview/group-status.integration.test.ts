@@ -110,7 +110,7 @@ describe('a stuck group is highlighted within ten seconds', () => {
     expect(readAfter(2_000)).toContain(`working: Leader ${name}`);
   });
 
-  test('if one tab is closed and the reporter’s phone sleeps', async () => {
+  test('if one tab is closed and the reporting member’s phone sleeps', async () => {
     const { readAfter, ada, lea } = await startGroup();
     lea.close();
     ada.freeze();

@@ -24,7 +24,7 @@ type Row = MemberInfo & {
   readonly role: string | null;
 };
 
-/** Returns the ticket holders, latest first. */
+/** Returns the admitted members, latest first. */
 function listRows(room: Stores['room']): Row[] {
   const tabs = new Map(getTabs(room).map((tab) => [tab.id, tab]));
   const seated = getRoomInfo(room)?.groupWork?.groups.flatMap(({ members }) => members) ?? [];

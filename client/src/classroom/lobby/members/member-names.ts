@@ -4,7 +4,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import type { Stores } from '../../../workbench/stores/index.js';
 
 /**
- * Returns the ticket holders under distinct names, or none in a student's tab. A modified tab can pose as a projector,
+ * Returns the admitted members under distinct names, or none in a student's tab. A modified tab can pose as a projector,
  * or take a classmate's name and send no record. Participants keep the names that the other screens show.
  */
 export function listNamedMembers(room: Stores['room']): MemberInfo[] {
