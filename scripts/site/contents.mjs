@@ -45,7 +45,7 @@ export const sidebar = [
   {
     title: 'Contribute',
     files: [
-      'docs/architecture.md',
+      ...inDocs('architecture', 'room'),
       'CONTRIBUTING.md',
       ...inDocs('quotas', 'testing', 'benchmarks', 'dependencies', 'roadmap'),
     ],

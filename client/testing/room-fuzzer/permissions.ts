@@ -9,7 +9,7 @@ export type RequiredPermission = 'none' | 'own-node' | 'control' | 'co-host' | '
 
 /**
  * Whether a room document version grants a tab the given permission. This test oracle follows
- * `room/document/README.md` and is independent of the production code. If `version` is null, a tab controls
+ * `docs/room.md` and is independent of the production code. If `version` is null, a tab controls
  * only its own node.
  */
 export function isPermitted(

@@ -4,7 +4,7 @@ import { deriveNodeId } from './node-id.js';
 import type { RoomPolicy, Ticket } from './signaling.js';
 import { encodeValue } from './value.js';
 
-/* The admission rules that both the tabs and the signaling server apply. See client/src/room/admission. */
+/* The admission rules that both the tabs and the signaling server apply. See docs/room.md. */
 
 /** An Ed25519 signature that the caller must verify. */
 export type SignatureCheck = readonly [publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array];

@@ -24,7 +24,10 @@ import type { Commands, createCommands } from './commands.js';
 import { listMembers } from './member-list.js';
 import { RoomApiPreconditions } from './preconditions.js';
 
-/** Implements `window.quorate`. It exists before the tab has joined a room. */
+/**
+ * Implements `window.quorate`. It exists before the tab has joined a room. The asynchronous methods forward to
+ * `commands.ts`, which loads later. To add a method, declare it in `QuorateApi` and describe it in docs/api.md.
+ */
 export class Quorate implements QuorateApi {
   readonly #preconditions = new RoomApiPreconditions();
   readonly byzantine: ByzantineApi = this.#deferAll('byzantine', ['add', 'deal', 'choose', 'remove']);

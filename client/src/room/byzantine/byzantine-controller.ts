@@ -51,7 +51,9 @@ export type ByzantineControllerDependencies = {
 /**
  * Makes nodes Byzantine, and tracks the secret Byzantine behaviour that this tab knows about. A tab knows
  * about its own node and the nodes that it has configured. If several tabs configure one node, the last
- * command that the node receives wins.
+ * command that the node receives wins, except that a student cannot override a host.
+ *
+ * No document, record or trace event names secret behaviour. It is stored on disk, so it survives a reload.
  */
 export class ByzantineController {
   readonly #context: ByzantineControllerDependencies;

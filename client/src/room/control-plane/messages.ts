@@ -18,7 +18,7 @@ import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
 import { SignedBroadcastSchema } from '../tabs/signed-broadcast.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
-/** The protocol version of control plane messages. */
+/** The version of these messages. Increment it after an incompatible change, so that older tabs ask their users to reload. */
 export const controlPlaneVersion = 27;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */

@@ -28,7 +28,7 @@ export type ChannelNegotiatorDependencies = {
 /**
  * Sets up direct data channels between the Web Workers that run two tabs' nodes. Both ends must use the same
  * channel id, so the tab with the smaller node id chooses it. Each page then opens its end and transfers it
- * to its worker.
+ * to its worker, so that rendering cannot delay the frames. Until then, frames go through the pages.
  */
 export class DataChannelNegotiator {
   readonly #context: ChannelNegotiatorDependencies;

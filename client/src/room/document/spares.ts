@@ -18,7 +18,7 @@ export function countSpares(protocol: string, people: number): number {
 
 export const SpareSlotSchema = v.pipe(CounterSchema, v.maxValue(spareNames.length - 1));
 
-/** A spare node, and the member in whose browser it runs. See ../spares. */
+/** A spare node, and the member in whose browser it runs. */
 export const SpareSchema = v.object({ node: NodeIdSchema, holder: NodeIdSchema, slot: SpareSlotSchema });
 export type Spare = v.InferOutput<typeof SpareSchema>;
 

@@ -141,7 +141,7 @@ type Attempt<Version> = { readonly version: Version; readonly base: Version; rea
 
 /**
  * This tab's replica of a signed document: the room's or a group's. It adopts newer signed versions from other tabs
- * and, if permitted, signs new ones. See "Conflicts" in the README.
+ * and, if permitted, signs new ones. See "How a conflict ends" in docs/room.md.
  */
 export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly #adopted = new Listeners<[version: Version, mustBroadcast: boolean]>();

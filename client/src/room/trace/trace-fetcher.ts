@@ -77,6 +77,8 @@ type OutgoingRequest = {
  *
  * Each request gives the position to continue from and allows a limited number of responses (credit-based
  * flow control). A slow reader therefore gets larger batches and misses nothing.
+ *
+ * Chunks are unsigned, because a node in slow motion writes thirty per second. A forwarder can therefore alter them.
  */
 export class TraceFetcher {
   readonly #context: TraceFetcherDependencies;

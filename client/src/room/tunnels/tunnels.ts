@@ -66,6 +66,9 @@ export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 
  * Manages this tab's tunnels: authenticated, encrypted connections whose packets are forwarded by other tabs.
  * They let the whole class reach a tab, such as a voter, without each opening a direct link to it. A tunnel
  * that keeps failing is replaced by a direct link.
+ *
+ * A tunnel uses the relay's handshake, encryption and retransmission, with other tabs in place of the server. A
+ * forwarder can therefore drop or delay frames, but cannot read, change, replay or forge them.
  */
 export class Tunnels {
   readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
