@@ -23,7 +23,7 @@ export { emptyStoredGroups, StoredGroupsSchema } from './replication/group-repor
 export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState, SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
-export { emptyStoredRecovery, StoredRecoverySchema } from './stored-recovery.js';
+export { emptyStoredRecovery, StoredRecoverySchema } from './stored-state.js';
 export { chooseActingTabs } from './tabs/acting-tab.js';
 export { type StoredTab, StoredTabSchema } from './tabs/roster.js';
-export { assignUniqueNames } from './tabs/unique-names.js';
+export { assignUniqueNames } from './tabs/names.js';

@@ -11,7 +11,7 @@ import type { DoneCallback } from './done-callback.js';
 import type { StoredPollAnswers } from './polls/stored-answers.js';
 import type { ChangeLoader } from './replication/document-replica.js';
 import type { StoredGroups } from './replication/group-report.js';
-import type { StoredRecovery } from './stored-recovery.js';
+import type { StoredRecovery } from './stored-state.js';
 import type { StoredTab } from './tabs/roster.js';
 
 /**

@@ -6,7 +6,7 @@ import type { StartOptions, SuggestedCommandValues, TabInfo } from '../../api/ty
 import { validateVoters } from '../../api/validation.js';
 import { isParticipant } from '../document/document.js';
 import type { Room } from '../room.js';
-import { normalizeNameForComparison } from '../tabs/unique-names.js';
+import { normalizeNameForComparison } from '../tabs/names.js';
 
 /**
  * Validates input against `schema`, and throws a `bad-options` error if it is invalid. It is used for the

@@ -41,7 +41,7 @@ import {
 } from './async-commands.js';
 import { checkLessonData, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import type { RoomApiPreconditions } from './preconditions.js';
-import { changeVotersAndUpdateServers } from './server-rights.js';
+import { changeVotersAndUpdateServers } from './reconfiguration.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
 import { waitForLeader } from './wait-for-leader.js';
 

@@ -31,7 +31,7 @@ import {
   listPublicColluders,
   removeByzantineStrategy,
 } from './byzantine-specs.js';
-import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
+import { type CollusionRegistration, CollusionRegistry } from './collusion.js';
 import { CollusionReporter } from './collusion-reporter.js';
 
 /** Maximum number of queued changes to Byzantine behaviour. */

@@ -6,7 +6,7 @@ import type { DoneCallback } from '../done-callback.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { getCollusionPlanNumber } from './byzantine-specs.js';
-import type { CollusionRegistration } from './collusion-registry.js';
+import type { CollusionRegistration } from './collusion.js';
 
 export type CollusionReporterDependencies = {
   readonly document: Pick<RoomDocuments, 'version'>;

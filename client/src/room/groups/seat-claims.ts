@@ -2,7 +2,7 @@ import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type { TabInfo } from '../../api/types.js';
 import type { Room } from '../room.js';
-import { normalizeNameForComparison } from '../tabs/unique-names.js';
+import { normalizeNameForComparison } from '../tabs/names.js';
 
 export function findClaim({ claims }: GroupWork, node: string): SeatClaim | undefined {
   return claims?.find((claim) => claim.node === node);

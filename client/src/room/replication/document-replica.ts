@@ -27,7 +27,7 @@ import {
   type Signer,
 } from '../document/signed.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
-import { CountedLog } from './counted-log.js';
+import { CountedLog } from '../rejections.js';
 import { maxOwnChanges, type OwnChange, OwnChanges, type StoredChanges } from './own-changes.js';
 import { noWitnesses, proposalTimeoutMs, type Witnesses } from './proposal.js';
 import { rejectionNoticeRateLimits } from './rejection-limits.js';

@@ -1,6 +1,6 @@
 import type { AuthFailure } from '../../api/types.js';
 import type { Mesh } from '../../net/index.js';
-import { CountedLog } from '../replication/counted-log.js';
+import { CountedLog } from '../rejections.js';
 
 const maxEntries = 16;
 

@@ -5,7 +5,7 @@ import { findRejoinedVoters } from '../../cluster/state/membership/voters.js';
 import { getNextNumberedName } from '../../node/identity/claim.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { checkDisplayName } from '../index.js';
-import { assignUniqueNames } from './unique-names.js';
+import { assignUniqueNames } from './names.js';
 
 const unique = (...names: string[]): string[] => [
   ...assignUniqueNames(names.map((name, i) => ({ id: `n${i}`, name }))).values(),

@@ -24,7 +24,7 @@ import {
   type TabRecord,
 } from './roster.js';
 import type { SignedBroadcast } from './signed-broadcast.js';
-import { assignUniqueNames } from './unique-names.js';
+import { assignUniqueNames } from './names.js';
 
 /** Rate limits on the new tickets that a linked tab may present, because each costs a verification. */
 const newTicketLimits = { burst: 4, perSecond: 0.5 } as const;

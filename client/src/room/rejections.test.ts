@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AuthFailureReason, MeshListener, SignalRoute } from '../../net/index.js';
-import { logAuthFailures } from './auth-failures.js';
+import type { AuthFailureReason, MeshListener, SignalRoute } from '../net/index.js';
+import { logAuthFailures } from './tabs/auth-failures.js';
 
 const warn = vi.spyOn(console, 'warn');
 
