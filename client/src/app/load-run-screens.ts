@@ -19,7 +19,7 @@ export function loadRunScreens(room: RoomSignals | null): void {
       if (room !== null) screens.enableRedaction(() => room.info.value?.hiddenWords);
       screens.reserveValueTones(() => room?.info.value?.presets?.values);
       room?.api.enableCommands(screens.createCommands);
-      room?.api.enableMonitoring(screens.startMonitoring);
+      room?.api.enableUpkeep(screens.startUpkeep);
       loadedReducers.value = screens.reducers;
       features.value = screens.allFeatures;
       preloadRemainingChunks();

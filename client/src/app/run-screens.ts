@@ -2,7 +2,7 @@
 
 export { reserveValueTones } from '../figure/value-tone.js';
 export { createCommands } from '../room/api/commands.js';
-export { startMonitoring } from '../room/upkeep/upkeep.js';
+export { startUpkeep } from '../room/upkeep/upkeep.js';
 export { enableRedaction } from '../ui/redaction/redact.js';
 export { reducers } from '../workbench/reducers.js';
 export { allFeatures } from './features.js';

@@ -2,7 +2,6 @@ export { Admission, verifyPolicy } from './admission/admission.js';
 export { StoredMembersSchema } from './admission/admitted-members.js';
 export { promisify } from './api/async-commands.js';
 export { createConsoleApi } from './api/console.js';
-export { checkDisplayName } from './api/display-name.js';
 export { Quorate } from './api/quorate.js';
 export { ByzantineRecordsSchema, emptyByzantineRecords } from './byzantine/byzantine-records.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
@@ -18,12 +17,17 @@ export {
   verifyDocumentSignatures,
 } from './document/signed.js';
 export { countSpares, spareNames } from './document/spares.js';
-export { emptyStoredAnswers, StoredPollAnswersSchema } from './polls/stored-answers.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './replication/group-report.js';
 export { Room } from './room.js';
-export type { PageEnvironment, PersistedRoomState, SpareLaunch } from './room-options.js';
+export type { PageEnvironment, SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
-export { emptyStoredRecovery, StoredRecoverySchema } from './stored-state.js';
+export {
+  emptyStoredAnswers,
+  emptyStoredRecovery,
+  type PersistedRoomState,
+  StoredPollAnswersSchema,
+  StoredRecoverySchema,
+} from './stored-state.js';
 export { chooseActingTabs } from './tabs/acting-tab.js';
+export { assignUniqueNames, checkDisplayName } from './tabs/names.js';
 export { type StoredTab, StoredTabSchema } from './tabs/roster.js';
-export { assignUniqueNames } from './tabs/names.js';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AuthFailureReason, MeshListener, SignalRoute } from '../net/index.js';
-import { logAuthFailures } from './tabs/auth-failures.js';
+import { logAuthFailures } from './rejections.js';
 
 const warn = vi.spyOn(console, 'warn');
 

@@ -4,14 +4,11 @@ import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '.
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredMembers } from './admission/admitted-members.js';
-import type { ByzantineRecords } from './byzantine/byzantine-records.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { DoneCallback } from './done-callback.js';
-import type { StoredPollAnswers } from './polls/stored-answers.js';
 import type { ChangeLoader } from './replication/document-replica.js';
-import type { StoredGroups } from './replication/group-report.js';
-import type { StoredRecovery } from './stored-state.js';
+import type { PersistedRoomState } from './stored-state.js';
 import type { StoredTab } from './tabs/roster.js';
 
 /**
@@ -32,19 +29,6 @@ export type PageEnvironment = {
   /** Registers a listener for when the page is hidden or shown. */
   readonly onVisibility: (listener: () => void) => void;
   readonly verify: SignatureVerifier;
-};
-
-/** The room state that a tab persists so that it can rejoin after a reload. */
-export type PersistedRoomState = {
-  readonly version: RoomDocumentVersion;
-  readonly tabs: readonly StoredTab[];
-  /** The secret Byzantine nodes that this tab knows about. */
-  readonly byzantine: ByzantineRecords;
-  /** The poll answers that this tab knows about. */
-  readonly answers: StoredPollAnswers;
-  readonly groups: StoredGroups;
-  readonly recovery: StoredRecovery;
-  readonly admitted: StoredMembers;
 };
 
 export type RoomEndReason = 'ended' | 'removed' | 'expired';

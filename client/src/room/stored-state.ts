@@ -1,7 +1,56 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import type { StoredMembers } from './admission/admitted-members.js';
+import type { ByzantineRecords } from './byzantine/byzantine-records.js';
 import { maxKeptRuns } from './data-plane/run-disks.js';
 import { RunIdSchema } from './document/run-id.js';
+import type { RoomDocumentVersion } from './document/signed.js';
+import type { StoredGroups } from './replication/group-report.js';
 import { StoredChangesSchema } from './replication/own-changes.js';
+import { maxTabs, type StoredTab } from './tabs/roster.js';
+
+/** The room state that a tab persists so that it can rejoin after a reload. */
+export type PersistedRoomState = {
+  readonly version: RoomDocumentVersion;
+  readonly tabs: readonly StoredTab[];
+  /** The secret Byzantine nodes that this tab knows about. */
+  readonly byzantine: ByzantineRecords;
+  /** The poll answers that this tab knows about. */
+  readonly answers: StoredPollAnswers;
+  readonly groups: StoredGroups;
+  readonly recovery: StoredRecovery;
+  readonly admitted: StoredMembers;
+};
+
+const ChoicesSchema = v.pipe(
+  v.array(v.object({ node: NodeIdSchema, choice: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
+  v.maxLength(maxTabs),
+);
+
+/**
+ * The answers to one poll that a tab stores on disk: its own or, if it opened the poll, everyone's. They are
+ * never sent to other tabs.
+ */
+export const StoredPollAnswersSchema = v.object({
+  serial: CounterSchema,
+  choices: ChoicesSchema,
+  /** The answers as they were before the discussion; null if there has been none. */
+  beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
+  /**
+   * This tab's answer while it waits to be acknowledged by the tab that opened the poll. Null if no answer is
+   * waiting.
+   */
+  pending: v.optional(v.nullable(CounterSchema), null),
+});
+export type StoredPollAnswers = v.InferOutput<typeof StoredPollAnswersSchema>;
+
+export const emptyStoredAnswers: StoredPollAnswers = {
+  serial: 0,
+  choices: [],
+  beforeDiscussion: null,
+  pending: null,
+};
 
 /** What a tab stores in case its version of a document loses a conflict. */
 export const StoredRecoverySchema = v.object({

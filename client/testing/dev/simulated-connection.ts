@@ -7,7 +7,7 @@ import { createCommands } from '../../src/room/api/commands.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
-import { startMonitoring } from '../../src/room/upkeep/upkeep.js';
+import { startUpkeep } from '../../src/room/upkeep/upkeep.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../src/workbench/stores/connection.js';
 import {
   createSimulatedRoom,
@@ -76,7 +76,7 @@ export class SimulatedConnection implements RoomConnection {
     this.#tabs = tabs;
     this.#studentIndex = studentIndex;
     this.quorate.enableCommands(createCommands);
-    this.quorate.enableMonitoring(startMonitoring);
+    this.quorate.enableUpkeep(startUpkeep);
   }
 
   /** The simulated room. Throws if this tab has not entered it yet. */

@@ -4,7 +4,7 @@ import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-record
 import type { Poll } from '../../src/room/document/poll.js';
 import type { DoneCallback } from '../../src/room/done-callback.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
-import { emptyStoredAnswers } from '../../src/room/polls/stored-answers.js';
+import { emptyStoredAnswers } from '../../src/room/stored-state.js';
 import { createSigner, createTabRecord, openTestRoom } from './fixtures.js';
 
 /** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */

@@ -12,7 +12,7 @@ import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { createCommands } from '../../src/room/api/commands.js';
-import { authoring } from '../../src/room/changes/authoring.js';
+import { authoring } from '../../src/room/changes/apply-change.js';
 import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
 import { signFirstDocumentVersion } from '../../src/room/document/sign-document.js';
 import {
@@ -30,7 +30,7 @@ import {
   type StoredTab,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
-import { startMonitoring } from '../../src/room/upkeep/upkeep.js';
+import { startUpkeep } from '../../src/room/upkeep/upkeep.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
@@ -263,7 +263,7 @@ export class VirtualTab {
     });
     const quorate = new Quorate();
     quorate.enableCommands(createCommands);
-    quorate.enableMonitoring(startMonitoring);
+    quorate.enableUpkeep(startUpkeep);
     this.#page = { scheduler, ports, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);
     relay.disconnected.delete(this.id);

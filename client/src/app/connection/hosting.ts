@@ -17,7 +17,7 @@ import { chosenSpeed } from '../../workbench/setup/speed.js';
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 
 export { issueTicket } from '../../room/admission/issue-ticket.js';
-export { authoring } from '../../room/changes/authoring.js';
+export { authoring } from '../../room/changes/apply-change.js';
 export { openWatcherSession } from './watcher-session.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */

@@ -1,5 +1,7 @@
-import type { AdminAction } from '@quorate/shared/core';
+import type { AdminAction, NodeId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
+import { describeValidationIssues } from '@quorate/shared/wire';
+import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { LessonView } from '../../api/lessons.js';
 import { toResultBytesOrError } from '../../api/request-errors.js';
@@ -12,22 +14,23 @@ import type {
   StudentPermissions,
   SuggestedCommandValues,
 } from '../../api/types.js';
-import { parseSpeed, validateStepInput } from '../../api/validation.js';
+import { parseSpeed, validateStepInput, validateVoters } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
 import { assertNothingRunning } from '../changes/activity-checks.js';
 import type { DocumentChange } from '../changes/changes.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import {
   findActiveRun,
+  HiddenWordSchema,
   isParticipant,
+  PresetValuesSchema,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
-import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import { findSpare, spareNames } from '../document/spares.js';
-import type { ObservedRuns } from '../monitor/observed-runs.js';
-import { getRunMembership } from '../monitor/run-membership.js';
+import type { ObservedRuns } from '../monitor/observed-run.js';
+import { getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { buildNewRunEntry } from '../runs/new-run.js';
 import { isFreeCluster } from '../runs/table-voters.js';
@@ -39,11 +42,8 @@ import {
   restartCrashedNodesForNewRun,
   sendNodeCommand,
 } from './async-commands.js';
-import { checkLessonData, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import type { RoomApiPreconditions } from './preconditions.js';
-import { changeVotersAndUpdateServers } from './reconfiguration.js';
-import { onReconfigurationStalled } from './stalled-reconfiguration.js';
-import { waitForLeader } from './wait-for-leader.js';
+import { changeVotersAndUpdateServers, onReconfigurationStalled, waitForLeader } from './reconfiguration.js';
 
 /** Implements the top-level commands of `window.quorate`. */
 export class ClusterCommands {
@@ -129,13 +129,17 @@ export class ClusterCommands {
   async setLesson(given: LessonProgress | null): Promise<void> {
     await this.#change({
       kind: 'setLesson',
-      lesson: given === null ? null : checkLessonData(LessonProgressSchema, given),
+      lesson: given === null ? null : parseArgument('lesson', LessonProgressSchema, given),
     });
   }
 
   async setLessonView(view: LessonView): Promise<void> {
     const reached = this.#preconditions.requireRoom().info().lesson?.scenes.length ?? 0;
-    await this.#change({ kind: 'setLessonView', view: checkLessonData(LessonViewSchema, view), reached });
+    await this.#change({
+      kind: 'setLessonView',
+      view: parseArgument('lesson', LessonViewSchema, view),
+      reached,
+    });
   }
 
   async setStudentPermissions(given: StudentPermissions): Promise<void> {
@@ -152,16 +156,16 @@ export class ClusterCommands {
   async setPresets(given: SuggestedCommandValues): Promise<void> {
     await this.#change({
       kind: 'setPresets',
-      presets: validatePresetsOrHiddenWord(PresetValuesSchema, given),
+      presets: parseArgument('preset values', PresetValuesSchema, given),
     });
   }
 
   async hideWord(word: string): Promise<void> {
-    await this.#change({ kind: 'hideWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
+    await this.#change({ kind: 'hideWord', word: parseArgument('hidden word', HiddenWordSchema, word) });
   }
 
   async showWord(word: string): Promise<void> {
-    await this.#change({ kind: 'showWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
+    await this.#change({ kind: 'showWord', word: parseArgument('hidden word', HiddenWordSchema, word) });
   }
 
   async endRoom(): Promise<void> {
@@ -269,4 +273,26 @@ function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
   return action.kind === 'reconfigure'
     ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
     : { kind: 'control', run, action };
+}
+
+/**
+ * Validates the list of voters for a run and returns it. The default is the tabs that are present. Throws a
+ * `QuorateError` if the list is invalid.
+ */
+function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
+  const tabs = room.info().tabs.filter((tab) => !tab.watching && isParticipant(room.document, tab.id));
+  const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
+  const nodes = { known: tabs.map((tab) => tab.id), present: room.reachability.inOrderOfJoining(present) };
+  return validateVoters(given, nodes, min, limit);
+}
+
+/** Validates an argument, because scripts can pass a value of any type. Throws `bad-options`. */
+function parseArgument<Schema extends v.GenericSchema>(
+  what: string,
+  schema: Schema,
+  given: unknown,
+): v.InferOutput<Schema> {
+  const result = v.safeParse(schema, given);
+  if (result.success) return result.output;
+  throw new QuorateError('bad-options', `Invalid ${what}: ${describeValidationIssues(result.issues)}.`);
 }

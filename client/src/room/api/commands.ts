@@ -1,4 +1,4 @@
-import type { ObservedRuns } from '../monitor/observed-runs.js';
+import type { ObservedRuns } from '../monitor/observed-run.js';
 import { readClusterStatus } from '../runs/status.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';

@@ -1,11 +1,10 @@
 import { QuorateError } from '../../api/error.js';
-import type { MembersApi } from '../../api/types.js';
+import type { MembersApi, TabInfo } from '../../api/types.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import type { Room } from '../room.js';
+import { checkDisplayName, normalizeNameForComparison } from '../tabs/names.js';
 import { changeRoomDocument } from './async-commands.js';
-import { assertNameIsFree } from './checks.js';
-import { checkDisplayName } from './display-name.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
 /** Implements the commands of `window.quorate.members`. */
@@ -65,4 +64,11 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
 function listIdleSpares({ document, run }: Room): string[] {
   const others = [...(document?.removed ?? []), ...(run?.servers ?? [])];
   return document?.spares.map(({ node }) => node).filter((node) => !others.includes(node)) ?? [];
+}
+
+/** Throws `name-taken` if a participant other than `node` already has this name. */
+function assertNameIsFree(tabs: readonly TabInfo[], node: string, name: string): void {
+  const others = tabs.filter((tab) => tab.id !== node && !tab.watching && tab.presence !== 'left');
+  if (others.some((tab) => normalizeNameForComparison(tab.name) === normalizeNameForComparison(name)))
+    throw new QuorateError('name-taken', `Another node is already called ${name}. Choose a different name.`);
 }

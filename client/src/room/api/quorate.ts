@@ -8,20 +8,21 @@ import type {
   EquivocationEvidence,
   FaultsApi,
   GroupsApi,
+  MemberInfo,
   MembersApi,
   QuorateApi,
   RoomInfo,
   SafetyReport,
 } from '../../api/types.js';
-import { createPermissionDeniedError } from '../changes/permissions.js';
+import { checkDocumentChangePermission, createPermissionDeniedError } from '../changes/permissions.js';
 import { listActiveRuns } from '../document/document.js';
-import { listDistrusted } from '../document/replaced-keys.js';
-import { ObservedRuns } from '../monitor/observed-runs.js';
+import { getCurrentKey, listDistrusted } from '../document/replaced-keys.js';
+import { findSpare, listSpares } from '../document/spares.js';
+import { ObservedRuns } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { readClusterStatus } from '../runs/status.js';
-import type { startMonitoring } from '../upkeep/upkeep.js';
+import type { startUpkeep } from '../upkeep/upkeep.js';
 import type { Commands, createCommands } from './commands.js';
-import { listMembers } from './member-list.js';
 import { RoomApiPreconditions } from './preconditions.js';
 
 /**
@@ -124,18 +125,18 @@ export class Quorate implements QuorateApi {
   readonly offerCode = this.#defer('requests', 'offerCode');
   #observed: ObservedRuns | null = null;
   #commands: Commands | null = null;
-  #startMonitoring: typeof startMonitoring | null = null;
-  #monitoring: ReturnType<typeof startMonitoring> | undefined;
+  #startUpkeep: typeof startUpkeep | null = null;
+  #upkeep: ReturnType<typeof startUpkeep> | undefined;
 
   /**
    * Starts the room's background work. Until then `safety` returns null. The function is passed in because it is
    * not part of the first download.
    */
-  enableMonitoring(start: typeof startMonitoring): void {
-    if (this.#startMonitoring !== null) return;
-    this.#startMonitoring = start;
+  enableUpkeep(start: typeof startUpkeep): void {
+    if (this.#startUpkeep !== null) return;
+    this.#startUpkeep = start;
     const { room } = this.#preconditions;
-    if (room !== null && this.#observed !== null) this.#monitoring = start(room, this.#observed);
+    if (room !== null && this.#observed !== null) this.#upkeep = start(room, this.#observed);
   }
 
   /** Provides the commands, which are not in the first download. An earlier call of a command loads them. */
@@ -150,7 +151,7 @@ export class Quorate implements QuorateApi {
     this.#commands?.requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    this.#monitoring = this.#startMonitoring?.(room, observed);
+    this.#upkeep = this.#startUpkeep?.(room, observed);
     const { summaries } = room.trace;
     const observe = (events: readonly TraceEvent[]): void =>
       observed.addEvents(
@@ -207,7 +208,7 @@ export class Quorate implements QuorateApi {
   #watched<Args extends unknown[], Result>(send: (...args: Args) => Promise<Result>) {
     return (...args: Args): Promise<Result> => {
       const result = send(...args);
-      return this.#monitoring?.watchdog.watch(result) ?? result;
+      return this.#upkeep?.watchdog.watch(result) ?? result;
     };
   }
 
@@ -238,7 +239,7 @@ export class Quorate implements QuorateApi {
     const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
     room.trace.followForScript();
-    return this.#monitoring?.getVerdict(run) ?? null;
+    return this.#upkeep?.getVerdict(run) ?? null;
   }
 
   trace(since?: number): readonly TraceEvent[] {
@@ -253,3 +254,33 @@ export class Quorate implements QuorateApi {
 }
 
 const noEvidence: readonly EquivocationEvidence[] = [];
+
+function isRemovable({ roomVersion, self, admission: { policy } }: Room, node: string): boolean {
+  if (!policy.coHostList.coHosts.includes(node)) return node !== policy.host;
+  return (
+    roomVersion?.document.groupWork?.includesHost === true &&
+    checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null
+  );
+}
+
+function findConfirmer({ document }: Room, node: string): string | null {
+  const confirmer = document?.replaced.findLast(({ by }) => by === node)?.confirmedBy;
+  return confirmer === undefined ? null : getCurrentKey(document, confirmer);
+}
+
+function listMembers(room: Room): MemberInfo[] {
+  const names = new Map(room.info().tabs.map(({ id, name }) => [id, name]));
+  return room.admitted
+    .list()
+    .filter(({ nodeId }) => !findSpare(room.document, nodeId))
+    .map(({ nodeId: id, name, watch, admittedMs }) => ({
+      id,
+      name: names.get(id) ?? name,
+      watching: watch,
+      admittedMs: admittedMs === 0 ? null : admittedMs,
+      connected: room.reachability.isPresent(id),
+      removable: isRemovable(room, id),
+      spares: listSpares(room.document, [id]).filter(({ node }) => room.reachability.isPresent(node)).length,
+      confirmedBy: findConfirmer(room, id),
+    }));
+}

@@ -1,5 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
+import { majority, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
+import { requestErrorMessages } from '../../api/request-errors.js';
 import type { QuorateErrorCode } from '../../api/types.js';
 import type { RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
@@ -12,6 +13,13 @@ const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
   'bad-voters',
   'unsupported',
 ] as const);
+/** How long a reloading tab may take to come back, in real ms. */
+const reloadGraceMs = 10_000;
+/**
+ * How long to wait for a cluster to elect a leader, in real ms. It is the same as the timeout of a client
+ * request.
+ */
+const leaderTimeoutMs = 60_000;
 
 /**
  * Runs a membership change (`changeVoters`) and keeps the room's list of permitted servers in step with it.
@@ -38,4 +46,57 @@ export async function changeVotersAndUpdateServers(
     throw error;
   }
   await retire(active.filter((id) => !voters.includes(id)));
+}
+
+/**
+ * Calls `onStalled` if a membership change cannot complete, because a new voter or a majority of voters has
+ * left. The protocol's own timeout would take too long when the cluster runs in slow motion. Returns a
+ * function that stops watching.
+ */
+export function onReconfigurationStalled(
+  room: Room,
+  voters: readonly NodeId[],
+  newcomers: readonly NodeId[],
+  onStalled: () => void,
+): () => void {
+  let cancel: (() => void) | null = null;
+  const check = (): void => {
+    const up = voters.filter((node) => room.isUp(node));
+    const isStalled = up.length < majority(voters.length) || newcomers.some((node) => !up.includes(node));
+    if (isStalled) cancel ??= room.page.scheduler.after(reloadGraceMs, onStalled);
+    else {
+      cancel?.();
+      cancel = null;
+    }
+  };
+  check();
+  const stopListening = room.onChange(check);
+  return () => {
+    stopListening();
+    cancel?.();
+  };
+}
+
+/**
+ * Resolves to the leader of a cluster, waiting for an election if necessary. A tab outside the cluster uses
+ * it to find where to send a membership change or leadership transfer.
+ */
+export function waitForLeader(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
+  return new Promise((resolve, reject) => {
+    if (!run.servers.some((node) => room.isUp(node)))
+      return reject(new QuorateError('unreachable', 'No member of that group is present.'));
+    const found = leader();
+    if (found !== null) return resolve(found);
+    const stopListening = room.trace.summaries.on(() => {
+      const elected = leader();
+      if (elected === null) return;
+      stopListening();
+      stopWaiting();
+      resolve(elected);
+    });
+    const stopWaiting = room.page.scheduler.after(leaderTimeoutMs, () => {
+      stopListening();
+      reject(new QuorateError('timeout', requestErrorMessages.timeout));
+    });
+  });
 }

@@ -1,4 +1,5 @@
-import type { ProtocolKind } from '@quorate/shared/core';
+import type { NodeId, ProtocolKind, RunId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
@@ -12,11 +13,13 @@ import {
 } from '../../api/node-client.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import type { Command, Json } from '../../api/types.js';
-import { listActiveRuns } from '../document/document.js';
+import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
-import { LeaderFirstSender } from './leader-first.js';
 import type { RoomApiPreconditions } from './preconditions.js';
+
+/** How long a client relies on the leader alone, in real ms. A command takes five seconds at the default speed. */
+const leaderOnlyMs = 8_000;
 
 /** Sends client requests through this tab's node, or makes another tab's node send them. */
 export class RoomRequests extends NodeClient {
@@ -90,4 +93,71 @@ function noRunError({ document }: Room): QuorateError {
   return listActiveRuns(document).length === 0
     ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
     : new QuorateError('watching', 'This tab is in no group and can only observe.');
+}
+
+type LeaderFirstAttempt = {
+  /** The requests that wait for the tunnel to the leader, or null once they have been sent. */
+  held: (() => void)[] | null;
+  /** Sends any held requests, and connects to all servers. */
+  readonly finish: () => void;
+};
+
+/**
+ * Connects a client to the servers when it sends its first request of a run. In a large room, the request waits for a
+ * tunnel to the leader, whose answer would otherwise be lost. The other tunnels wait for that answer, because their
+ * handshakes cost more than the command does.
+ */
+class LeaderFirstSender {
+  readonly #getLeader: () => NodeId | null;
+  #run: RunId | null = null;
+  #attempt: LeaderFirstAttempt | null = null;
+
+  constructor(getLeader: () => NodeId | null) {
+    this.#getLeader = getLeader;
+  }
+
+  /** Calls `request`, in the order of these calls. It must call `onAnswer` once it has an outcome. */
+  send(room: Room, run: RunEntry, request: (onAnswer: () => void) => void): void {
+    if (run.id !== this.#run) this.#begin(room, run);
+    const attempt = this.#attempt;
+    if (attempt === null) room.links.ensureServerLinks();
+    const send = (): void => request(() => attempt?.finish());
+    if (attempt?.held) attempt.held.push(send);
+    else send();
+  }
+
+  #begin({ self, links, reachability, page }: Room, run: RunEntry): void {
+    this.#run = run.id;
+    this.#attempt?.finish();
+    // At full speed, the answer is too quick to postpone anything, and a leader is replaced well within `leaderOnlyMs`.
+    const leader =
+      reachability.isLargeRoom && run.speed < 1 && !nodeRunsServer(run, self) ? this.#getLeader() : null;
+    // A PBFT client needs the replies of several replicas.
+    if (leader === null || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined) return;
+    const sendHeld = (): void => {
+      for (const send of attempt.held ?? []) send();
+      attempt.held = null;
+    };
+    let release: (() => void) | undefined;
+    const finish = (): void => {
+      if (this.#attempt !== attempt) return;
+      this.#attempt = null;
+      links.ensureServerLinks();
+      sendHeld();
+      release?.();
+    };
+    const attempt: LeaderFirstAttempt = { held: [], finish };
+    this.#attempt = attempt;
+    page.scheduler.after(leaderOnlyMs, finish);
+    links.withLink(
+      leader,
+      (done) => {
+        release = () => done(null);
+        if (this.#attempt === attempt) sendHeld();
+        else release();
+      },
+      finish,
+      true,
+    );
+  }
 }

@@ -13,7 +13,7 @@ import { checkByzantinePermission } from '../changes/permissions.js';
 import { isByzantineCommand } from '../control-plane/remote-command.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import type { RoomDocumentVersion, Signer } from '../document/signed.js';
-import { emptyStoredAnswers } from '../polls/stored-answers.js';
+import { emptyStoredAnswers } from '../stored-state.js';
 import { ByzantineController } from './byzantine-controller.js';
 import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
 

@@ -31,8 +31,7 @@ import {
   listPublicColluders,
   removeByzantineStrategy,
 } from './byzantine-specs.js';
-import { type CollusionRegistration, CollusionRegistry } from './collusion.js';
-import { CollusionReporter } from './collusion-reporter.js';
+import { type CollusionRegistration, CollusionRegistry, CollusionReporter } from './collusion.js';
 
 /** Maximum number of queued changes to Byzantine behaviour. */
 const maxQueuedChanges = 64;

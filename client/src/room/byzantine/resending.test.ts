@@ -4,7 +4,7 @@ import { QuorateError, type QuorateErrorCode } from '../../api/error.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
 import { RemoteCommands } from '../remote-commands/remote-commands.js';
-import { CollusionReporter } from './collusion-reporter.js';
+import { CollusionReporter } from './collusion.js';
 
 const refuseWith = (code: QuorateErrorCode) =>
   vi.fn((_to: string, _command: unknown, done: DoneCallback) => done(new QuorateError(code, 'Refused.')));

@@ -3,11 +3,11 @@ import { createRunEntry, createSigner, openTestRoom, signChange } from '../../..
 import {
   findActiveRunForNode,
   maxDocumentSigners,
+  maxHiddenWords,
   maxRenamedTabs,
   type RoomDocument,
   type RunEntry,
 } from '../document/document.js';
-import { maxHiddenWords } from '../document/presets.js';
 import { maxCoHosts, type RoomDocumentVersion } from '../document/signed.js';
 import { applyDocumentChange } from './apply-change.js';
 import type { DocumentChange } from './changes.js';

@@ -16,6 +16,7 @@ import {
   countChangesBySigner,
   findActiveRun,
   maxDocumentSigners,
+  maxHiddenWords,
   maxRenamedTabs,
   type RoomDocument,
   type RunEntry,
@@ -26,15 +27,14 @@ import {
   upsertRun,
 } from '../document/document.js';
 import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
-import { maxHiddenWords } from '../document/presets.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { signNextDocumentVersion } from '../document/sign-document.js';
 import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from '../document/signed.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
 import { applyAdmissionChange, unlistIdleSpares } from './admission-changes.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
-import { applyGroupChange } from './group-changes.js';
+import { applyGroupChange, restoreActivity } from './group-changes.js';
 import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
-import { restoreActivity } from './restore-activity.js';
 import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -78,6 +78,10 @@ export function applyDocumentChange(
     },
   };
 }
+
+/** The code that creates a document's next version. It is not in the first download. */
+export const authoring = { apply: applyDocumentChange, signRoomDocument: signNextDocumentVersion };
+export type Authoring = typeof authoring;
 
 /**
  * Throws if a change would restart a run that has been stopped. Its nodes may have deleted their state, and

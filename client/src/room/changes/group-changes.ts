@@ -10,6 +10,7 @@ import type {
   LabProgress,
 } from '../../api/types.js';
 import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
+import { startGenerations } from '../document/group-generation.js';
 import { listMissingAnswers, maxFormerSeats, maxGroupAnswers } from '../document/group-work.js';
 import { listLostRounds } from '../document/lab.js';
 import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
@@ -162,4 +163,29 @@ function recordAnswer(document: RoomDocument, { question, node, choice }: GroupA
   const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);
   const kept = others.filter((answer) => answer !== surplus);
   return { ...group, answers: [...kept, { question, node, choice }].slice(-maxGroupAnswers) };
+}
+
+/** Returns the activity of a replaced version, with the removals and the new seats of `document`. */
+export function restoreActivity(
+  document: RoomDocument,
+  { activity }: Extract<DocumentChange, { kind: 'restoreActivity' }>,
+): Partial<RoomDocument> {
+  if (activity.witnessed <= document.witnessed)
+    throw new QuorateError('conflict', 'Another tab has restored the activity.');
+  return { ...activity, groupWork: activity.groupWork && mergeSeating(activity.groupWork, document) };
+}
+
+function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDocument): GroupWork {
+  const revoked = removed.filter((node) => findGroupOf(restored.groups, node));
+  let work = revoked.reduce(
+    (rest, node) => seat(rest, { node, group: null }),
+    startGenerations(restored, revoked),
+  );
+  for (const { number, members } of groupWork?.groups ?? [])
+    for (const node of members) {
+      const size = work.groups.find((group) => group.number === number)?.members.length ?? 0;
+      if (!findGroupOf(work.groups, node) && size < maxGroupMembers)
+        work = seat(work, { node, group: number });
+    }
+  return work;
 }

@@ -2,9 +2,8 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
-import { rejectionNoticeRateLimits } from '../replication/rejection-limits.js';
+import { rejectionNoticeRateLimits } from '../rejections.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
-import type { BroadcastVerifierDependencies } from './broadcast-verifier.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
   type ControlMessage,
@@ -16,6 +15,7 @@ import {
   type RoomBroadcast,
   readRejectionNotice,
 } from './messages.js';
+import type { BroadcastVerifierDependencies } from './room-broadcaster.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
 
 /**

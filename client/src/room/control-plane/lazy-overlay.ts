@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { SignedBroadcast } from '../tabs/signed-broadcast.js';
-import { maxQueuedBroadcasts } from './overlay-limits.js';
+import { maxQueuedBroadcasts } from '../tabs/signed-broadcast.js';
 import type { RoomGossipOverlay, RoomGossipOverlayDependencies } from './room-overlay.js';
 
 /** Maximum number of calls that wait for the overlay's code. Further ones are dropped, like lost messages. */

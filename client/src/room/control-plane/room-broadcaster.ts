@@ -1,27 +1,62 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
 import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/shared/protocols/gossip';
-import { FairTaskQueue, Listeners } from '../../net/index.js';
-import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/shared/wire';
+import {
+  FairTaskQueue,
+  Listeners,
+  type MeshIdentityProvider,
+  RelayVerifier,
+  type Scheduler,
+  type Verdict,
+} from '../../net/index.js';
+import { getRoomRole } from '../changes/permissions.js';
+import type { RoomDocuments } from '../replication/room-documents.js';
+import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
 import {
   type BroadcastPosition,
   encodeBroadcastStatement,
   fromGossip,
   isLaterBroadcast,
+  maxBroadcastBytes,
   type SignedBroadcast,
   toGossip,
 } from '../tabs/signed-broadcast.js';
-import { BroadcastDecoder, encodeBroadcast } from './broadcast-codec.js';
-import { BroadcastVerifier, type BroadcastVerifierDependencies } from './broadcast-verifier.js';
 import { type GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
-import { type ControlMessage, ControlMessageError, type RoomBroadcast } from './messages.js';
-import { maxBroadcastBytes } from './overlay-limits.js';
+import {
+  type ControlMessage,
+  ControlMessageError,
+  decodeControlMessage,
+  encodeControlMessage,
+  isRoomBroadcast,
+  type RoomBroadcast,
+} from './messages.js';
 import type { RoomGossipOverlay } from './room-overlay.js';
+import type { RoomQuotas } from './room-quotas.js';
 
 /** Maximum size of a compressed broadcast. It leaves space for the signature in a gossip payload. */
 const maxBodyBytes = maxBroadcastBytes - 128;
 const maxUnsignedBroadcasts = 256;
 /** Maximum number of topics whose latest broadcast is remembered. It covers every topic of a full room. */
 const maxTopics = 8 * maxTabs;
+/**
+ * Rate limits on the broadcasts of one student that this tab verifies for one neighbour. They are far below the
+ * limits for a neighbour, so that a correct tab does not exceed those by relaying a flood.
+ */
+const originLimits = { burst: 40, perSecond: 5, bytesBurst: 1024 * 1024, bytesPerSecond: 64 * 1024 } as const;
+const maxQueuedChecks = 4 * maxTabs;
+const maxInflatedBytes = 1024 * 1024;
+/** Maximum size of a signed record. The compressed records of a full room must fit in one frame. */
+const maxRecordBytes = { compressed: 12 * 1024, inflated: 48 * 1024 } as const;
+/**
+ * Rate limits on the broadcasts that one neighbour may send or relay. They allow for the burst when forty tabs
+ * join at once. Bytes are counted after decompression.
+ */
+const neighbourLimits = {
+  burst: 2_000,
+  perSecond: 500,
+  bytesBurst: 8 * 1024 * 1024,
+  bytesPerSecond: 1024 * 1024,
+} as const;
 
 export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
   BroadcastVerifierDependencies & {
@@ -175,4 +210,111 @@ export class RoomBroadcaster {
  */
 function getTopic(origin: NodeId, update: RoomBroadcast): string | null {
   return update.type === 'evidence' ? null : `${origin} ${update.type}`;
+}
+
+export type BroadcastVerifierDependencies = {
+  readonly identity: MeshIdentityProvider;
+  readonly scheduler: Pick<Scheduler, 'now'>;
+  readonly roster: Pick<Roster, 'get' | 'getSigned'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
+  readonly quotas: RoomQuotas;
+  /** Called when a message that a neighbour sent or relayed is dropped. */
+  readonly onInvalid: (from: NodeId, error: unknown) => void;
+};
+
+type BroadcastCheck = {
+  /** The neighbour that supplied the broadcast. */
+  readonly from: NodeId;
+  /** Each neighbour has a queue for each lane, so that a backlog of records does not delay a pause. */
+  readonly lane: 'document' | 'gossip' | 'sync';
+  readonly signed: SignedBroadcast;
+  /** The record in the broadcast, if any. Other broadcasts are verified with the key in the roster. */
+  readonly record: TabRecord | undefined;
+  /** Called just before the verification. Returns false if the broadcast has become a duplicate or obsolete. */
+  readonly isNeeded: () => boolean;
+};
+
+/** Verifies signed broadcasts one at a time, and serves the neighbours in turn. */
+class BroadcastVerifier {
+  readonly #context: BroadcastVerifierDependencies;
+  readonly #verifier: RelayVerifier;
+  readonly #queue = new FairTaskQueue(maxQueuedChecks);
+  readonly #budgets = new KeyedTokenBuckets(originLimits);
+
+  constructor(context: BroadcastVerifierDependencies) {
+    this.#context = context;
+    this.#verifier = new RelayVerifier(context.identity, () => context.scheduler.now());
+  }
+
+  /** Calls `done` once, possibly synchronously. A broadcast that is not needed or exceeds a limit is `rejected`. */
+  verify(check: BroadcastCheck, done: (verdict: Verdict) => void): void {
+    const task = (ended: () => void): void =>
+      this.#run(check, (verdict) => {
+        try {
+          if (verdict === 'forged')
+            this.#context.onInvalid(
+              check.from,
+              new ControlMessageError('forged', 'a broadcast has an invalid signature'),
+            );
+          done(verdict);
+        } finally {
+          ended();
+        }
+      });
+    if (!this.#queue.add(task, `${check.from} ${check.lane}`)) done('rejected');
+  }
+
+  #run({ from, signed, record, isNeeded }: BroadcastCheck, done: (verdict: Verdict) => void): void {
+    const { identity, roster } = this.#context;
+    const { origin: signer, signature } = signed;
+    const tab = record ?? roster.get(signer);
+    if (!isNeeded() || tab === undefined || !this.#isWithinLimits(from, signed)) return done('rejected');
+    const bytes = encodeBroadcastStatement(identity.room, signed);
+    this.#verifier.verify(
+      from,
+      { signer, publicKey: tab.publicKey, ticket: tab.ticket, bytes, signature },
+      done,
+    );
+  }
+
+  #isWithinLimits(from: NodeId, { origin, body }: SignedBroadcast): boolean {
+    const { document, scheduler, quotas } = this.#context;
+    if (getRoomRole(document.version, origin) !== 'student') return true;
+    if (this.#budgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body))) return true;
+    // The signature has not been verified yet, so only the link can identify the origin.
+    if (from === origin) quotas.exceeded.emit({ member: origin, quota: 'messages', isCertain: false });
+    return false;
+  }
+}
+
+export function encodeBroadcast(message: RoomBroadcast): Uint8Array<ArrayBuffer> {
+  return deflate(encodeControlMessage(message), traceCompressionDictionary);
+}
+
+/** Returns the number of bytes for which an encoded broadcast counts in rate limits. */
+function measureBroadcast(body: Uint8Array): number {
+  return Math.max(body.length, Math.min(maxInflatedBytes, readInflatedLength(body)));
+}
+
+/** Decodes and validates broadcasts within a budget for each neighbour. Its methods throw if either check fails. */
+class BroadcastDecoder {
+  readonly #budgets = new KeyedTokenBuckets(neighbourLimits);
+
+  decode(from: NodeId, body: Uint8Array, nowMs: number): RoomBroadcast {
+    if (!this.#budgets.tryConsume(from, nowMs, measureBroadcast(body)))
+      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
+    const message = decodeControlMessage(inflate(body, maxInflatedBytes, traceCompressionDictionary));
+    if (isRoomBroadcast(message)) return message;
+    throw new ControlMessageError('malformed', `${message.type} cannot be broadcast`);
+  }
+
+  /** Decodes a signed broadcast without verifying its signature. */
+  decodeSigned(from: NodeId, { origin, stamp, body }: SignedBroadcast, nowMs: number): RoomBroadcast {
+    const message = this.decode(from, body, nowMs);
+    if (message.type !== 'tab') return message;
+    if (body.length > maxRecordBytes.compressed || measureBroadcast(body) > maxRecordBytes.inflated)
+      throw new RangeError('the tab record is too large');
+    if (message.tab.id === origin && message.tab.stamp === stamp) return message;
+    throw new ControlMessageError('malformed', 'the record does not match its broadcast');
+  }
 }

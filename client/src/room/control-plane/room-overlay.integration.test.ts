@@ -5,8 +5,7 @@ import { createFakeIdentityProvider } from '../../../testing/net/virtual-identit
 import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { RoomLinks } from '../links/room-links.js';
 import { RoomTopology } from '../links/room-topology.js';
-import { maxFullMeshSize, minLinksPerTab } from '../tabs/link-limits.js';
-import { Reachability } from '../tabs/reachability.js';
+import { maxFullMeshSize, minLinksPerTab, Reachability } from '../tabs/reachability.js';
 import { ControlPlane } from './control-plane.js';
 import { RoomGossipOverlay } from './room-overlay.js';
 import { RoomQuotas } from './room-quotas.js';

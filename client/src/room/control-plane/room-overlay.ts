@@ -9,8 +9,12 @@ import {
 } from '@quorate/shared/protocols/gossip';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
-import { type SignedBroadcast, toGossip } from '../tabs/signed-broadcast.js';
-import { maxBroadcastBytes, maxQueuedBroadcasts } from './overlay-limits.js';
+import {
+  maxBroadcastBytes,
+  maxQueuedBroadcasts,
+  type SignedBroadcast,
+  toGossip,
+} from '../tabs/signed-broadcast.js';
 
 export type RoomGossipOverlayDependencies = {
   readonly self: NodeId;

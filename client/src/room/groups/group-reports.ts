@@ -1,4 +1,4 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
+import { maxCounter, type NodeId, Throttle } from '@quorate/shared/core';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../changes/permissions.js';
@@ -13,7 +13,6 @@ import type { RoomSaver } from '../room-saver.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { GroupSync } from './group-sync.js';
-import { ageReport, continueOutages } from './report-durations.js';
 
 /** The interval at which a group's report is compared with the last one sent, in real ms. */
 const checkEveryMs = 500;
@@ -300,4 +299,34 @@ function keepLatestProgress(previous: Progress | undefined, next: Progress): Pro
     return next;
   const { lab, lesson, picture, answers } = previous.report;
   return { witnessed: previous.witnessed, report: { ...next.report, lab, lesson, picture, answers } };
+}
+
+/** Returns the report as it would be after `elapsedMs` without any change. */
+function ageReport(report: GroupReport, elapsedMs: number): GroupReport {
+  const { noQuorum, noLeader, pendingRequest, noRun, call } = report.durationsMs;
+  const age = (ms: number | null) => (ms === null ? null : Math.min(maxCounter, ms + Math.round(elapsedMs)));
+  const durationsMs = {
+    noQuorum: age(noQuorum),
+    noLeader: age(noLeader),
+    pendingRequest: age(pendingRequest),
+    noRun: age(noRun),
+    call: age(call),
+  };
+  return { ...report, durationsMs };
+}
+
+/**
+ * Returns `next` with the durations of the outages that continue from `previous`. A member that has just
+ * reopened its tab measures them from zero.
+ */
+function continueOutages(previous: GroupReport, next: GroupReport): GroupReport {
+  if (previous.run?.id !== next.run?.id) return next;
+  const longest = (condition: 'noQuorum' | 'noLeader'): number | null => {
+    const ms = next.durationsMs[condition];
+    return ms === null ? null : Math.max(ms, previous.durationsMs[condition] ?? 0);
+  };
+  return {
+    ...next,
+    durationsMs: { ...next.durationsMs, noQuorum: longest('noQuorum'), noLeader: longest('noLeader') },
+  };
 }

@@ -3,8 +3,7 @@ import type { Member } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { DoneCallback } from '../done-callback.js';
-import { unusedLinkLingerMs } from '../tabs/link-limits.js';
-import { Reachability } from '../tabs/reachability.js';
+import { Reachability, unusedLinkLingerMs } from '../tabs/reachability.js';
 import { RoomLinks } from './room-links.js';
 import { RoomTopology } from './room-topology.js';
 

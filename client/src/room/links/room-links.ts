@@ -6,11 +6,11 @@ import { listGroupNodes } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
+import { unusedLinkLingerMs } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
-import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './room-topology.js';
-import { SpareLinkSelector } from './spare-links.js';
+import { ExtraLinkSelector } from './room-topology.js';
 
 /**
  * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
@@ -24,6 +24,7 @@ const linkTimeoutMs = 10_000;
  * time to fall back to a direct link if the tunnel fails.
  */
 const tunnelTimeoutMs = 25_000;
+const minLingerMs = 250;
 
 export type RoomLinksDependencies = {
   readonly self: NodeId;
@@ -49,8 +50,8 @@ export type RoomLinksDependencies = {
 export class RoomLinks {
   readonly #context: RoomLinksDependencies;
   readonly #overlay: LinkRequestSet;
-  readonly #spare: LinkRequestSet;
-  readonly #spareLinks = new SpareLinkSelector();
+  readonly #extra: LinkRequestSet;
+  readonly #extraLinks = new ExtraLinkSelector();
   readonly #servers: LinkRequestSet;
   readonly #clientLinks: LinkRequestSet;
   #runServers: readonly NodeId[] = [];
@@ -68,7 +69,7 @@ export class RoomLinks {
   constructor(context: RoomLinksDependencies) {
     this.#context = context;
     this.#overlay = new LinkRequestSet(context.mesh, 'room');
-    this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
+    this.#extra = new LinkRequestSet(context.mesh, 'room/extra');
     this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
     this.#clientLinks = new LinkRequestSet(context.tunnels, 'node/client');
   }
@@ -118,7 +119,7 @@ export class RoomLinks {
     );
     const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
     this.#overlay.set(neighbours, isUp, now, maxLingering);
-    this.#spare.set(this.#spareLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
+    this.#extra.set(this.#extraLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
     this.#servers.set(this.#needsServerLinks ? servers : none, isUp, now);
     this.#connectAsClient(this.#isClient && !this.#needsServerLinks ? servers : none);
     this.#clientLinks.set(this.#clientServers, isUp, now);
@@ -210,5 +211,63 @@ export class RoomLinks {
     const cancel = this.#context.scheduler.after(timeoutMs, () =>
       go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );
+  }
+}
+
+/**
+ * The set of peer connections that one component has requested. A connection that is no longer wanted stays
+ * open for a while, until its replacements are up.
+ */
+class LinkRequestSet {
+  readonly #mesh: Pick<Mesh, 'want' | 'release'>;
+  readonly #owner: string;
+  /** For each held link, the time since which it has been unwanted, or null if it is still wanted. */
+  readonly #held = new Map<NodeId, number | null>();
+
+  constructor(mesh: Pick<Mesh, 'want' | 'release'>, owner: string) {
+    this.#mesh = mesh;
+    this.#owner = owner;
+  }
+
+  /**
+   * Replaces the set of wanted links. A link that is no longer wanted is released at once if it is not up,
+   * and otherwise after a delay. If more than `maxLingering` links are waiting, the oldest are released
+   * early.
+   */
+  set(
+    requested: ReadonlySet<NodeId>,
+    isUp: (peer: NodeId) => boolean,
+    nowMs: number,
+    maxLingering = Number.POSITIVE_INFINITY,
+  ): void {
+    for (const peer of requested) {
+      if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
+      this.#held.set(peer, null);
+    }
+    for (const [peer, sinceMs] of this.#held) {
+      if (requested.has(peer)) continue;
+      if (!isUp(peer)) this.#release(peer);
+      else if (sinceMs === null) this.#held.set(peer, nowMs);
+    }
+    this.#releaseExpired(isUp, nowMs, maxLingering);
+  }
+
+  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number, maxLingering: number): void {
+    const requested = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
+    // Keep the old links until at least half of the wanted ones are up.
+    if (2 * requested.filter(isUp).length < requested.length) return;
+    const lingering = [...this.#held].flatMap(([peer, sinceMs]) =>
+      sinceMs === null ? [] : { peer, sinceMs },
+    );
+    const surplus = lingering.toSorted((a, b) => b.sinceMs - a.sinceMs).slice(maxLingering);
+    // The last messages on a link that has only just become unwanted may still be queued.
+    for (const link of lingering)
+      if (nowMs - link.sinceMs >= (surplus.includes(link) ? minLingerMs : unusedLinkLingerMs))
+        this.#release(link.peer);
+  }
+
+  #release(peer: NodeId): void {
+    this.#held.delete(peer);
+    this.#mesh.release(peer, this.#owner);
   }
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { maxFullMeshSize } from '../tabs/link-limits.js';
-import { RoomTopology } from './room-topology.js';
+import { maxFullMeshSize, minLinksPerTab } from '../tabs/reachability.js';
+import { ExtraLinkSelector, RoomTopology } from './room-topology.js';
 
 const tabsOf = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, i) => `tab${i}`.padEnd(26, 'a'));
@@ -67,4 +67,57 @@ describe('RoomTopology', () => {
     const sizes = [12, 13, 12, 13, 10, 9, 10, 12].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([11, 5, 5, 5, 5, 8, 9, 11]);
   });
+});
+
+const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a'));
+
+/**
+ * Creates one tab's extra links, re-evaluated every second. `counts` holds the number of links that each
+ * other tab reports.
+ */
+function extraLinks(counts: readonly number[] = []) {
+  const links = new ExtraLinkSelector();
+  const linked = new Set<NodeId>();
+  const present = new Set(tabs);
+  const countOf = (node: NodeId) => counts[tabs.indexOf(node)] ?? 5;
+  let nowMs = 0;
+  const after = (seconds: number) => {
+    let chosen: ReadonlySet<NodeId> = new Set();
+    for (let i = 0; i < seconds; i += 1) {
+      nowMs += 1_000;
+      chosen = links.choose({ present, linked, countOf, nowMs });
+    }
+    return [...chosen];
+  };
+  return { linked, present, after };
+}
+
+test('a tab that has too few links for a while opens extra ones, preferring peers that also have few', () => {
+  const { linked, after } = extraLinks([5, 5, 5, 5, 5, 1, 5, 2, 5]);
+  for (const node of tabs.slice(0, 2)) linked.add(node);
+  expect(after(10)).toEqual([]);
+  expect(after(1)).toEqual([tabs[5], tabs[7]]);
+});
+
+test('an extra link is replaced if it does not come up, and dropped if its peer has gone', () => {
+  const { linked, present, after } = extraLinks([5, 5, 5, 1]);
+  for (const node of tabs.slice(0, minLinksPerTab - 1)) linked.add(node);
+  expect(after(11)).toEqual([tabs[3]]);
+  const next = after(10);
+  expect(next).toHaveLength(1);
+  expect(next).not.toContain(tabs[3]);
+  for (const node of next) present.delete(node);
+  expect(after(1)).toEqual([]);
+});
+
+test('extra links are released once the tab has enough gossip neighbours, unless the peer still needs them', () => {
+  const counts = [5, 5, 5, 5, 5, 4, 4, 5, 5];
+  const { linked, after } = extraLinks(counts);
+  for (const node of tabs.slice(0, 2)) linked.add(node);
+  const extra = after(11);
+  expect(extra).toEqual([tabs[5], tabs[6]]);
+  for (const node of [...extra, ...tabs.slice(2, 5)]) linked.add(node);
+  counts[6] = 5;
+  expect(after(1)).toEqual(extra);
+  expect(after(30_000)).toEqual([tabs[5]]);
 });

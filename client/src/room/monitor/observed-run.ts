@@ -4,9 +4,12 @@ import {
   isLeader,
   type NodeId,
   type Observation,
+  type RunId,
   serverInstanceName,
 } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { maxVoters } from '../../api/limits.js';
 import type { ClusterStatus, NodeSummary } from '../../api/types.js';
 
 /** The part of the `quorate.status()` result that is derived from the states that nodes report. */
@@ -198,4 +201,72 @@ export class ObservedRun {
 /** Returns the number of entries that a node has committed, or of broadcasts that it has delivered. */
 function decidedCountOf({ observation: { commitIndex, detail } }: NodeSummary): number {
   return commitIndex + Number(detail['delivered'] ?? 0);
+}
+
+/** Tracks the latest observed state of each active run, keeping different runs' events separate. */
+export class ObservedRuns {
+  readonly #self: NodeId;
+  readonly #isUp: (node: NodeId) => boolean;
+  readonly #runs = new Map<RunId, ObservedRun>();
+
+  constructor(self: NodeId, isUp: (node: NodeId) => boolean) {
+    this.#self = self;
+    this.#isUp = isUp;
+  }
+
+  /** Returns the observed state of a run, or null if nothing has been observed yet. */
+  of(run: RunId): ObservedRun | null {
+    return this.#runs.get(run) ?? null;
+  }
+
+  /** Processes a batch of events. Events and state of runs that are not in `activeRuns` are discarded. */
+  addEvents(events: readonly TraceEvent[], activeRuns: readonly RunId[]): void {
+    for (const id of [...this.#runs.keys()]) if (!activeRuns.includes(id)) this.#runs.delete(id);
+    for (const id of activeRuns)
+      if (!this.#runs.has(id)) this.#runs.set(id, new ObservedRun(id, this.#self, this.#isUp));
+    for (const event of events) this.#runs.get(event.run)?.addEvent(event);
+  }
+
+  /** Discards everything that these nodes have reported, in every run. */
+  forget(nodes: readonly NodeId[]): void {
+    for (const observed of this.#runs.values()) for (const node of nodes) observed.forget(node);
+  }
+
+  /**
+   * Discards the state that this tab's own node has reported. Call it after a crash, which makes that state
+   * obsolete.
+   */
+  forgetOwn(): void {
+    for (const observed of this.#runs.values()) observed.forgetOwn();
+  }
+}
+
+/**
+ * Returns a run's current membership as reported by its leader. Any server can forge that report, so the
+ * voters that the document implies are returned if it is malformed, if it lists a node that is not one of the run's servers, or if
+ * the protocol does not support membership changes.
+ */
+export function getRunMembership(
+  run: {
+    readonly protocol: string;
+    readonly voters: readonly string[];
+    readonly servers: readonly string[];
+    readonly retired?: readonly string[];
+  } | null,
+  observed: ObservedRun | null,
+): ObservedMembership {
+  const { servers = [], retired = [] } = run ?? {};
+  const assumed =
+    retired.length === 0 ? (run?.voters ?? []) : servers.filter((node) => !retired.includes(node));
+  const initial = { voters: assumed, incoming: [], learners: [] };
+  if (observed === null || findManifest(run?.protocol ?? '')?.voters.canChange !== true) return initial;
+  const reported = observed.membership(initial.voters);
+  const { voters, incoming, learners } = reported;
+  const areDistinctServers = (ids: readonly string[]): boolean =>
+    new Set(ids).size === ids.length && ids.every((id) => run?.servers.includes(id));
+  const isValid =
+    voters.length > 0 &&
+    Math.max(voters.length, incoming.length) <= maxVoters &&
+    [voters, incoming, learners].every(areDistinctServers);
+  return isValid ? reported : initial;
 }

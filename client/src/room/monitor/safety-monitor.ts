@@ -1,4 +1,4 @@
-import { type InvariantReport, TraceInvariantChecker } from '@quorate/shared/check';
+import { type InvariantReport, type InvariantVerdict, TraceInvariantChecker } from '@quorate/shared/check';
 import { listDisabledRules, type NodeId, type RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -131,4 +131,15 @@ function keepViolations(
     });
   }
   return { ...result, invariants };
+}
+
+/** Returns the violated invariants that show that nodes have decided different values. */
+export function listAgreementViolations(report: SafetyReport | null): readonly InvariantVerdict[] {
+  return report?.invariants.filter((each) => each.verdict === 'violated' && isAgreement(each)) ?? [];
+}
+
+function isAgreement({ kind, violations }: InvariantVerdict): boolean {
+  // With a subject, the invariant is about one ballot and not about the chosen value.
+  if (kind === 'one-value') return violations[0]?.subject === '';
+  return kind === 'applied' || kind === 'prepared' || kind === 'same-content' || kind === 'output-safety';
 }

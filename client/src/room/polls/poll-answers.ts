@@ -16,10 +16,10 @@ import { createFailureLogger, type DoneCallback } from '../done-callback.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
+import { emptyStoredAnswers, type StoredPollAnswers } from '../stored-state.js';
 import type { OwnRecord } from '../tabs/own-record.js';
 import type { Reachability } from '../tabs/reachability.js';
 import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
-import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
 /**
  * The errors after which an answer is resent. The tab that opened the poll replies `watching` until it has received the

@@ -12,7 +12,7 @@ import {
 } from '../../../testing/room/fixtures.js';
 import { Listeners } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
-import { authoring } from '../changes/authoring.js';
+import { authoring } from '../changes/apply-change.js';
 import type { DocumentChange } from '../changes/changes.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import { PeerClocks } from '../control-plane/peer-clocks.js';

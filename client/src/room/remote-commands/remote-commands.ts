@@ -6,8 +6,8 @@ import type { CodeOffer } from '../../api/types.js';
 import type { Mesh, Scheduler, SendOutcome } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RequestOutcome } from '../../node/index.js';
-import { isControl } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
+import { isControl } from '../changes/changes.js';
 import {
   checkByzantinePermission,
   checkControlPermission,

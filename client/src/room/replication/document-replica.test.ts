@@ -1,4 +1,4 @@
-import { authoring } from '../changes/authoring.js';
+import { authoring } from '../changes/apply-change.js';
 
 // @module-tag seeded
 

@@ -2,16 +2,9 @@ import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
 import { FairTaskQueue, Listeners } from '../../net/index.js';
-import type { AppliedChange } from '../changes/apply-change.js';
-import type { Authoring } from '../changes/authoring.js';
-import {
-  getPrecondition,
-  isAutomaticKind,
-  isControl,
-  isRanked,
-  needsWitness,
-} from '../changes/change-rules.js';
+import type { AppliedChange, Authoring } from '../changes/apply-change.js';
 import type { DocumentChange } from '../changes/changes.js';
+import { getPrecondition, isAutomaticKind, isControl, isRanked, needsWitness } from '../changes/changes.js';
 import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
@@ -27,10 +20,9 @@ import {
   type Signer,
 } from '../document/signed.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
-import { CountedLog } from '../rejections.js';
+import { CountedLog, rejectionNoticeRateLimits } from '../rejections.js';
 import { maxOwnChanges, type OwnChange, OwnChanges, type StoredChanges } from './own-changes.js';
 import { noWitnesses, proposalTimeoutMs, type Witnesses } from './proposal.js';
-import { rejectionNoticeRateLimits } from './rejection-limits.js';
 
 /** How long after its request a control that has lost a conflict is reapplied, in real ms. */
 const reapplyControlsMs = 5_000;

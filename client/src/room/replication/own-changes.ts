@@ -1,8 +1,7 @@
 import { CounterSchema, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { isControl } from '../changes/change-rules.js';
-import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
+import { type DocumentChange, DocumentChangeSchema, isControl } from '../changes/changes.js';
 
 /** Maximum number of this tab's changes that are remembered for each document. */
 export const maxOwnChanges = 64;

@@ -1,8 +1,7 @@
 import type { ClusterStatus } from '../../api/types.js';
 import { findNextMilestone } from '../document/breakpoints.js';
-import { emptyObservedStatus } from '../monitor/observed-run.js';
-import type { ObservedRuns } from '../monitor/observed-runs.js';
-import { getRunMembership } from '../monitor/run-membership.js';
+import type { ObservedRuns } from '../monitor/observed-run.js';
+import { emptyObservedStatus, getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { listNewcomers } from './table-voters.js';
 

@@ -1,5 +1,7 @@
 import { clipTextToCodePoints, type NodeId } from '@quorate/shared/core';
-import { signalingLimits } from '@quorate/shared/wire';
+import { DisplayNameSchema, describeValidationIssues, signalingLimits } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
 
 /** Cyrillic and Greek letters that resemble, in either case, the Latin letter at the same index. */
 const lookAlikes = 'авсԁенһіјкморѕтхуαβεηικμνορτχυζ';
@@ -37,4 +39,11 @@ export function assignUniqueNames(
 
 function withSuffix(name: string, suffix: string): string {
   return clipTextToCodePoints(name, signalingLimits.maxNameCodePoints - suffix.length) + suffix;
+}
+
+/** Validates and normalises a display name. Throws `bad-name`; scripts can pass a value of any type. */
+export function checkDisplayName(given: string): string {
+  const name = v.safeParse(DisplayNameSchema, given);
+  if (name.success) return name.output;
+  throw new QuorateError('bad-name', `The ${describeValidationIssues(name.issues, 'name')}.`);
 }

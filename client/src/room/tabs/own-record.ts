@@ -2,8 +2,8 @@ import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { Mesh, MeshIdentityProvider, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
-import { minLinksPerTab, unusedLinkLingerMs } from './link-limits.js';
 import type { Reachability } from './reachability.js';
+import { minLinksPerTab, unusedLinkLingerMs } from './reachability.js';
 import type { ProjectorField, Roster, TabRecord } from './roster.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */

@@ -15,6 +15,7 @@ import { getRoomRole, isRemovedFromRoom } from '../changes/permissions.js';
 import { findActiveRunForNode } from '../document/document.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import { findSpare, listGroupNodes, spareNames } from '../document/spares.js';
+import { assignUniqueNames } from './names.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
   maxProjectorDataLength,
@@ -24,7 +25,6 @@ import {
   type TabRecord,
 } from './roster.js';
 import type { SignedBroadcast } from './signed-broadcast.js';
-import { assignUniqueNames } from './names.js';
 
 /** Rate limits on the new tickets that a linked tab may present, because each costs a verification. */
 const newTicketLimits = { burst: 4, perSecond: 0.5 } as const;

@@ -5,8 +5,17 @@ import type { RoomInfo } from '../../api/types.js';
 import { type LinkDownReason, type LinkInfo, type Mesh, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from './acting-tab.js';
-import { maxFullMeshSize } from './link-limits.js';
 import { maxClosedPages, maxTabs, type Roster, type TabRecord } from './roster.js';
+
+/** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
+export const maxFullMeshSize = 12;
+/**
+ * The minimum number of peer connections that a tab should have. With fewer, it could easily lose them all
+ * and be cut off if the signaling server is unavailable.
+ */
+export const minLinksPerTab = 4;
+/** An open link is released only after it has been unwanted for this many real ms. */
+export const unusedLinkLingerMs = 10_000;
 
 const maxSlowdown = 20;
 

@@ -1,7 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
 import { createTabRecord } from '../../../testing/room/fixtures.js';
-import { maxTabs, Roster, type TabRecord } from './roster.js';
+import { findRoute, maxTabs, Roster, type TabRecord } from './roster.js';
+
+const links: { readonly [node: string]: readonly string[] } = {
+  a: ['self', 'c'],
+  b: ['self', 'd'],
+  c: ['a', 'd'],
+  d: ['b', 'c', 'e'],
+  e: ['d'],
+  alone: [],
+};
+const way = (node: string) => findRoute(node, new Set(['a', 'b']), (other) => links[other] ?? []);
+
+test('a route starts at the neighbour that is closest to the destination', () => {
+  expect(['a', 'c', 'd', 'e'].map(way)).toEqual([['a'], ['a', 'c'], ['b', 'd'], ['b', 'd', 'e']]);
+  expect(way('alone')).toBeNull();
+});
 
 function tab(n: number, change: Partial<TabRecord> = {}, admittedMs = n): TabRecord {
   const id = `tab${String(n).padStart(20, '0')}`;

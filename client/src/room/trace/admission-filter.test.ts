@@ -1,10 +1,9 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../testing/api-fixtures.js';
-import { ObservedRuns } from '../monitor/observed-runs.js';
+import { ObservedRuns } from '../monitor/observed-run.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
-import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
-import { TraceEventBuffer } from './trace-event-buffer.js';
+import { type RunMembership, TraceAdmissionFilter, TraceEventBuffer } from './trace-event-buffer.js';
 
 const voters = ['a', 'b', 'c'];
 const raft: RunMembership = {

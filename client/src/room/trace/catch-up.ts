@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { evictOldest, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
-import { getRunMembership } from '../monitor/run-membership.js';
+import { getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { maxTabs } from '../tabs/roster.js';
 import type { TraceEventBuffer } from './trace-event-buffer.js';

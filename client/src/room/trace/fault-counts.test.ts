@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FaultedMessageCounter } from './fault-counts.js';
+import { FaultedMessageCounter } from './trace-exchange.js';
 
 test("the number of messages that a fault has affected is the sum of every node's latest count", () => {
   const counts = new FaultedMessageCounter();

@@ -1,4 +1,4 @@
-import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
+import { getOwn, type NodeId, type RunId, Throttle } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
 import type { TraceScope } from '../../api/types.js';
@@ -15,14 +15,10 @@ import { findSpare } from '../document/spares.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from '../tabs/acting-tab.js';
-import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
-import type { Roster } from '../tabs/roster.js';
-import { FaultedMessageCounter } from './fault-counts.js';
-import { selectNodesToSubscribeTo } from './subscriptions.js';
-import { getSummaryIntervals } from './summary-intervals.js';
+import { findRoute, type Roster } from '../tabs/roster.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
-import { TraceFetcher } from './trace-fetcher.js';
+import { selectNodesToSubscribeTo, TraceFetcher } from './trace-fetcher.js';
 import { computeTraceFrameCost } from './trace-quota.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
@@ -63,6 +59,15 @@ const keyframeEveryBytes = 16 * 1024;
 const slowLinkDetailBytes = 1.25 * keyframeEveryBytes;
 /** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
 const scriptInterestMs = 60_000;
+/** Many tabs that join within this interval share one broadcast. */
+const minSummaryIntervalMs = 400;
+/**
+ * The summaries per second that a whole large room may broadcast, because every tab verifies each of them.
+ * Non-voters have summaries only under protocols in which every tab runs a server.
+ */
+const summaryRates = { urgent: 12.5, routineByNonVoters: 4 } as const;
+/** Pages that show the run get its progress from the traces, so these summaries need not compete with commands. */
+const voterSummaryIntervalMs = { normal: 2_500, overloaded: 5_000 } as const;
 
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
@@ -429,4 +434,58 @@ function identifyLeadership(event: TraceEvent): string {
   if (event.type !== 'state') return '';
   const { role, epoch, leader, voters } = event.observation;
   return [event.run, role, epoch, leader, voters].join();
+}
+
+/** The number of messages that each fault has affected at one node, by fault id. */
+type FaultedMessageCountsByFault = { readonly [fault: string]: number };
+
+/** Aggregates the nodes' reports of how many messages each fault has affected. */
+export class FaultedMessageCounter {
+  readonly #countsByNode = new Map<NodeId, FaultedMessageCountsByFault>();
+
+  setCounts(node: NodeId, counts: FaultedMessageCountsByFault): void {
+    this.#countsByNode.set(node, counts);
+  }
+
+  /** Returns the number of messages that a fault has affected across all nodes. */
+  total(fault: string): number {
+    let sum = 0;
+    for (const counts of this.#countsByNode.values()) sum += getOwn(counts, fault) ?? 0;
+    return sum;
+  }
+
+  /** Discards the counts of a tab that the room has forgotten. */
+  forget(node: NodeId): void {
+    this.#countsByNode.delete(node);
+  }
+}
+
+type SummaryContext = {
+  readonly self: NodeId;
+  readonly document: Pick<RoomDocuments, 'ownRun'>;
+  readonly reachability: Pick<Reachability, 'isLargeRoom' | 'tabCount' | 'slowdown'>;
+};
+
+/**
+ * Returns the minimum intervals, in real ms, between this node's summaries. A summary is urgent if it reports a
+ * change of leadership, and routine if it reports progress or is a repeat.
+ */
+function getSummaryIntervals({ self, document, reachability }: SummaryContext): {
+  urgentMs: number;
+  routineMs: number;
+} {
+  if (!reachability.isLargeRoom) return { urgentMs: minSummaryIntervalMs, routineMs: 0 };
+  const servers = document.ownRun?.servers ?? [];
+  const share = (rate: number, senders: number): number =>
+    Math.max(minSummaryIntervalMs, (1_000 * senders) / rate);
+  if (servers.includes(self))
+    return {
+      urgentMs: share(summaryRates.urgent, servers.length),
+      routineMs:
+        reachability.slowdown > 1 ? voterSummaryIntervalMs.overloaded : voterSummaryIntervalMs.normal,
+    };
+  return {
+    urgentMs: share(summaryRates.urgent, reachability.tabCount),
+    routineMs: share(summaryRates.routineByNonVoters, reachability.tabCount),
+  };
 }

@@ -2,7 +2,7 @@ import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';
-import { findRoute } from '../tabs/find-route.js';
+import { findRoute } from '../tabs/roster.js';
 import { TraceFetcher } from './trace-fetcher.js';
 import { maxResponsesPerTraceRequest } from './trace-messages.js';
 import { initialTraceCursor, TraceStore } from './trace-store.js';

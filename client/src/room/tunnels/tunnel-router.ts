@@ -3,9 +3,8 @@ import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
-import { findRoute } from '../tabs/find-route.js';
 import type { Reachability } from '../tabs/reachability.js';
-import { maxTabs, type Roster } from '../tabs/roster.js';
+import { findRoute, maxTabs, type Roster } from '../tabs/roster.js';
 
 /**
  * Rate limits on the packets received from one neighbour. They are high enough for a full room to open all

@@ -4,8 +4,8 @@ import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
 import { tallyAnswers } from '../document/group-work.js';
-import type { ObservedRuns } from '../monitor/observed-runs.js';
-import { getRunMembership } from '../monitor/run-membership.js';
+import type { ObservedRuns } from '../monitor/observed-run.js';
+import { getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 
 type Condition = keyof GroupReport['durationsMs'];

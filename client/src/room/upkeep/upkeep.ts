@@ -1,22 +1,33 @@
+import { type NodeId, Throttle } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
+import { maxRequestedRecords } from '../control-plane/messages.js';
 import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
-import type { ObservedRuns } from '../monitor/observed-runs.js';
-import { SafetyMonitor } from '../monitor/safety-monitor.js';
+import type { ObservedRuns } from '../monitor/observed-run.js';
+import { listAgreementViolations, SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Room } from '../room.js';
 import { readClusterStatus } from '../runs/status.js';
 import { SpareKeeper } from '../spares/spare-keeper.js';
-import { announceViolations } from './announce-violations.js';
 import { GroupReportBuilder } from './group-report-builder.js';
 import { maintainGroups } from './group-upkeep.js';
-import { requestMissingRecords } from './missing-records.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
 import { reaffirmAfterBreaks } from './reaffirm.js';
 import { RunUpkeep } from './run-upkeep.js';
 
-type Monitoring = {
+const verdictCheckEveryMs = 500;
+/**
+ * Time allowed for the host's tab to download the traces after a reload, in ms. Until then, its invariant
+ * checks may miss a violation.
+ */
+const traceCatchUpMs = 15_000;
+/** Real ms between two checks for missing records, and until a request is repeated. */
+const missingRecordsMs = { check: 250, repeat: 5_000 } as const;
+
+type Upkeep = {
   readonly getVerdict: (run: RunEntry) => SafetyReport | null;
   readonly watchdog: QuorumWatchdog;
 };
@@ -25,7 +36,7 @@ type Monitoring = {
  * Starts a room's background work, which a tab does not need in order to join: checking invariants, beginning with
  * the stored trace, and maintaining and reporting on groups.
  */
-export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring {
+export function startUpkeep(room: Room, observed: ObservedRuns): Upkeep {
   const reports = new GroupReportBuilder(room, observed);
   room.groupReports.buildReport = () => reports.build();
   new SpareKeeper(room).start();
@@ -52,4 +63,83 @@ export function startMonitoring(room: Room, observed: ObservedRuns): Monitoring 
     getCommandWaitReason(readClusterStatus(room, observed), room.info().tabs, room.run?.faults),
   );
   return { getVerdict, watchdog };
+}
+
+/**
+ * Makes the host's tab record in the room document whether agreement is violated in each run. That tab
+ * receives every voter's trace anyway, whereas a student's tab has only its own. In a group, the acting member
+ * does so.
+ */
+function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyReport | null): void {
+  const { scheduler } = room.page;
+  /** Since when this tab has been the one that announces, or null if it is not. */
+  let sinceMs: number | null = null;
+  const announce = (): void => {
+    if (sinceMs === null) return;
+    const isCaughtUp = scheduler.now() - sinceMs >= traceCatchUpMs;
+    for (const run of listActiveRuns(room.document)) {
+      // Students can cause a violation in such a run, so check it whatever the host's page displays.
+      if (run.protocol === 'custom' || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
+        room.trace.followForScript();
+      const isAgreementViolated = listAgreementViolations(getVerdict(run)).length > 0;
+      if (isAgreementViolated === run.isAgreementViolated || !(isAgreementViolated || isCaughtUp)) continue;
+      room.change({ kind: 'setVerdict', run: run.id, isAgreementViolated }, (error) => {
+        if (error !== null) console.warn(`Could not announce the verdict on ${run.id}: ${error.message}`);
+      });
+    }
+  };
+  const announcing = new Throttle(announce, () => verdictCheckEveryMs, scheduler);
+  const request = (): void => {
+    const isAnnouncer =
+      room.document?.group === undefined ? room.isHost : room.groupSync.actingMember === room.self;
+    if (isAnnouncer && sinceMs === null) scheduler.after(traceCatchUpMs + 1, request);
+    sinceMs = isAnnouncer ? (sinceMs ?? scheduler.now()) : null;
+    if (isAnnouncer) announcing.request();
+  };
+  room.trace.buffer.on(request);
+  room.trace.summaries.on(request);
+  // Revealing or removing a node excludes its reports, which can change the verdict.
+  room.onChange(request);
+  request();
+}
+
+/**
+ * Asks every neighbour for the records that this tab lacks of its group's members and servers, so that it can name
+ * them. An absent node cannot send its own record, and possibly only a teacher has seen it.
+ */
+function requestMissingRecords(room: Room): void {
+  const { scheduler } = room.page;
+  /** The recent requests, each as `PEER NODE`. */
+  const requested = new Set<string>();
+  const check = (): void => {
+    const missing = listMissingRecords(room);
+    for (const peer of room.reachability.peers) {
+      const nodes = missing.filter((node) => !requested.has(`${peer} ${node}`));
+      if (nodes.length === 0) continue;
+      for (const node of nodes) requested.add(`${peer} ${node}`);
+      room.requestRecords(peer, nodes);
+      scheduler.after(missingRecordsMs.repeat, () => {
+        for (const node of nodes) requested.delete(`${peer} ${node}`);
+        checking.request();
+      });
+    }
+  };
+  const checking = new Throttle(check, () => missingRecordsMs.check, scheduler);
+  const follow = (): void => {
+    if (listMissingRecords(room).length > 0) checking.request();
+  };
+  room.onChange(follow);
+  follow();
+}
+
+function listMissingRecords({ document, reachability, admission }: Room): NodeId[] {
+  const work = document?.groupWork;
+  // A study group's newcomer needs the members' names before it has a seat, because one may be its own.
+  const group = document?.group ?? (formsStudyGroup(work) ? work?.groups[0] : undefined);
+  if (document === null || group === undefined) return [];
+  // A friend who has left is still a co-host, and appears in the list of members.
+  const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.coHostList.coHosts] : [];
+  return [...new Set([...group.members, ...friends, ...(document.runs.at(-1)?.servers ?? [])])]
+    .filter((node) => !reachability.isKnown(node) && !document.removed.includes(node))
+    .slice(0, maxRequestedRecords);
 }

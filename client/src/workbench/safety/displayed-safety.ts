@@ -3,7 +3,7 @@ import type { EquivocationEvidence as EvidencePiece, SafetyReport } from '../../
 import { getAccusedNodes } from '../../cluster/state/faults/evidence.js';
 import { eventToLocalTime } from '../../cluster/state/view-state/clock.js';
 import { getSafetyReportAtTime } from '../../cluster/state/view-state/safety-at-time.js';
-import { listAgreementViolations } from '../../room/monitor/agreement.js';
+import { listAgreementViolations } from '../../room/monitor/safety-monitor.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
 import { safetyText } from './text.js';

@@ -1,0 +1,38 @@
+import * as v from 'valibot';
+import { maxKeptRuns } from './data-plane/run-disks.js';
+import { RunIdSchema } from './document/run-id.js';
+import { StoredChangesSchema } from './replication/own-changes.js';
+import { CounterSchema } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import { maxTabs } from './tabs/roster.js';
+const ChoicesSchema = v.pipe(v.array(v.object({ node: NodeIdSchema, choice: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })), v.maxLength(maxTabs));
+/**
+ * The answers to one poll that a tab stores on disk: its own or, if it opened the poll, everyone's. They are
+ * never sent to other tabs.
+ */
+export const StoredPollAnswersSchema = v.object({
+    serial: CounterSchema,
+    choices: ChoicesSchema,
+    /** The answers as they were before the discussion; null if there has been none. */
+    beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
+    /**
+     * This tab's answer while it waits to be acknowledged by the tab that opened the poll. Null if no answer is
+     * waiting.
+     */
+    pending: v.optional(v.nullable(CounterSchema), null),
+});
+export const emptyStoredAnswers = {
+    serial: 0,
+    choices: [],
+    beforeDiscussion: null,
+    pending: null,
+};
+/** What a tab stores in case its version of a document loses a conflict. */
+export const StoredRecoverySchema = v.object({
+    /** The tab's latest changes to the room document. */
+    changes: StoredChangesSchema,
+    /** The runs whose data its node still has. */
+    runs: v.pipe(v.array(RunIdSchema), v.maxLength(maxKeptRuns)),
+});
+export const emptyStoredRecovery = { changes: [], runs: [] };
+//# sourceMappingURL=stored-state.js.map
