@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { stubLocalStorage } from '../../testing/local-storage.js';
+import { stubLocalStorage } from '../../testing/live/virtual-browser.js';
 import { findResumePosition, suggestLesson } from '../app/contents/course-items.js';
 import { findLesson } from '../course/curriculum.js';
 import {

@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import { stubLocalStorage } from '../../testing/local-storage.js';
+import { stubLocalStorage } from '../../testing/live/virtual-browser.js';
 
 const page = new EventTarget();
 const stored = new Map<string, string>();

@@ -2,6 +2,12 @@ import type { EventSentenceFormatters } from '../ui/text/event-sentences.js';
 import type { InvariantText } from './common/invariant-text.js';
 import { invariantsText, wordingText } from './common/text.js';
 
+/** The text that every consensus protocol must define. */
+export type ConsensusText = ProtocolSpecificText &
+  Required<Pick<ProtocolSpecificText, 'roles' | 'indices'>> & {
+    readonly wording: Pick<Wording, 'epochLabel'>;
+  };
+
 type Labels = { readonly [name: string]: string };
 
 /** The terms for leaders and commits, such as "leader" or "primary". */

@@ -11,13 +11,14 @@ import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/r
 import type { DoneCallback } from '../../src/room/done-callback.js';
 import type { PageEnvironment } from '../../src/room/room-options.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
-import {
-  encodeBroadcastStatement,
-  type SignedBroadcast,
-  toGossip,
-} from '../../src/room/tabs/signed-broadcast.js';
+import { encodeBroadcastStatement, type SignedBroadcast, toGossip } from '../../src/room/tabs/signed-broadcast.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 import { VirtualClock } from '../net/virtual-network.js';
+import { Listeners } from '../../src/net/index.js';
+import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
+import type { Poll } from '../../src/room/document/poll.js';
+import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
+import { emptyStoredAnswers } from '../../src/room/stored-state.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
@@ -157,4 +158,33 @@ export function createFakePageEnvironment(
     onVisibility: () => undefined,
     verify: verifyFakeSignature,
   };
+}
+
+/** Creates a tab's `PollAnswers` in a small room that has this poll, and in which every tab is a participant. */
+export function createPollAnswers(
+  self: NodeId,
+  poll: Poll,
+  commands: PollAnswersDependencies['commands'],
+  write = (done: DoneCallback): void => done(null),
+): PollAnswers {
+  const first = openTestRoom(createSigner());
+  let secrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
+  return new PollAnswers({
+    self,
+    commands,
+    changed: new Listeners(),
+    document: { version: { ...first, document: { ...first.document, poll } }, isRemoved: () => false },
+    roster: { get: (node) => createTabRecord(node), list: () => [] },
+    reachability: { isPresent: () => true, isLargeRoom: false },
+    presence: { own: { write: () => undefined, writeLazily: () => undefined } },
+    saver: {
+      get secrets() {
+        return secrets;
+      },
+      saveSecrets: (changed, done) => {
+        secrets = { ...secrets, ...changed };
+        write(done);
+      },
+    },
+  });
 }

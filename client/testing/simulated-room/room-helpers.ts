@@ -1,5 +1,6 @@
 import type { SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
+import { encodeFrame } from '@quorate/shared/wire';
 
 const leaderRoles: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
 
@@ -63,4 +64,21 @@ export function waitForDeliveries(
 ): void {
   const wanted = messages.toSorted().join('\n');
   sim.advanceUntil(() => tabs.every((tab) => getDeliveredMessages(tab).join('\n') === wanted));
+}
+
+let lastForgedMessage = 1_000_000;
+
+/**
+ * Sends a protocol message in which a tab poses as one of the protocol's servers, as a modified page could.
+ */
+export function sendForgedMessage(
+  from: VirtualTab,
+  to: VirtualTab,
+  run: string,
+  body: unknown,
+  instance = 'server',
+): void {
+  lastForgedMessage += 1;
+  const header = { run, from: 'server', to: instance, message: lastForgedMessage, incarnation: 1, clock: 0 };
+  from.mesh.send(to.id, 'protocol', encodeFrame({ kind: 'message', ...header, body }));
 }

@@ -6,7 +6,7 @@ import { countMissingTabs } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import { showPlan } from '../plans/actions.js';
 import './lesson-list.css';
-import '../lobby/start-card.css';
+import '../lobby/lobby.css';
 
 /** The dialog in which the teacher picks a lesson. */
 export function LessonList() {

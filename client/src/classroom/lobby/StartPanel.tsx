@@ -25,7 +25,6 @@ import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
 import '../../ui/styles/select.css';
 import './lobby.css';
-import './start-card.css';
 
 /** The panel that starts a protocol outside a lesson, or stops the one that is running. */
 export function StartPanel() {

@@ -3,7 +3,7 @@ import { type Action, ActionButton } from '../../workbench/actions/action.js';
 import { features } from '../../workbench/feature.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { unsavedDataText } from './text.js';
-import './unsaved-data.css';
+import './lobby.css';
 
 function listSaveActions(stores: Stores): readonly Action[] {
   return features.value.flatMap(({ unsavedData }) => unsavedData?.(stores) ?? []);

@@ -12,7 +12,7 @@ import { runControlsText } from '../../workbench/text.js';
 import { joiningText } from '../home/text.js';
 import { SettingsButton } from './SettingsButton.js';
 import { lobbyText } from './text.js';
-import './start-card.css';
+import './lobby.css';
 
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {

@@ -4,7 +4,7 @@ import type { Feature } from '../../workbench/feature.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
 import { getResultKey, recordPollResult } from '../record/record-poll.js';
-import { NewPollForm, newPoll } from './NewPollForm.js';
+import { NewPollForm, newPoll } from './PollControls.js';
 import { PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { getPoll, isPollFullScreen, isPollOwner } from './poll-state.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { stubLocalStorage } from '../../../testing/local-storage.js';
+import { stubLocalStorage } from '../../../testing/live/virtual-browser.js';
 import { returnWithoutStorage, startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from '../../room/index.js';

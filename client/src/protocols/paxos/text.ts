@@ -7,7 +7,7 @@ import {
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
-import type { ConsensusText } from '../common/consensus.js';
+import type { ConsensusText } from '../protocol-text.js';
 
 /** Text for single-decree Paxos. */
 export const paxosText = defineText('paxos', {

@@ -2,7 +2,7 @@ import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { newNodeView } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';
-import { findBlockingSequenceNumber } from './blocking-sequence.js';
+import { findBlockingSequenceNumber } from './figure.js';
 
 /**
  * Builds a view state from each PBFT replica's last executed sequence number and its batch digest at sequence

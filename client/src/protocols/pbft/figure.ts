@@ -1,20 +1,13 @@
-import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
-import {
-  countTowardsQuorum,
-  countVotes,
-  createValueCell,
-  describeBackground,
-  describeRole,
-  findLatestValue,
-  unknownValue,
-} from '../common/figure.js';
+import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole, findLatestValue, unknownValue } from '../common/figure.js';
 import { labelsText } from '../common/text.js';
 import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
-import { findBlockingSequenceNumber } from './blocking-sequence.js';
+import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
+import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
 
 export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {
@@ -127,4 +120,37 @@ function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): Me
     label: isNull === true || value === '' ? `${label}, ${figureText.value.internalEntries['no-op']}` : label,
     ...(isMadeUp && { fault: labelsText.value.bogus }),
   };
+}
+
+/**
+ * Returns the sequence number n at which a PBFT replica is stuck, or null. Either the replica has committed a
+ * later number but not n, or it holds a different batch for n than the one that other replicas executed.
+ */
+export function findBlockingSequenceNumber(
+  view: ViewState,
+  nodes: readonly NodeId[],
+  id: NodeId,
+): number | null {
+  const node = view.nodes.get(id);
+  const slots = node?.nodeState === 'running' ? node.observation?.slots : undefined;
+  if (slots === undefined) return null;
+  const next = slots.executed + 1;
+  const isDone = nodes.some((other) => (view.nodes.get(other)?.observation?.slots?.executed ?? 0) >= next);
+  return (
+    findSkippedSequenceNumber(slots) ??
+    (isDone && findDivergentNodes(view.batches, nodes, next).has(id) ? next : null)
+  );
+}
+
+const committedPhases: ReadonlySet<SequenceNumberPhase> = new Set(['committed', 'executed']);
+
+/**
+ * Returns the uncommitted sequence number that stops a PBFT replica from executing later, committed ones.
+ * Returns null if there is no such gap.
+ */
+function findSkippedSequenceNumber({ executed, shown }: SequenceWindowProgress): number | null {
+  const next = executed + 1;
+  const isReady = (sequence: number): boolean =>
+    shown.some((slot) => slot.sequence === sequence && committedPhases.has(slot.phase));
+  return !isReady(next) && shown.some(({ sequence }) => sequence > next && isReady(sequence)) ? next : null;
 }

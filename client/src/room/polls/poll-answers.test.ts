@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { createPollAnswers } from '../../../testing/room/poll-answers.js';
+import { createPollAnswers } from '../../../testing/room/fixtures.js';
 import type { Poll } from '../document/poll.js';
 import type { DoneCallback } from '../done-callback.js';
 import { maxTabs } from '../tabs/roster.js';

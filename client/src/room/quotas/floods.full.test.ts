@@ -10,7 +10,7 @@ import {
 } from '../../../testing/simulated-room/floods.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { getTabByIndex, tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
-import { sendForgedMessage } from '../../../testing/simulated-room/send-message.js';
+import { sendForgedMessage } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 describe('a student who fills the store', () => {

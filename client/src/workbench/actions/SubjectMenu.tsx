@@ -9,8 +9,14 @@ import { messageText } from '../inspector/text.js';
 import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
 import { actionText } from './action.text.js';
-import { LinkMenu } from './LinkMenu.js';
 import { NodeMenuItems } from './NodeMenuItems.js';
+import { getLinkState } from '../../cluster/state/membership/link-state.js';
+import type { LinkEnds } from '../../figure/shapes.js';
+import { pictureText } from '../text.js';
+import { ActionButton } from './action.js';
+import { changeLink, restoreAllLinks } from './link-actions.js';
+import { PartitionMenu } from './PartitionMenu.js';
+import './link-menu.css';
 
 /** The actions of the node, link or message that was passed to `selection.openMenu`. */
 export function SubjectMenu() {
@@ -75,5 +81,47 @@ function MessageMenu({ message, anchor, close }: MenuProps & { readonly message:
       )}
       <Button onClick={() => selection.inspect({ message })}>{actionText.value.inspect}</Button>
     </ContextMenu>
+  );
+}
+
+type LinkMenuProps = { readonly ends: LinkEnds; readonly anchor: DOMRect; readonly close: () => void };
+
+/** Shows how two nodes are connected, and what this tab may do to their link. */
+function LinkMenu({ ends, anchor, close }: LinkMenuProps) {
+  const { cluster, roster, commands } = useStores();
+  const [a, b] = [roster.nameOf(ends[0]), roster.nameOf(ends[1])];
+  const canAct = isRunActive(cluster) && commands.controlsDisabledReason() === null;
+  return (
+    <ContextMenu label={pictureText.value.link(a, b)} anchor={anchor} dropsDown onClose={close}>
+      <div class="link-menu">
+        <h2 class="clip">{`${a} – ${b}`}</h2>
+        <LinkPath ends={ends} />
+        {canAct && (
+          <div class="buttons">
+            <ActionButton action={changeLink(ends, 'restore')} />
+            <ActionButton action={changeLink(ends, 'cut')} />
+            <ActionButton action={changeLink(ends, 'delay')} />
+          </div>
+        )}
+      </div>
+      {canAct && <PartitionMenu nodes={ends} />}
+      {canAct && <ActionButton action={restoreAllLinks} />}
+    </ContextMenu>
+  );
+}
+
+/** The real connection's path and measured round trip, which injected faults do not affect. */
+function LinkPath({ ends: [a, b] }: Pick<LinkMenuProps, 'ends'>) {
+  const { room, roster } = useStores();
+  const { paths, roundTrip } = actionText.value.link;
+  const [ms, setMs] = useState<number | null>(null);
+  useEffect(() => room?.watchRoundTrip(a, b, setMs), [room, a, b]);
+  const state = getLinkState(roster.tab(a), roster.tab(b));
+  const isMeasured = ms !== null && state !== 'none' && state !== 'silent';
+  return (
+    <p class="hint">
+      {paths[room === null ? 'simulated' : state]}
+      {isMeasured && `, ${roundTrip(ms)}`}
+    </p>
   );
 }

@@ -1,6 +1,6 @@
 import { signalingVersion } from '@quorate/shared/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { stubLocalStorage } from '../../../../testing/local-storage.js';
+import { stubLocalStorage } from '../../../../testing/live/virtual-browser.js';
 import { ServerLocator } from './server-locator.js';
 
 const [wifi, cable, hotspot] = [

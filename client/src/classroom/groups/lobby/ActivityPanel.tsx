@@ -12,7 +12,7 @@ import { describeActivity, listLabActivities } from '../activity.js';
 import { LabHint } from '../LabHint.js';
 import { groupLobbyText } from '../text.js';
 import '../../../ui/styles/select.css';
-import '../../lobby/start-card.css';
+import '../../lobby/lobby.css';
 import './group-lobby.css';
 import { signal } from '@preact/signals';
 import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/run-choices.js';

@@ -14,7 +14,7 @@ import { groupLobbyText } from '../text.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import { listTables } from './tables.js';
-import '../../lobby/start-card.css';
+import '../../lobby/lobby.css';
 import './group-lobby.css';
 
 type Props = { readonly work: GroupWork };

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { playRoomLab } from '../../../../testing/labs/room-lab.js';
-import { stubLocalStorage } from '../../../../testing/local-storage.js';
+import { stubLocalStorage } from '../../../../testing/live/virtual-browser.js';
 import { returnWithoutStorage, startGroups } from '../../../../testing/simulated-room/groups.js';
 import {
   createSimulatedRoom,

@@ -1,7 +1,7 @@
 import { isTabReachable } from '../../../api/link-path.js';
 import type { TabInfo } from '../../../api/types.js';
 import { isRunActive } from '../../../cluster/cluster.js';
-import { countTabs, getTabRole } from '../../../cluster/state/membership/tab-counts.js';
+import { countTabs, getTabRole } from '../../../cluster/state/membership/voters.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
 import { getMinFaultTolerantVoterCount } from '../../../cluster/state/membership/voters.js';
 import { getProtocolName } from '../../../protocols/registry.js';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
 import type { ClusterStatus, TabInfo } from '../../../api/types.js';
 import { getCommandWaitReason } from '../../../api/wait-reason.js';
-import { countTabs } from './tab-counts.js';
+import { countTabs } from './voters.js';
 import { findVotersWithClosedTabs } from './tabs.js';
 
 const status: ClusterStatus = {
