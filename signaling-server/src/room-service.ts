@@ -18,8 +18,7 @@ import {
 } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
 import { ApplicationRouter } from './application-router.js';
-import { ApplicationLimiter } from './bounds/attempt-limiter.js';
-import { JoinAttemptLimiter } from './bounds/attempt-limiter.js';
+import { ApplicationLimiter, JoinAttemptLimiter } from './bounds/join-limiters.js';
 import type { IceServerProvider } from './ice/ice.js';
 import type { ServerLimits } from './limits.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';

@@ -1,14 +1,14 @@
+import { computed } from '@preact/signals';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import { getQuorumSize } from '../api/wait-reason.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import { isSilentOutage } from '../cluster/state/narration/current-state.js';
-import { type ProtocolText, combineText } from '../protocols/protocol-text.js';
+import { combineText, type ProtocolText } from '../protocols/protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import { markUpNodeName } from '../ui/text/sentence.js';
 import type { Stores } from './stores/index.js';
-import { computed } from '@preact/signals';
 
 /** The view of a cluster that has not run any protocol yet. It draws nothing. */
 const idleView: ProtocolView = {

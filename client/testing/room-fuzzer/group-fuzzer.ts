@@ -1,5 +1,18 @@
-import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom, maxCounter } from '@quorate/shared/core';
+import {
+  maxCounter,
+  nextBoolean,
+  nextInt,
+  pickRandom,
+  type RandomState,
+  seedRandom,
+} from '@quorate/shared/core';
 import { QuorateError } from '../../src/api/error.js';
+import type { DocumentChange } from '../../src/room/changes/changes.js';
+import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
+import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
+import { stopRuns } from '../../src/room/document/document.js';
+import { lowestRank, signGroupDocument } from '../../src/room/document/group-document.js';
+import { getGeneration } from '../../src/room/document/group-generation.js';
 import { listGroupTabs } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -7,12 +20,6 @@ import type { RoomViolation } from './invariants.js';
 import { RoomNemesis } from './nemesis.js';
 import type { RoomFuzzOptions, RoomFuzzReport } from './room-fuzzer.js';
 import { createTransferLeadershipAction, sampleUserAction, type UserAction } from './user-actions.js';
-import type { DocumentChange } from '../../src/room/changes/changes.js';
-import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
-import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
-import { stopRuns } from '../../src/room/document/document.js';
-import { lowestRank, signGroupDocument } from '../../src/room/document/group-document.js';
-import { getGeneration } from '../../src/room/document/group-generation.js';
 
 const groupSize = 3;
 const settledWithinMs = 150_000;

@@ -1,24 +1,28 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/shared/core';
+import { Listeners } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
+import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
 import { applyDocumentChange } from '../../src/room/changes/apply-change.js';
 import type { DocumentChange } from '../../src/room/changes/changes.js';
 import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
 import { encodeBroadcast } from '../../src/room/control-plane/room-broadcaster.js';
 import { createRoomDocument, type RunEntry } from '../../src/room/document/document.js';
+import type { Poll } from '../../src/room/document/poll.js';
 import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/room/document/signed.js';
 import type { DoneCallback } from '../../src/room/done-callback.js';
+import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
 import type { PageEnvironment } from '../../src/room/room-options.js';
+import { emptyStoredAnswers } from '../../src/room/stored-state.js';
 import type { TabRecord } from '../../src/room/tabs/roster.js';
-import { encodeBroadcastStatement, type SignedBroadcast, toGossip } from '../../src/room/tabs/signed-broadcast.js';
+import {
+  encodeBroadcastStatement,
+  type SignedBroadcast,
+  toGossip,
+} from '../../src/room/tabs/signed-broadcast.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 import { VirtualClock } from '../net/virtual-network.js';
-import { Listeners } from '../../src/net/index.js';
-import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
-import type { Poll } from '../../src/room/document/poll.js';
-import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
-import { emptyStoredAnswers } from '../../src/room/stored-state.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing

@@ -1,6 +1,6 @@
+import { encodeFrame } from '@quorate/shared/wire';
 import type { SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
-import { encodeFrame } from '@quorate/shared/wire';
 
 const leaderRoles: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
 

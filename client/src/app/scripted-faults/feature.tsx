@@ -1,15 +1,15 @@
-import { ActionButton, type Action, controlRun } from '../../workbench/actions/action.js';
-import type { Feature } from '../../workbench/feature.js';
 import { manualPhases } from '@quorate/shared/core';
 import type { ContestedSlot } from '@quorate/shared/faults';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import { getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
 import { startContestedSlot } from '../../course/pbft/contested-slot.js';
+import { type Action, ActionButton, controlRun } from '../../workbench/actions/action.js';
 import { ChoiceForm, listKnownPlayers } from '../../workbench/byzantine/manual/ChoiceForm.js';
 import { findCurrentPhase, releasePhase } from '../../workbench/byzantine/manual/phases.js';
 import { SlotPicture, useRunEvents } from '../../workbench/byzantine/manual/SlotTables.js';
 import { readSlotHistory } from '../../workbench/byzantine/manual/slot-messages.js';
 import { phaseNames } from '../../workbench/byzantine/text.js';
+import type { Feature } from '../../workbench/feature.js';
 import { type Stores, useCluster } from '../../workbench/stores/index.js';
 import { text } from './text.js';
 import './manual-play.css';

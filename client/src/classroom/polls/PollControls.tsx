@@ -7,7 +7,7 @@ import { type Action, ActionButton, controlRoom } from '../../workbench/actions/
 import { useStores } from '../../workbench/stores/index.js';
 import { getAnswerKey } from './answer-key.js';
 import { getPoll, isPollOwner } from './poll-state.js';
-import { getPollText, getChoiceLetter } from './poll-text.js';
+import { getChoiceLetter, getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 import './polls.css';
 import { isRunActive } from '../../cluster/cluster.js';

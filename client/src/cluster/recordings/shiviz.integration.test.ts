@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from './recorded-run.js';
-import { toShiViz } from './shiviz.js';
+import { assignVectorClocks, type ClockedEvent, toShiViz } from './shiviz.js';
 import { runSimulationFromSeed } from './simulated-run.js';
-import { assignVectorClocks, type ClockedEvent } from './shiviz.js';
 
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   const params = { protocol, nodes: '4', seed: '3', steps: '200', until: '1500' };

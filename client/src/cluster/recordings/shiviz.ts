@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
-import { type RecordedRun, isTraceEvent } from './recorded-run.js';
 import { describeTraceEventBody } from '@quorate/shared/simulator';
 import type { MessageId } from '@quorate/shared/trace';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 
 /**
  * The two header lines of a log for the ShiViz visualiser. The first is the regular expression that parses an

@@ -1,9 +1,9 @@
 import type { Violation } from '@quorate/shared/assignments';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { mapLine } from '../source-lines.js';
 import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
 import { CodeView, type LineError } from './code-view.js';
-import { mapLine } from './lines.js';
 import './code-editor.css';
 
 /** The pause in typing after which the draft is compiled. */

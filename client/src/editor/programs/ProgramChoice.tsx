@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button.js';
 import { chooseOptions, getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo } from '../../workbench/stores/room.js';
-import { toVisibleLines } from '../code/lines.js';
+import { toVisibleLines } from '../source-lines.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import '../../ui/styles/select.css';

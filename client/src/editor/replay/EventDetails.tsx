@@ -20,7 +20,7 @@ import { formatMs } from './EventList.js';
 import { describeNode } from './figures.js';
 import type { RunReplay } from './run-replay.js';
 import './replay.css';
-import { mapLine } from '../code/lines.js';
+import { mapLine } from '../source-lines.js';
 
 /** Maximum number of rows displayed, because a user's program can have any amount of state and of calls. */
 const maxRows = 60;

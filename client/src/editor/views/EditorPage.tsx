@@ -12,7 +12,7 @@ import { topBarText } from '../../workbench/frame/text.js';
 import { CodeEditor } from '../code/CodeEditor.js';
 import { StatePanel } from '../replay/EventDetails.js';
 import { editorText } from '../text.js';
-import { type Pane, type Workspace, assignments } from '../workspace.js';
+import { assignments, type Pane, type Workspace } from '../workspace.js';
 import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
 import { TestsPane } from './TestsPane.js';
 import { Toolbar } from './Toolbar.js';

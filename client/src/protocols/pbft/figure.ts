@@ -1,13 +1,21 @@
+import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
+import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
 import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
-import { countTowardsQuorum, countVotes, createValueCell, describeBackground, describeRole, findLatestValue, unknownValue } from '../common/figure.js';
+import {
+  countTowardsQuorum,
+  countVotes,
+  createValueCell,
+  describeBackground,
+  describeRole,
+  findLatestValue,
+  unknownValue,
+} from '../common/figure.js';
 import { labelsText } from '../common/text.js';
 import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
-import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
-import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
 
 export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {

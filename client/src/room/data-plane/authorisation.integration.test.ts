@@ -7,11 +7,11 @@ import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/for
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import {
   getTabByIndex,
+  sendForgedMessage,
   tabsExcept,
   waitForAgreement,
   waitForLeader,
 } from '../../../testing/simulated-room/room-helpers.js';
-import { sendForgedMessage } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { changeRoomDocument } from '../api/async-commands.js';

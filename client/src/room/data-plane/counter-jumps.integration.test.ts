@@ -3,11 +3,11 @@ import { encodeEnvelope, sessionRenewalOperation } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
 import {
   getTabByIndex,
+  sendForgedMessage,
   tabsExcept,
   waitForAgreement,
   waitForLeader,
 } from '../../../testing/simulated-room/room-helpers.js';
-import { sendForgedMessage } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 

@@ -9,8 +9,12 @@ import {
   waitForReports,
 } from '../../../testing/simulated-room/floods.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
-import { getTabByIndex, tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
-import { sendForgedMessage } from '../../../testing/simulated-room/room-helpers.js';
+import {
+  getTabByIndex,
+  sendForgedMessage,
+  tabsExcept,
+  waitForLeader,
+} from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 
 describe('a student who fills the store', () => {

@@ -1,22 +1,32 @@
+import { isTabResponding } from '../../api/availability.js';
+import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { canControl, supportsReconfiguration } from '../../cluster/cluster.js';
+import type { Member } from '../../cluster/state/membership/member.js';
+import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { findRejoinedVoters, rotateVoters } from '../../cluster/state/membership/voters.js';
+import { Submenu } from '../../ui/Menu.js';
 import { Notice } from '../../ui/Notice.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { ActionButton } from '../actions/action.js';
+import { ErasingItem } from '../actions/ErasingItem.js';
 import type { Feature } from '../feature.js';
 import { useStores } from '../stores/index.js';
-import { showsLessonOrLab, showsTable, getRoomInfo } from '../stores/room.js';
+import { getRoomInfo, showsLessonOrLab, showsTable } from '../stores/room.js';
 import { offlineText } from '../text.js';
-import { canRestoreVoters, restoreVoters, transferLeadership, addVoter, cancelChange, continueWithout, removeVoter, replaceVoter, rotateVotersTo } from './actions.js';
+import {
+  addVoter,
+  cancelChange,
+  canRestoreVoters,
+  continueWithout,
+  removeVoter,
+  replaceVoter,
+  restoreVoters,
+  rotateVotersTo,
+  transferLeadership,
+} from './actions.js';
 import { describeStartingProtocol, listMembershipCauses } from './causes.js';
 import { membershipText } from './text.js';
-import { isTabResponding } from '../../api/availability.js';
-import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
-import type { Member } from '../../cluster/state/membership/member.js';
-import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
-import { Submenu } from '../../ui/Menu.js';
-import { ErasingItem } from '../actions/ErasingItem.js';
 
 /** Lets the host change the voters and the leader. At a table, the voters change by themselves, and it narrates that. */
 export const membership: Feature = {

@@ -1,7 +1,7 @@
-import type { GroupAssignment, GroupActivity, GroupInfo } from '../../../api/types.js';
+import type { GroupActivity, GroupAssignment, GroupInfo } from '../../../api/types.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
-import { useStores, useRoom } from '../../../workbench/stores/index.js';
+import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { formatRoomCode, useInvite } from '../../lobby/invite/invite.js';

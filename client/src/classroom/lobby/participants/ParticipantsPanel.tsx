@@ -1,9 +1,12 @@
 import { isTabReachable } from '../../../api/link-path.js';
 import type { TabInfo } from '../../../api/types.js';
 import { isRunActive } from '../../../cluster/cluster.js';
-import { countTabs, getTabRole } from '../../../cluster/state/membership/voters.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
-import { getMinFaultTolerantVoterCount } from '../../../cluster/state/membership/voters.js';
+import {
+  countTabs,
+  getMinFaultTolerantVoterCount,
+  getTabRole,
+} from '../../../cluster/state/membership/voters.js';
 import { getProtocolName } from '../../../protocols/registry.js';
 import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';

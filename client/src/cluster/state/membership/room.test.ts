@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
 import type { ClusterStatus, TabInfo } from '../../../api/types.js';
 import { getCommandWaitReason } from '../../../api/wait-reason.js';
-import { countTabs } from './voters.js';
 import { findVotersWithClosedTabs } from './tabs.js';
+import { countTabs } from './voters.js';
 
 const status: ClusterStatus = {
   protocol: 'raft',

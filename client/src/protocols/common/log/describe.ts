@@ -19,8 +19,8 @@ import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-eve
 import { localToClusterTime } from '../../../cluster/state/view-state/clock.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { joinSentences } from '../../../ui/text/sentence.js';
-import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import type { ConsensusText } from '../../protocol-text.js';
+import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { describeSubmission } from '../describe-event.js';
 import { countSupporters, describeMissingQuorum, hasQuorum, isAwaitingReports } from '../quorum.js';
 import { quorumText } from '../text.js';

@@ -1,7 +1,8 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { fakeTabInfo } from '../../../testing/api-fixtures.js';
-import { getNodeAppearance, isNodeIsolated } from './membership/node-appearance.js';
+import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
+import { newNodeView } from '../view-state/reduce.js';
+import { getNodeAppearance, isNodeIsolated } from './node-appearance.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
@@ -9,8 +10,7 @@ import {
   rotateVoters,
   suggestStudentVoters,
   suggestVoters,
-} from './membership/voters.js';
-import { newNodeView } from './view-state/reduce.js';
+} from './voters.js';
 
 const observation: Observation = {
   role: 'follower',

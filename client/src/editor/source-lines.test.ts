@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mapLine, toVisibleLines } from './lines.js';
+import { mapLine, toVisibleLines } from './source-lines.js';
 
 it('reveals code that is disguised as a comment', () => {
   expect(toVisibleLines('// a\u2028run()\r\n\t/* \u202e */ 한글')).toEqual([

@@ -1,4 +1,3 @@
-
 /** Returns the number that a line has after the source was edited, or null if the line cannot be found any more. */
 export function mapLine(oldSource: string, newSource: string, line: number): number | null {
   const [before, after] = [oldSource.split('\n'), newSource.split('\n')];

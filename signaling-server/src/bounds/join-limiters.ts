@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type RefusedResponse, isListed, type RoomPolicy } from '@quorate/shared/wire';
+import { evictOldest } from '@quorate/shared/core';
+import { isListed, type RefusedResponse, type RoomPolicy } from '@quorate/shared/wire';
 import type { ServerLimits } from '../limits.js';
 import { createRateLimitRefusal } from '../refuse.js';
 import type { ConnectedClient } from '../rooms/state.js';
 import { RateLimiter } from './rate-limiter.js';
-import { evictOldest } from '@quorate/shared/core';
 
 /**
  * Rate-limits clients that guess room codes or open many rooms. A connection over its limit is refused. An IP
