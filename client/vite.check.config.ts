@@ -15,6 +15,6 @@ export default defineConfig({
     sourcemap: false,
     // The main page's licence list already covers the network check and must not be overwritten.
     license: false,
-    rolldownOptions: { input: 'check/index.html' },
+    rolldownOptions: { checks: { bundlerTimings: false }, input: 'check/index.html' },
   },
 });

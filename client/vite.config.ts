@@ -83,7 +83,7 @@ const headStart: Plugin = {
  */
 const gzip: Plugin = {
   name: 'gzip',
-  apply: 'build',
+  apply: (_config, { command, mode }) => command === 'build' && mode !== 'test',
   writeBundle: async ({ dir = 'dist' }, bundle) => {
     // Importing it installs process-wide error handlers, which other users of this file do not want.
     const { default: zopfli } = await import('@gfx/zopfli');
@@ -273,6 +273,8 @@ export default defineConfig({
     },
     // The page and the node worker both need the common modules to join, and one chunk compresses better than seven.
     rolldownOptions: {
+      // On a slow machine, every build would print a profile of its plugins.
+      checks: { bundlerTimings: false },
       output: {
         codeSplitting: {
           groups: [

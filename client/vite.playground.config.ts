@@ -28,6 +28,7 @@ export default defineConfig(({ mode }) => ({
     license: mode === 'file' ? false : { fileName: licenses },
     chunkSizeWarningLimit: 2_000,
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       input: { index: 'playground/index.html', ...(mode === 'file' ? {} : { editor: 'editor/index.html' }) },
     },
   },

@@ -51,9 +51,35 @@ export function deleteBuildInfoIfOutputMissing(expected, present) {
  * @param {{ readonly keepPrevious?: boolean }} [options] see `updateBundle`
  */
 export async function bundleClient({ keepPrevious = true } = {}) {
+  /** @param {string} outDir */
+  const build = (outDir) => {
+    const playground = ['--config', 'vite.playground.config.ts'];
+    // The app, the playground with the editor, those two as a single file, and the network check.
+    return runVite(
+      ['--outDir', outDir],
+      [...playground, '--outDir', outDir],
+      [...playground, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
+      ['--config', 'vite.check.config.ts', '--outDir', outDir],
+    );
+  };
+  return updateBundle(path.join(repositoryRoot, 'client'), hashClientSources(), build, keepPrevious);
+}
+
+/**
+ * Bundles only the app, without compression or source maps, and resolves to its folder. That folder is outside
+ * client/dist, so this bundle is never served to a class or published.
+ */
+export async function bundleAppForTests() {
+  const folder = path.join(repositoryRoot, 'client', '.cache', 'test');
+  /** @param {string} outDir */
+  const build = (outDir) => runVite(['--mode', 'test', '--sourcemap', 'false', '--outDir', outDir]);
+  await updateBundle(folder, hashClientSources(), build, false);
+  return path.join(folder, 'dist');
+}
+
+function hashClientSources() {
   const sources = ['client', 'shared/src', 'shared/examples', 'shared/package.json', 'package-lock.json'];
-  const sourceHash = hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
-  return updateBundle(path.join(repositoryRoot, 'client'), sourceHash, runVite, keepPrevious);
+  return hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
 }
 
 /**
@@ -71,17 +97,10 @@ export async function buildDocumentation() {
   return updateBundle(path.join(repositoryRoot, 'client'), sourceHash, build, false, 'docs');
 }
 
-/** @param {string} outDir */
-async function runVite(outDir) {
+/** @param {readonly (readonly string[])[]} builds the command-line options of each build */
+async function runVite(...builds) {
   logToStderr('building');
-  const playground = ['--config', 'vite.playground.config.ts'];
-  // Four builds: the app, the playground with the editor, those two as a single file, and the network check.
-  for (const options of [
-    ['--outDir', outDir],
-    [...playground, '--outDir', outDir],
-    [...playground, '--mode', 'file', '--outDir', path.join(outDir, 'file')],
-    ['--config', 'vite.check.config.ts', '--outDir', outDir],
-  ]) {
+  for (const options of builds) {
     const code = await runPackageCommand('vite', 'vite', ['build', ...options, '--logLevel', 'warn'], {
       cwd: path.join(repositoryRoot, 'client'),
       output: 'stderr',

@@ -11,7 +11,7 @@ let copy = '';
 
 beforeAll(() => {
   copy = mkdtempSync(path.join(os.tmpdir(), 'quorate-lint-'));
-  for (const file of ['biome.json', '.gitignore', 'scripts/lint']) {
+  for (const file of ['biome.json', 'biome.promises.jsonc', '.gitignore', 'scripts/lint']) {
     cpSync(path.join(repositoryRoot, file), path.join(copy, file), { recursive: true });
   }
   symlinkSync(path.join(repositoryRoot, 'node_modules'), path.join(copy, 'node_modules'), 'dir');
@@ -30,7 +30,8 @@ function lint(files) {
     writeFileSync(path.join(copy, file), content);
   }
   const biome = path.join(repositoryRoot, 'node_modules', '@biomejs', 'biome', 'bin', 'biome');
-  const args = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', ...Object.keys(files)];
+  const options = ['--config-path=biome.promises.jsonc', '--reporter=json', '--max-diagnostics=none'];
+  const args = [biome, 'lint', ...options, ...Object.keys(files)];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
   if (!stdout.startsWith('{')) throw new Error(`Biome produced no report: ${stderr}`);
   /** @type {{ diagnostics: { category: string, severity: string, location: { path: string } }[] }} */

@@ -2,6 +2,7 @@
 // before anything is installed.
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -44,6 +45,7 @@ export function readJsonIfValid(file) {
  * @property {'all' | 'stderr' | 'none' | number} [output] where its output goes: as it is, all to stderr, nowhere, or
  *   all to a file descriptor
  * @property {string} [cwd] the repository's root by default
+ * @property {boolean} [isBackground] runs the program at the lowest scheduling priority
  */
 
 /**
@@ -59,7 +61,14 @@ export function readJsonIfValid(file) {
 export function runProgram(
   command,
   args,
-  { env = {}, timeLimitMs = 0, stopSignal = 'SIGTERM', output = 'all', cwd = repositoryRoot } = {},
+  {
+    env = {},
+    timeLimitMs = 0,
+    stopSignal = 'SIGTERM',
+    output = 'all',
+    cwd = repositoryRoot,
+    isBackground = false,
+  } = {},
 ) {
   const streams = /** @type {const} */ ({
     all: ['inherit', 'inherit'],
@@ -73,6 +82,8 @@ export function runProgram(
       env: { ...process.env, ...env },
       stdio: ['ignore', stdout, stderr],
     });
+    if (isBackground && child.pid !== undefined)
+      os.setPriority(child.pid, os.constants.priority.PRIORITY_LOW);
     let timedOut = false;
     /** @type {number | undefined} */
     let stoppedByCode;

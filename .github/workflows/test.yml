@@ -23,6 +23,11 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm run ${{ matrix.script }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-${{ strategy.job-index }}
+          path: test-results
 
   start:
     strategy:

@@ -6,7 +6,7 @@ import { expectLinksInInspector } from '../support/screens/cluster-view.js';
 import { startServer } from '../support/server.js';
 import { openTab, startRaft, waitForJoin, waitForLinks, waitForStoresToAgree } from '../support/tabs.js';
 
-test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto @quick', async ({
+test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto', async ({
   profile,
   server,
 }) => {

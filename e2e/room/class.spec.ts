@@ -2,9 +2,6 @@ import { expect } from '@playwright/test';
 import type { Json } from '../../client/src/api/types.js';
 import { broadcast, expectDelivered } from '../support/broadcasts.js';
 import { test } from '../support/live.js';
-import { showRoom } from '../support/screens/cluster-view.js';
-import { endActivity } from '../support/screens/controls.js';
-import { advanceTo, pickLesson, requireLesson } from '../support/screens/lessons.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
   generousRaftTimeouts,
@@ -18,12 +15,11 @@ import {
 } from '../support/tabs.js';
 
 /*
- * What a class does with Quorate, on real tabs: every protocol, closed tabs, a Byzantine node, groups and a lesson.
+ * What a class does with Quorate, on real tabs: every protocol, closed tabs, a Byzantine node and groups.
  * The room has seven tabs, because PBFT needs 3f + 1 replicas to tolerate a Byzantine node and a crash together.
  */
 
-const names = ['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora'];
-const room = useSharedRoom(names);
+const room = useSharedRoom(['Prof', 'Ada', 'Jun', 'Minji', 'Lea', 'Oto', 'Sora']);
 const { tabs, ids } = room;
 
 // The students use phones, whose screens also cost less to draw.
@@ -169,26 +165,4 @@ test('two groups keep separate stores, and one commits while the other is paused
   await put(leaderTwo, 'kimbap');
   await leaderOne.page.evaluate(() => window.quorate.resume());
   await expectRead(leaderOne, 'pizza');
-});
-
-test('in a lesson, a student closes the leader’s tab and the class predicts the result in a poll @quick', async () => {
-  const { page: teacher } = room.host;
-  await showRoom(teacher);
-  await pickLesson(teacher, requireLesson('election-restriction'));
-  await advanceTo(teacher, 1);
-  const leader = room.tabOf((await room.host.status()).voters[0]);
-  await expect(leader.page.getByText(`${names[tabs.indexOf(leader)]}, close your tab now.`)).toBeVisible();
-  await leader.close();
-  await advanceTo(teacher, 2);
-
-  const students = getOtherTabs(tabs.slice(1), leader);
-  const [{ page: right }, { page: wrong }] = [getItemOrThrow(students, 0), getItemOrThrow(students, 1)];
-  await right.getByRole('button', { name: /Only / }).last().click();
-  await wrong.getByRole('button', { name: /Only / }).first().click();
-  await expect(teacher.getByText(`2 of ${students.length} answered`)).toBeVisible();
-  await advanceTo(teacher, 3);
-  await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1', '0']);
-  await expect(right.getByText('Correct.')).toBeVisible();
-  await expect(wrong.getByText('A higher term is not enough.')).toBeVisible();
-  await endActivity(teacher);
 });

@@ -8,7 +8,7 @@ import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
-test('a group closes its leader’s tab, and that member comes back to the result @quick', async ({
+test('a group closes its leader’s tab, and that member comes back to the result', async ({
   context,
   server,
 }) => {

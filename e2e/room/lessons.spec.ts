@@ -12,7 +12,7 @@ import {
   waitForStep,
 } from '../support/screens/lessons.js';
 import { openParticipant } from '../support/screens/lobby.js';
-import { getHostTab, getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
+import { getHostTab, getItemOrThrow, getOtherTabs, openRoom, openTab } from '../support/tabs.js';
 import { fullOrSweep } from '../support/tags.js';
 
 /* Teaches the lessons on real tabs, with the teacher's buttons. */
@@ -41,6 +41,34 @@ for (const entry of course)
       await expect(page.locator('.scene')).toHaveAttribute('aria-busy', 'false');
     }
   });
+
+test('a student closes the leader’s tab and the class predicts the result in a poll', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, names.slice(0, 7));
+  for (const { page } of tabs.slice(1)) await page.setViewportSize({ width: 390, height: 664 });
+  const { page: teacher } = getHostTab(tabs);
+  await pickLesson(teacher, electionRestriction);
+  await advanceTo(teacher, 1);
+  const [leaderId = ''] = (await getHostTab(tabs).status()).voters;
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  const leader = getItemOrThrow(tabs, ids.indexOf(leaderId));
+  await expect(leader.page.getByText(`${names[tabs.indexOf(leader)]}, close your tab now.`)).toBeVisible();
+  await leader.close();
+  await advanceTo(teacher, 2);
+
+  const students = getOtherTabs(tabs.slice(1), leader);
+  const [{ page: right }, { page: wrong }] = [getItemOrThrow(students, 0), getItemOrThrow(students, 1)];
+  await right.getByRole('button', { name: /Only / }).last().click();
+  await wrong.getByRole('button', { name: /Only / }).first().click();
+  await expect(teacher.getByText(`2 of ${students.length} answered`)).toBeVisible();
+  await advanceTo(teacher, 3);
+  await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1', '0']);
+  await expect(right.getByText('Correct.')).toBeVisible();
+  await expect(wrong.getByText('A higher term is not enough.')).toBeVisible();
+  await endActivity(teacher);
+});
 
 test('in election-restriction, a student closes their tab and another answers, while a projector shows the steps @full', async ({
   context,

@@ -65,7 +65,7 @@ async function exploreAlone(page: Page, url: string): Promise<void> {
   await expect(getByzantineNodes(page)).toHaveCount(1);
 }
 
-test('a lone visitor starts a cluster, commits without a closed tab, and becomes Byzantine @quick', ({
+test('a lone visitor starts a cluster, commits without a closed tab, and becomes Byzantine', ({
   page,
   server,
 }) => exploreAlone(page, server.url));

@@ -2,7 +2,7 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { startFirefox } from '../support/firefox.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
-import { getActionBar, getLog } from '../support/screens/cluster-view.js';
+import { chooseBehaviour, getActionBar, getByzantineNodes, getLog } from '../support/screens/cluster-view.js';
 import { waitForJoin } from '../support/tabs.js';
 import { EmulatedWifi, wifiProfiles } from '../support/wifi.js';
 
@@ -41,7 +41,10 @@ function readPage(page: AnyPage) {
 const expectPage = (page: AnyPage, expected: Record<string, unknown>) =>
   expect.poll(() => readPage(page), patiently).toMatchObject(expected);
 
-/** The founder commits a word before four friends join. Then the leader's tab closes, and returns under PBFT. */
+/**
+ * The founder commits a word before four friends join. Then the leader's tab closes and returns under PBFT, and a
+ * friend becomes Byzantine.
+ */
 async function playScene(
   context: BrowserContext,
   url: string,
@@ -92,9 +95,11 @@ async function playScene(
   await expectPage(returned, { self, run: pbftRun, isVoter: true });
   await getActionBar(friend).getByRole('button', { name: 'tea' }).click();
   await expectPage(returned, { run: pbftRun, ownRow: expect.stringContaining('tea') });
+  await chooseBehaviour(friend, 'Equivocate');
+  await expect(getByzantineNodes(friend)).toHaveCount(1, patiently);
 }
 
-test('friends who join after the first commit become voters, and a closed tab keeps its vote @quick', ({
+test('friends who join after the first commit become voters, a closed tab keeps its vote, and a node becomes Byzantine @quick', ({
   context,
   server,
 }) => playScene(context, server.url));

@@ -20,7 +20,7 @@ import { startServer } from '../support/server.js';
 
 const solution = readExample('ping.ts');
 
-test('a student steps through a failure, fixes it, and reopens its link without losing the fix @quick', async ({
+test('a student steps through a failure, fixes it, and reopens its link without losing the fix', async ({
   page,
   server,
 }) => {

@@ -4,7 +4,6 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { build } from 'vite';
 import { repositoryRoot } from './root.js';
 
 const contentTypes: Readonly<Record<string, string>> = {
@@ -36,6 +35,8 @@ export async function serveHarness(name: string): Promise<HarnessServer> {
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   // An interrupted test run never calls `close`.
   process.once('exit', remove);
+  // Every test imports this module, and few need Vite.
+  const { build } = await import('vite');
   await build({
     root: path.join(repositoryRoot, 'e2e', 'pages', name),
     configFile: path.join(repositoryRoot, 'client', 'vite.config.ts'),

@@ -20,7 +20,9 @@ export type RunningServer = {
  * free port.
  */
 export function startServer(port = 0, ...options: readonly string[]): Promise<RunningServer> {
-  return startServerIn(repositoryRoot, port, ...options);
+  // The quick suite has its own bundle of the client.
+  const client = process.env['QUORATE_CLIENT'];
+  return startServerIn(repositoryRoot, port, ...(client ? ['--static', client] : []), ...options);
 }
 
 /** Starts the signaling server of a built checkout, which serves that checkout's client. */

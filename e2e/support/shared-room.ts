@@ -1,7 +1,7 @@
 import type { BrowserContext } from '@playwright/test';
 import { reducedMotionOptions, test } from './live.js';
 import { pageErrors } from './page-errors.js';
-import { getHostTab, getItemOrThrow, openRoom, openTab, type Tab, waitForFullMesh } from './tabs.js';
+import { getHostTab, openRoom, openTab, type Tab, waitForFullMesh } from './tabs.js';
 
 /** A room that the tests of one file share, because opening the tabs takes longer than most tests. */
 export class SharedRoom {
@@ -25,11 +25,6 @@ export class SharedRoom {
     const tabs = await openRoom(context, origin, names);
     this.tabs.splice(0, Infinity, ...tabs);
     this.ids.splice(0, Infinity, ...(await Promise.all(tabs.map((tab) => tab.id()))));
-  }
-
-  /** Returns the tab of the node with this ID. Throws if the room has no such node. */
-  tabOf(id: string | null | undefined): Tab {
-    return getItemOrThrow(this.tabs, this.ids.indexOf(id ?? ''));
   }
 
   /** Opens a closed tab's URL again, which restores its node, and returns the new tab. */
