@@ -23,6 +23,9 @@ const mostlyWaiting =
 const screenshots = /\/screenshots\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
+/** The quick suite is the first thing that a newcomer runs, on a machine of any speed, and it checks no deadlines. */
+const isQuick = process.env['QUORATE_QUICK'] === '1';
+
 /** Only the full suite runs `@full`, and a sweep can run any test. `scripts/test.mjs` divides the rest by `@quick`. */
 function listOmittedTags(): RegExp[] {
   if (sweepSeed !== null) return [];
@@ -63,11 +66,11 @@ export default defineConfig({
   retries: 0,
   forbidOnly: true,
   // Catches a hung test, and is long enough for a busy machine.
-  timeout: isFull ? 300_000 : 120_000,
+  timeout: isFull || isQuick ? 300_000 : 120_000,
   // Catches a hung run, and is long enough for a slow machine.
   globalTimeout: isFull ? 0 : 18 * 60_000,
   // The default polling interval backs off to one second.
-  expect: { timeout: 15_000, toPass: { intervals: [100] } },
+  expect: { timeout: isQuick ? 60_000 : 15_000, toPass: { intervals: [100] } },
   reporter: 'list',
   use: {
     browserName: 'chromium',

@@ -52,6 +52,8 @@ export default defineConfig({
     maxWorkers: 2,
     testTimeout: isFull ? 600_000 : 60_000,
     hookTimeout: 30_000,
+    // The default of one second is too short on a busy machine.
+    expect: { poll: { timeout: 15_000 } },
     allowOnly: false,
     cache: false,
   },

@@ -1,7 +1,14 @@
 import { expect, type Page } from '@playwright/test';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { chooseBehaviour, getByzantineNodes, openPanel } from '../support/screens/cluster-view.js';
-import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  openRoom,
+  openTab,
+  setSpeedAndWait,
+  waitForJoin,
+} from '../support/tabs.js';
 
 const phone = { width: 390, height: 664 };
 
@@ -44,7 +51,7 @@ test('the projector view shows an agreement violation when two students make the
   const voters = [...ids.slice(1), ...ids.slice(0, 1)];
   const options = { viewTimeoutMs: 16_000 };
   await laptop.evaluate((how) => window.quorate.start(how), { protocol: 'pbft', voters, options });
-  await laptop.evaluate(() => window.quorate.speed.set(1));
+  await setSpeedAndWait(tabs, 1);
 
   for (const page of [ben, ana]) await chooseBehaviour(page, 'Collude');
   for (const page of [laptop, cho, projector]) await expect(getByzantineNodes(page)).toHaveCount(2);

@@ -3,6 +3,7 @@ import type { Fault, Json } from '../../client/src/api/types.js';
 import { test } from '../support/live.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
+  clearFaultsAndWait,
   getHostTab,
   getItemOrThrow,
   getOtherTabs,
@@ -22,7 +23,7 @@ const { tabs } = room;
 test.beforeAll(() => startRaft(tabs));
 
 test.afterEach(async () => {
-  await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await clearFaultsAndWait(tabs);
   await setSpeedAndWait(tabs, 1);
   await waitForLeader(tabs);
 });

@@ -4,6 +4,7 @@ import { openNodeInspector, showCluster } from '../support/screens/cluster-view.
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
+  clearFaultsAndWait,
   getHostTab,
   getItemOrThrow,
   getOtherTabs,
@@ -26,7 +27,7 @@ test.beforeEach(async () => {
 });
 
 test.afterEach(async () => {
-  await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await clearFaultsAndWait(tabs);
   await waitForLeader(tabs);
   await waitForStoresToAgree(tabs);
 });

@@ -1,5 +1,3 @@
-import process from 'node:process';
-
 const disabledFeatures = [
   // Chromium preloads the address bar's pop-ups in every window, which costs a second of CPU time per test.
   'WebUIOmniboxPopup',
@@ -29,8 +27,8 @@ const disabledFeatures = [
 
 /** Chromium's command-line arguments in tests and benchmarks. */
 export const chromiumArgs: readonly string[] = [
-  // Chromium refuses to start its sandbox as root.
-  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+  // As in Playwright's defaults. The sandbox does not start as root, or for other users in most containers.
+  '--no-sandbox',
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',

@@ -264,25 +264,34 @@ export function hasPreloadedChunks(): boolean {
 }
 
 /**
- * Replaces the network and clock faults, and waits until all the tabs have received them. `faults.set` alone
- * resolves as soon as the host has published the change, so another tab's next message could escape the fault.
- * Resolves to the faults' IDs.
+ * Waits until every tab has the host's latest changes. A call such as `faults.set` resolves as soon as the host has
+ * published its change, so another tab could still act on the previous settings.
  */
+async function waitForHostChanges(tabs: readonly Tab[]): Promise<void> {
+  const { version } = await getHostTab(tabs).room();
+  for (const tab of tabs)
+    await expect.poll(async () => (await tab.room()).version).toBeGreaterThanOrEqual(version);
+}
+
+/** Replaces the network and clock faults, and waits until they have reached every tab. Resolves to their IDs. */
 export async function setFaultsAndWait(
   tabs: readonly Tab[],
   faults: readonly Fault[],
 ): Promise<readonly string[]> {
-  const host = getHostTab(tabs);
-  const ids = await host.page.evaluate((given) => window.quorate.faults.set(given), faults);
-  const { version } = await host.room();
-  for (const tab of tabs)
-    await expect.poll(async () => (await tab.room()).version).toBeGreaterThanOrEqual(version);
+  const ids = await getHostTab(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
+  await waitForHostChanges(tabs);
   return ids;
+}
+
+/** Clears all faults and resumes the run, and waits until the change has reached every tab. */
+export async function clearFaultsAndWait(tabs: readonly Tab[]): Promise<void> {
+  await getHostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await waitForHostChanges(tabs);
 }
 
 /** Sets the speed, as a fraction of real time, and waits until it has reached every tab. */
 export async function setSpeedAndWait(tabs: readonly Tab[], speed: number): Promise<void> {
   await getHostTab(tabs).page.evaluate((given) => window.quorate.speed.set(given), speed);
   for (const { page } of tabs)
-    await page.waitForFunction((given) => window.quorate.status().speed === given, speed);
+    await page.waitForFunction((given) => window.quorate.status().speed === given, speed, timerPolling);
 }

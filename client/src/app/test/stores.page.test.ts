@@ -65,9 +65,7 @@ test('discards the command results of the previous run, including those that arr
   const { stores, selectRun, answers } = makeStores();
   stores.commands.submit(put);
   answers[0]?.(11);
-  await vi.waitFor(() =>
-    expect(stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 11 } } }]),
-  );
+  await expect.poll(() => stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 11 } } }]);
   stores.commands.submit(put);
   selectRun(null);
   expect(stores.commands.sent.value).toHaveLength(2);
@@ -76,9 +74,7 @@ test('discards the command results of the previous run, including those that arr
   stores.commands.submit(put);
   answers[1]?.(12);
   answers[2]?.(1);
-  await vi.waitFor(() =>
-    expect(stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 1 } } }]),
-  );
+  await expect.poll(() => stores.commands.sent.value).toMatchObject([{ outcome: { result: { index: 1 } } }]);
 });
 
 test('subscribes to other nodes’ trace events only while the current screen needs them', () => {
@@ -102,7 +98,7 @@ test('keeps showing the error of a failed action after a synchronous action is p
     { label, perform: controlRun((_, run) => Promise.reject(new Error(`${run} failed`))) },
     stores,
   );
-  await vi.waitFor(() => expect(stores.commands.actionError.value).toBe('Test: first failed'));
+  await expect.poll(() => stores.commands.actionError.value).toBe('Test: first failed');
   performAction({ label, perform: () => undefined }, stores);
   expect(stores.commands.actionError.value).toBe('Test: first failed');
   performAction({ label, perform: async () => undefined }, stores);

@@ -92,7 +92,7 @@ describe('signed evidence', () => {
   it('lists evidence of equivocation, with both conflicting messages, once their signatures are verified', async () => {
     const log = makeLog();
     log.addEvents([event(await statement('0'), await statement('1'))]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
     expect([...log.provenByzantineNodes(run)]).toEqual([byzantineNode]);
     expect([...log.provenByzantineNodes('pbft-2')]).toEqual([]);
     expect(log.entries).toMatchObject([
@@ -129,10 +129,10 @@ describe('signed evidence', () => {
       event(first, first),
       { ...event(first, second), slot: 'pre-prepare 0/2' },
     ]);
-    await vi.waitFor(() => expect(console.warn).toHaveBeenCalledTimes(4));
+    await expect.poll(() => console.warn).toHaveBeenCalledTimes(4);
     expect([...log.provenByzantineNodes(run)]).toEqual([]);
     log.addEvents([event(first, second, 'd'), event(first, second, 'b')]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
 
@@ -141,7 +141,7 @@ describe('signed evidence', () => {
     const [first, second] = [await statement('0'), await statement('1')];
     log.addEvents(Array.from({ length: 20 }, () => event(first, first)));
     log.addEvents([event(first, second)]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
   });
 
   it('verifies genuine evidence while the Byzantine node floods the evidence log with fakes', async () => {
@@ -149,13 +149,13 @@ describe('signed evidence', () => {
     const [first, second] = [await statement('0'), await statement('1')];
     const madeUp = Array.from({ length: 200 }, () => event(first, first, byzantineNode));
     for (const reported of [madeUp, [event(first, second)], madeUp]) log.addEvents(reported);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
   });
 
   it('does not evict signed evidence to make room for unsigned accusations', async () => {
     const log = makeLog(undefined, halfSigned);
     log.addEvents([event(await statement('0'), await statement('1'))]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
     for (let i = 0; i < 200; i += 1) log.addEvents(madeUp(`x${i}`, 1));
     expect(log.entries).toHaveLength(128);
     expect(log.entries[0]?.kind).toBe('signed');
@@ -166,7 +166,7 @@ describe('signed evidence', () => {
     log.addEvents(madeUp(byzantineNode, 8));
     expect(log.entries).toHaveLength(8);
     log.addEvents([event(await statement('0'), await statement('1'))]);
-    await vi.waitFor(() => expect(log.entries.at(-1)?.kind).toBe('signed'));
+    await expect.poll(() => log.entries.at(-1)?.kind).toBe('signed');
   });
 
   it('defers verifying evidence until the room document lists its run', async () => {
@@ -176,7 +176,7 @@ describe('signed evidence', () => {
     isKnown = true;
     expect(log.entries).toEqual([]);
     log.addEvents([]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
   });
 
   it('keeps at most eight pieces of evidence against each node', async () => {
@@ -185,7 +185,7 @@ describe('signed evidence', () => {
       event(await statement('0', i + 1), await statement('1', i + 1), 'b', i + 1),
     );
     log.addEvents(await Promise.all(many));
-    await vi.waitFor(() => expect(log.entries).toHaveLength(8));
+    await expect.poll(() => log.entries).toHaveLength(8);
   });
 });
 
@@ -242,7 +242,7 @@ describe('docs/evidence.md', () => {
   it('contains a script that accepts genuine saved evidence and rejects forged evidence', async () => {
     const log = makeLog();
     log.addEvents([event(await statement('0'), await statement('1'))]);
-    await vi.waitFor(() => expect(log.entries).toHaveLength(1));
+    await expect.poll(() => log.entries).toHaveLength(1);
     const reported = await check(log.entries);
     expect(reported).toContain(
       `${byzantineNode} pre-prepare 0/1: it has signed both, and they exclude each other`,
