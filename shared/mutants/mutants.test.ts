@@ -57,8 +57,7 @@ describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
   test.each(getMutants(name))(
     '$name lists only existing invariants as the ones that should detect it',
     ({ foundBy }) => {
-      const invariants =
-        findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
+      const invariants = findSimulatedProtocol(name)?.createChecker(['node1'], {}).invariants ?? [];
       const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariantNames];
       for (const invariant of foundBy) expect(known).toContain(invariant);
     },

@@ -1,14 +1,14 @@
-import type { AnyProtocol } from '../src/core/index.js';
 import { perfectNetwork } from '../src/simulator/cluster/network.js';
 import {
   createSimulatedNodeIds,
   SeedCluster,
   type SeedClusterOptions,
 } from '../src/simulator/seeds/seed-cluster.js';
+import type { SimulatedProtocol } from '../src/simulator/verification.js';
 
 /** Starts a simulated cluster of voters on a perfect network, with the protocol's default options. */
 export function startSeedCluster(
-  protocol: AnyProtocol,
+  protocol: SimulatedProtocol,
   size: number,
   overrides: Partial<SeedClusterOptions> = {},
 ): SeedCluster {

@@ -232,7 +232,7 @@ class NarratedTable {
         commands.act(() => tab.quorate.faults.clear());
         return { mention: /healed|cleared/ };
       case 'attack': {
-        const strategy = this.#pick(getSupportedStrategies(findManifest(real.protocol)?.mutator));
+        const strategy = this.#pick(getSupportedStrategies(findManifest(real.protocol)));
         const isEnd = listBehaviours(stores, tab.id).some((each) => each.strategy === strategy);
         this.#note(isEnd ? 'follow the protocol' : strategy);
         performAction(isEnd ? followProtocol(tab.id) : adoptStrategy(tab.id, strategy), stores);

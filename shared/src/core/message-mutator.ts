@@ -1,8 +1,6 @@
 import type { NodeId } from './ids.js';
+import type { AnyProtocol } from './protocol.js';
 import type { RandomState } from './util/random.js';
-
-/** The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code. */
-export type MutationStrategy = 'equivocating' | 'forge-votes' | 'colluding';
 
 /**
  * The ways in which the simulator corrupts a message.
@@ -41,8 +39,6 @@ export type MutationContext<Message = never> = {
  * context, so that colluding nodes make the same changes.
  */
 export interface MessageMutator<Message> {
-  /** The strategies that this protocol supports. Others are neither offered nor accepted. */
-  readonly strategies: readonly MutationStrategy[];
   /** Returns a version of the message that conflicts with it, or null if there is none. */
   equivocate(message: Message, context: MutationContext<Message>): Message | null;
   /**
@@ -61,6 +57,9 @@ export interface MessageMutator<Message> {
   /** Present if a person can play a Byzantine node of this protocol by hand. */
   readonly manual?: ManualMessageBuilder<Message>;
 }
+
+/** A protocol with the mutator for its Byzantine nodes. Without one, such a node can only drop messages. */
+export type RunnableProtocol = AnyProtocol & { readonly mutator?: MessageMutator<unknown> };
 
 /** The phases in which a player chooses messages, in order. Each is named as its messages are in the trace. */
 export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;

@@ -3,11 +3,8 @@ import type { AcceptedCommandBatch, DiskOp, WrittenEntry } from './disk.js';
 import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, InstanceName, NodeId } from './ids.js';
 import type { ProcessPlacement, ProtocolInstances } from './instances.js';
-import type { InvariantChecker } from './invariants.js';
-import type { MessageMutator } from './message-mutator.js';
 import type { PermittedSender } from './senders.js';
 import type { Signed } from './signed.js';
-import type { RandomState } from './util/random.js';
 
 /**
  * The service that a protocol provides.
@@ -21,6 +18,9 @@ import type { RandomState } from './util/random.js';
  * A `broadcast` and a `decision` output each delivered or chosen payload as a `DeliveredBroadcast`.
  */
 export type ProtocolKind = 'log' | 'broadcast' | 'decision' | 'custom';
+
+/** The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code. */
+export type MutationStrategy = 'equivocating' | 'forge-votes' | 'colluding';
 
 /** A summary of a message, for the trace and the views. */
 export type MessageDisplayInfo = {
@@ -81,9 +81,7 @@ export interface ProtocolSigningSpec<Message, Options> {
   readonly provesSnapshots?: boolean;
 }
 
-/**
- * The faults under which a protocol stays safe and live, and the options with which the simulator tests it.
- */
+/** The faults under which a protocol stays safe and live. */
 export interface FaultModel<Options> {
   /** Returns how many voters may crash permanently. Defaults to a minority. */
   maxCrashes?(voters: number, options: Options): number;
@@ -99,11 +97,6 @@ export interface FaultModel<Options> {
    * requirement.
    */
   links?(options: Options): Partial<LinkAssumptions>;
-  /**
-   * Samples random options for a simulation. Small batches, small windows and frequent snapshots exercise
-   * rare code paths.
-   */
-  sampleOptions(random: RandomState): Options;
   /**
    * Options that lower the protocol's memory limits, so that its bounded data structures fill up early. The
    * fuzzer treats any later growth as a leak.
@@ -124,9 +117,8 @@ export type CostModel = {
   readonly quietOptions: OptionOverrides;
 };
 
-/** A protocol's invariants and the hooks that detect their violation. */
-export interface ProtocolInvariants<State, Message, Options> {
-  createChecker(voters: readonly NodeId[], options: Options): InvariantChecker<State, Message>;
+/** What a protocol exposes so that checkers and other nodes can detect a violation of its invariants. */
+export interface ProtocolInvariants<State, Message> {
   /**
    * Returns whether a server holds a read lease at time `now` on its own clock. No newer leader may exist
    * while it does. Absent if the protocol has no leases.
@@ -205,10 +197,10 @@ export interface Protocol<State, ClientState, Message, Options> {
    * equivocate implement this instead of `entryIn`. If `isRecovered`, the writes recreate a whole disk.
    */
   proposalsIn?(writes: readonly DiskOp[], isRecovered?: boolean): readonly AcceptedCommandBatch[];
-  /** Mutates this protocol's messages for a Byzantine node. Absent if the protocol defines no mutations. */
-  readonly mutator?: MessageMutator<Message>;
+  /** The strategies for altering messages that a Byzantine node is offered. Any node can also be silent. */
+  readonly byzantineStrategies?: readonly MutationStrategy[];
   readonly faultModel: FaultModel<Options>;
-  readonly invariants: ProtocolInvariants<State, Message, Options>;
+  readonly invariants: ProtocolInvariants<State, Message>;
   /**
    * True if the processes keep state outside their `State`, and reset it at `start`. A checkpoint cannot save it, so
    * a simulation rewinds by replaying from the beginning.
@@ -231,13 +223,12 @@ export interface Protocol<State, ClientState, Message, Options> {
  */
 export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
-  'name' | 'kind' | 'voters' | 'parseOptions'
+  'name' | 'kind' | 'voters' | 'parseOptions' | 'byzantineStrategies'
 > & {
   readonly instances: ProcessPlacement;
-  readonly mutator?: Pick<MessageMutator<Message>, 'strategies'>;
   readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;
   readonly faultModel: Pick<FaultModel<Options>, 'maxCrashes' | 'maxByzantineNodes'>;
-  readonly invariants: Pick<ProtocolInvariants<unknown, Message, Options>, 'claims'>;
+  readonly invariants: Pick<ProtocolInvariants<unknown, Message>, 'claims'>;
 };
 
 /** A `ProtocolManifest` with its type parameters erased. */

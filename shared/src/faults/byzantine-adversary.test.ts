@@ -15,7 +15,6 @@ type Toy = {
 };
 const voters = ['a', 'b', 'c', 'd', 'e'];
 const mutator: MessageMutator<Toy> = {
-  strategies: ['equivocating', 'forge-votes', 'colluding'],
   findProposer: ({ leader }) => leader,
   equivocate: (message) => ({ ...message, text: 'reorder' }),
   corrupt: (message, mutation) =>

@@ -1,4 +1,4 @@
-import type { MessageMutator } from '../core/index.js';
+import type { AnyProtocol, RunnableProtocol } from '../core/index.js';
 import type { ManualPlay } from './manual-play.js';
 
 /** The names of the automatic Byzantine strategies, as used in the API and in the UI. */
@@ -23,25 +23,23 @@ export const simulatorStrategies = [
 ] as const;
 export type SimulatorStrategy = (typeof simulatorStrategies)[number];
 
-/**
- * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
- * only `silent` applies.
- */
+/** Returns the Byzantine strategies that apply to a protocol. Without a protocol, a node can only be silent. */
 export function getSupportedStrategies(
-  mutator: Pick<MessageMutator<never>, 'strategies'> | undefined,
+  protocol: Pick<AnyProtocol, 'byzantineStrategies'> | null,
 ): readonly ByzantineStrategy[] {
   return byzantineStrategies.filter(
-    (strategy) => strategy === 'silent' || mutator?.strategies.includes(strategy),
+    (strategy) => strategy === 'silent' || protocol?.byzantineStrategies?.includes(strategy),
   );
 }
 
 /** Throws a `RangeError` if the protocol does not support one of the behaviours. */
 export function requireSupportedBehaviours(
-  { name, mutator }: { readonly name: string; readonly mutator?: MessageMutator<unknown> },
+  protocol: RunnableProtocol,
   behaviours: AdversarySpec['strategies'],
 ): void {
+  const { name, mutator } = protocol;
   const supported: readonly SimulatorStrategy[] =
-    mutator?.corrupt === undefined ? getSupportedStrategies(mutator) : simulatorStrategies;
+    mutator?.corrupt === undefined ? getSupportedStrategies(protocol) : simulatorStrategies;
   const unsupported = behaviours.find((each) =>
     each === 'manual' ? mutator?.manual === undefined : !supported.includes(each),
   );

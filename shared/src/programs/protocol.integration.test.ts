@@ -4,7 +4,7 @@ import { listAssignments } from '../assignments/index.js';
 import { emptyDisk } from '../core/index.js';
 import { maxSourceLength } from '../protocols/custom/index.js';
 import { programLimits } from '../sdk/index.js';
-import { ClusterHistory, createSimulatedIdentity } from '../simulator/index.js';
+import { ClusterHistory, createSimulatedIdentity, withoutVerification } from '../simulator/index.js';
 import { encodeValue } from '../wire/index.js';
 import { AssignmentMonitor, createCustomProtocol } from './index.js';
 
@@ -31,7 +31,7 @@ async function start(assignment: string, source: string | null) {
   const history = new ClusterHistory({
     room: 'room',
     run: 'run',
-    protocol,
+    protocol: withoutVerification(protocol),
     protocolOptions: {},
     identities,
     voters,

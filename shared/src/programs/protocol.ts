@@ -90,12 +90,7 @@ export function createCustomProtocol(
     },
     senderOf: () => 'server',
     describe: (message) => describeMessage(messages, message),
-    faultModel: { sampleOptions: () => ({ assignment, source: null }) },
-    invariants: {
-      // `AssignmentMonitor` checks the trace instead, in simulations as on live tabs.
-      createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
-      evidenceNotes: ['output', 'rule-violated', 'program-failed'],
-    },
+    invariants: { evidenceNotes: ['output', 'rule-violated', 'program-failed'] },
   };
 }
 

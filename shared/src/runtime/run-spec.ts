@@ -1,10 +1,10 @@
 import {
-  type AnyProtocol,
   assert,
   type InstanceName,
   type NodeId,
   type ProtocolInstance,
   type RunId,
+  type RunnableProtocol,
 } from '../core/index.js';
 
 /**
@@ -35,7 +35,7 @@ export type Membership = {
  */
 export type RunSpec = {
   readonly run: RunId;
-  readonly protocol: AnyProtocol;
+  readonly protocol: RunnableProtocol;
   readonly voters: readonly NodeId[];
   /** The result of `protocol.parseOptions`. */
   readonly options: unknown;
@@ -47,7 +47,7 @@ export type RunSpec = {
  * or a process that it depends on.
  */
 export function getProcessDefinition(
-  { instances }: AnyProtocol,
+  { instances }: RunnableProtocol,
   name: InstanceName,
 ): ProtocolInstance<unknown, unknown, unknown> {
   const definition = instances[name];

@@ -37,5 +37,6 @@ export {
 export { type ShrinkResult, shrinkFailingFaults } from './seeds/shrink.js';
 export { describeTraceEventBody } from './seeds/transcript.js';
 export { TranscriptLog } from './seeds/transcript-log.js';
-export { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
+export { findSimulatedProtocol, listSimulatedProtocolNames, simulatedProtocols } from './simulated.js';
+export { type SimulatedProtocol, withoutVerification } from './verification.js';
 export type { SeedVerdict } from './workloads/workload-types.js';

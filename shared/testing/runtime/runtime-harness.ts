@@ -13,6 +13,7 @@ import type { Instance } from '../../src/runtime/instance.js';
 import type { VirtualNode } from '../../src/simulator/cluster/node.js';
 import { VirtualCluster } from '../../src/simulator/cluster/virtual-cluster.js';
 import type { MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
+import { withoutVerification } from '../../src/simulator/verification.js';
 import type { TraceEvent } from '../../src/trace/index.js';
 import { createFakeCrypto, encodeTestMessageFrame, harnessRunId, sendText } from './builders.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';
@@ -214,7 +215,7 @@ export class RuntimeHarness {
     const ids = Array.from({ length: options.nodes }, (_, i) => `n${i + 1}`);
     this.cluster = new VirtualCluster({
       run: harnessRunId,
-      protocol: toyProtocol,
+      protocol: withoutVerification(toyProtocol),
       protocolOptions: options.toy ?? {},
       nodes: ids,
       voters: ids,

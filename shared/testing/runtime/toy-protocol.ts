@@ -211,11 +211,6 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
     entries: 0,
     summary: message.type === 'say' ? { text: message.text } : {},
   }),
-  faultModel: {
-    sampleOptions: () => ({}),
-  },
-  invariants: {
-    createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
-    evidenceNotes: ['a-vote'],
-  },
+  faultModel: {},
+  invariants: { evidenceNotes: ['a-vote'] },
 };

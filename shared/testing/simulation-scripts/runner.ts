@@ -1,12 +1,13 @@
-import { type AnyProtocol, type NodeId, serverInstanceName, unreachable } from '../../src/core/index.js';
+import { type NodeId, serverInstanceName, unreachable } from '../../src/core/index.js';
 import { listProtocolNames } from '../../src/manifest.js';
-import { findProtocol } from '../../src/registry.js';
 import {
   type DirectedLink,
   ImpossibleStepError,
   type ScriptedAnswer,
   ScriptedCluster,
 } from '../../src/simulator/index.js';
+import { findSimulatedProtocol } from '../../src/simulator/simulated.js';
+import type { SimulatedProtocol } from '../../src/simulator/verification.js';
 import {
   type ConditionEvaluationContext,
   type ConditionResult,
@@ -61,7 +62,7 @@ type ScriptStepResult = { readonly lines: readonly string[]; readonly why: strin
 
 type ScriptRunnerOptions = {
   /** Looks up the protocol that the `cluster` step names. Tests use it to inject bugs. */
-  readonly findProtocol?: (name: string) => AnyProtocol | null;
+  readonly findProtocol?: (name: string) => SimulatedProtocol | null;
 };
 
 /** Runs a script one step at a time. */
@@ -143,7 +144,7 @@ export class ScriptRunner {
   #start(step: Extract<BasicScriptStep, { type: 'cluster' }>): void {
     if (this.#started !== null)
       throw new ImpossibleStepError('there is a cluster already: one for each script');
-    const protocol = (this.#options.findProtocol ?? findProtocol)(step.protocol);
+    const protocol = (this.#options.findProtocol ?? findSimulatedProtocol)(step.protocol);
     if (protocol === null)
       throw new ImpossibleStepError(
         `there is no protocol ${step.protocol}: write ${listProtocolNames().join(' or ')}`,

@@ -63,7 +63,7 @@ export function runSimulationFromSeed(params: URLSearchParams): SeededSimulation
   if (world === undefined)
     throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
   const { voters, protocolOptions } = world.options;
-  const { invariants } = options.protocol.invariants.createChecker(voters, protocolOptions);
+  const { invariants } = options.protocol.createChecker(voters, protocolOptions);
   const { violation, invariant } = report;
   const reason = violation === null ? report.reason : describeViolation(violation);
   return {

@@ -213,7 +213,7 @@ function createByzantineApi(simulation: Simulation): ByzantineApi {
           `${node} has no server in that run, so it cannot be Byzantine.`,
         );
       const { protocol } = cluster.options;
-      const known = getSupportedStrategies(protocol.mutator);
+      const known = getSupportedStrategies(protocol);
       if (!known.includes(strategy))
         throw new QuorateError(
           'bad-fault',

@@ -1,6 +1,12 @@
 import type { AnyProtocol, NodeId, RunId } from '@quorate/shared/core';
-import { findProtocol } from '@quorate/shared/registry';
-import { ClusterHistory, createSimulatedIdentity, type SimulatedIdentity } from '@quorate/shared/simulator';
+import {
+  ClusterHistory,
+  createSimulatedIdentity,
+  findSimulatedProtocol,
+  type SimulatedIdentity,
+  type SimulatedProtocol,
+  withoutVerification,
+} from '@quorate/shared/simulator';
 import { QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { checkProtocolOptions, parseSpeed, validateVoters } from '../../api/validation.js';
@@ -44,7 +50,9 @@ export class SimulatedRun {
     const identities: readonly SimulatedIdentity[] = names.map(createSimulatedIdentity);
     const ids = identities.map(({ id }) => id);
     const protocol =
-      setup.protocol === customProtocol?.name ? customProtocol : requireImplementation(setup.protocol);
+      setup.protocol === customProtocol?.name
+        ? withoutVerification(customProtocol)
+        : requireImplementation(setup.protocol);
     const { min, max } = protocol.voters;
     const voters = validateVoters(setup.voters, { known: ids, present: ids }, min, max);
     const options = checkProtocolOptions(() => protocol.parseOptions(setup.options ?? {}));
@@ -65,8 +73,8 @@ export class SimulatedRun {
   }
 }
 
-function requireImplementation(name: string): AnyProtocol {
-  const protocol = findProtocol(requireProtocol(name).name);
+function requireImplementation(name: string): SimulatedProtocol {
+  const protocol = findSimulatedProtocol(requireProtocol(name).name);
   if (protocol === null) throw new QuorateError('unknown-protocol', `${name} cannot be simulated.`);
   return protocol;
 }

@@ -17,7 +17,7 @@ export function checkByzantineStrategy(
 ): QuorateError | null {
   if (!run.servers.includes(node))
     return new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
-  const known = getSupportedStrategies(findManifest(run.protocol)?.mutator);
+  const known = getSupportedStrategies(findManifest(run.protocol));
   if (known.some((each) => each === strategy)) return null;
   return new QuorateError(
     'bad-fault',

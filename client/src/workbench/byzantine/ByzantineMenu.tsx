@@ -55,7 +55,7 @@ function Behaviours({
 }: Props & { readonly isSecret: boolean; readonly isAdded?: boolean }) {
   const { cluster } = useStores();
   const text = byzantineText.value;
-  const strategies = getSupportedStrategies(findManifest(cluster.status.value.protocol ?? '')?.mutator);
+  const strategies = getSupportedStrategies(findManifest(cluster.status.value.protocol ?? ''));
   const role = getRole(cluster, member);
   const descriptions: typeof text.broadcasts = {
     ...(role === 'broadcast' && text.broadcasts),

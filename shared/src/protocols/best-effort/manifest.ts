@@ -17,7 +17,7 @@ export const bestEffortManifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },
   invariants: { claims: extractEquivocationClaims },

@@ -48,7 +48,7 @@ export function parseOptions(given: unknown): BestEffortOptions {
 }
 
 /** Samples random options for one simulation, each from its full range. */
-export function sampleOptions(random: RandomState): BestEffortOptions {
+export function sampleBestEffortOptions(random: RandomState): BestEffortOptions {
   const sample = (name: keyof typeof optionSpecs): number =>
     nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
   return parseOptions({

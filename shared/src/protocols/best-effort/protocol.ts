@@ -2,10 +2,8 @@ import type { Protocol } from '../../core/index.js';
 import { bestEffortServer } from './best-effort.js';
 import { bestEffortManifest } from './manifest.js';
 import { type BestEffortMessage, describeMessage, parseMessage } from './messages.js';
-import { type BestEffortOptions, sampleOptions } from './options.js';
+import type { BestEffortOptions } from './options.js';
 import type { BestEffortState } from './state.js';
-import { BestEffortChecker } from './verification/invariants.js';
-import { bestEffortMutator } from './verification/mutator.js';
 
 /** The protocol definition of best-effort broadcast that the runtime and the simulator use. */
 export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMessage, BestEffortOptions> = {
@@ -14,17 +12,8 @@ export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMess
   parseMessage,
   // Every participant sends and delivers broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: bestEffortMutator,
   describe: describeMessage,
   valueIn: (message) => (message.type === 'broadcast' ? message.payload : undefined),
   broadcastsIn: (message, origin) => (message.type === 'broadcast' ? [{ ...message, origin }] : []),
   staggerMs: ({ staggerMs }) => staggerMs,
-  faultModel: {
-    ...bestEffortManifest.faultModel,
-    sampleOptions,
-  },
-  invariants: {
-    ...bestEffortManifest.invariants,
-    createChecker: (nodes, options) => new BestEffortChecker(nodes, options),
-  },
 };

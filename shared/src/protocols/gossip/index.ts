@@ -5,3 +5,6 @@ export { parseOptions as parseGossipOptions } from './options.js';
 export { gossipProtocol } from './protocol.js';
 export { hasReceived } from './receipt/streams.js';
 export { parseMessage as parseGossipMessage } from './schemas.js';
+export { GossipChecker } from './verification/invariants.js';
+export { gossipMutator } from './verification/mutator.js';
+export { sampleGossipOptions } from './verification/sample-options.js';

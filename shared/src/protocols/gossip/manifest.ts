@@ -14,7 +14,7 @@ export const gossipManifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },
   invariants: { claims: extractEquivocationClaims },

@@ -5,9 +5,6 @@ import type { GossipMessage } from './messages.js';
 import type { GossipOptions } from './options.js';
 import { describeMessage, parseMessage } from './schemas.js';
 import type { GossipState } from './state.js';
-import { GossipChecker } from './verification/invariants.js';
-import { gossipMutator } from './verification/mutator.js';
-import { sampleOptions } from './verification/sample-options.js';
 
 /** The protocol definition of gossip broadcast that the runtime and the simulator use. */
 export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
@@ -16,7 +13,6 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
   parseMessage,
   // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: gossipMutator,
   describe: describeMessage,
   valueIn: (message) => {
     if (message.type === 'repair') return message.messages.at(-1)?.message.payload;
@@ -30,11 +26,6 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
   staggerMs: ({ staggerMs }) => staggerMs,
   faultModel: {
     ...gossipManifest.faultModel,
-    sampleOptions,
     smallLimits: { storedMessagesMax: 256 },
-  },
-  invariants: {
-    ...gossipManifest.invariants,
-    createChecker: (nodes, options) => new GossipChecker(nodes, options),
   },
 };

@@ -11,7 +11,7 @@ export const manifest = {
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: { min: 3, max: maxVoters, canChange: false },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Multi-Paxos trusts its nodes, so no message is signed.
   invariants: { claims: extractMultiPaxosEquivocationClaims },

@@ -10,10 +10,8 @@ import { describeMultiPaxosMessage } from './describe.js';
 import { manifest } from './manifest.js';
 import { type MultiPaxosMessage, type Proposal, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
-import { type MultiPaxosOptions, sampleMultiPaxosOptions } from './options.js';
+import type { MultiPaxosOptions } from './options.js';
 import { isSlotStorageKey, type MultiPaxosState } from './state.js';
-import { MultiPaxosInvariantChecker } from './verification/invariants.js';
-import { multiPaxosByzantineMutator } from './verification/mutator.js';
 
 const senders: PermittedSenderTable<MultiPaxosMessage> = {
   ...permittedClientMessageSenders,
@@ -39,7 +37,6 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
-  mutator: multiPaxosByzantineMutator,
   describe: describeMultiPaxosMessage,
   entryIn: (write) => {
     if (write.kind === 'append') {
@@ -58,12 +55,10 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
       roundTripMs: electionTimeoutMinMs / 2,
       heartbeatMs,
     }),
-    sampleOptions: sampleMultiPaxosOptions,
     smallLimits: { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters, options) => new MultiPaxosInvariantChecker(voters, options),
     holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
     evidenceNotes: [leaseReadTraceCode],
   },

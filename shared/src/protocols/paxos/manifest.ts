@@ -16,7 +16,7 @@ export const manifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.
   invariants: { claims: extractPaxosEquivocationClaims },

@@ -15,7 +15,7 @@ export const manifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: ['equivocating', 'forge-votes', 'colluding'] },
+  byzantineStrategies: ['equivocating', 'forge-votes', 'colluding'],
   signed: { claimOf: extractPbftEquivocationClaim },
   faultModel: {
     // The remaining replicas must still form a quorum.

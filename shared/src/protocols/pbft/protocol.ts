@@ -8,9 +8,6 @@ import type { PbftOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';
-import { PbftInvariantChecker } from './verification/invariants.js';
-import { pbftMutator } from './verification/mutator.js';
-import { samplePbftOptions } from './verification/sample-options.js';
 
 const senders: PermittedSenderTable<PbftMessage> = {
   request: 'participant',
@@ -37,7 +34,6 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
     server: { ...manifest.instances.server, process: pbftReplica },
     client: { ...manifest.instances.client, process: pbftClient },
   },
-  mutator: pbftMutator,
   parseMessage,
   isSentOnRequest: (sent, { type }) => type === 'status' || (type === 'request' && sent.type === 'request'),
   senderOf: ({ type }) => senders[type],
@@ -59,12 +55,7 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
       heartbeatMs: statusMs,
       toleratesPartialConnectivity: true,
     }),
-    sampleOptions: samplePbftOptions,
     smallLimits: { checkpointInterval: 16, window: 32 },
-  },
-  invariants: {
-    ...manifest.invariants,
-    createChecker: (voters, options) => new PbftInvariantChecker(voters, options),
   },
   cost: {
     messagesPerCommand: (n) => (n - 1) * (2 * n + 1),

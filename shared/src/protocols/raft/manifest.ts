@@ -17,7 +17,7 @@ export const manifest = {
     changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
   },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Raft trusts its servers, so no message is signed.
   invariants: { claims: extractRaftEquivocationClaims },

@@ -12,9 +12,6 @@ import { parseMessage, type RaftMessage } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
-import { RaftInvariantChecker } from './verification/invariants.js';
-import { raftByzantineMutator } from './verification/mutator.js';
-import { sampleRaftOptions } from './verification/sample-options.js';
 
 /**
  * Specifies which kind of node may send each type of Raft message. Servers outside the receiver's
@@ -46,7 +43,6 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
-  mutator: raftByzantineMutator,
   describe: describeRaftMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
@@ -71,12 +67,10 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       heartbeatMs,
       toleratesPartialConnectivity: preVote && checkQuorum,
     }),
-    sampleOptions: sampleRaftOptions,
     smallLimits: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
   },
   invariants: {
     ...manifest.invariants,
-    createChecker: (voters) => new RaftInvariantChecker(voters),
     // These notes are evidence of double votes and of a second leader.
     evidenceNotes: ['vote-granted', 'second-leader'],
   },

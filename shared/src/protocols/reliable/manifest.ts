@@ -16,7 +16,7 @@ export const reliableBroadcastManifest = {
     canChange: false,
   },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
     maxCrashes: (voters, { uniform }) => (uniform ? maxToleratedCrashes(voters) : voters - 1),

@@ -12,9 +12,6 @@ import { describeMessage, parseMessage, type ReliableMessage } from './messages.
 import type { ReliableBroadcastOptions } from './options.js';
 import { reliableBroadcastServer } from './reliable.js';
 import type { ReliableBroadcastState } from './state.js';
-import { ReliableChecker } from './verification/invariants.js';
-import { reliableMutator } from './verification/mutator.js';
-import { sampleOptions } from './verification/sample-options.js';
 
 /**
  * A message for either the broadcast process or its failure detector. Each process receives only its own
@@ -48,7 +45,6 @@ export const reliableBroadcastProtocol: Protocol<
   parseMessage: (body, to) => (to === detectorInstanceName ? parseDetectorMessage(body) : parseMessage(body)),
   // Every participant relays broadcasts and runs a failure detector, whether or not it is a voter.
   senderOf: () => 'participant',
-  mutator: reliableMutator,
   describe: (message) =>
     isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
   valueIn: (message) => ('messages' in message ? message.messages.at(-1)?.payload : undefined),
@@ -60,11 +56,6 @@ export const reliableBroadcastProtocol: Protocol<
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest
     // rounds. They stay pending until then.
     links: ({ syncEveryMs }) => ({ toleratesPartialConnectivity: syncEveryMs > 0 }),
-    sampleOptions,
     smallLimits: { storeMax: 256 },
-  },
-  invariants: {
-    ...reliableBroadcastManifest.invariants,
-    createChecker: (voters, options) => new ReliableChecker(voters, options),
   },
 };

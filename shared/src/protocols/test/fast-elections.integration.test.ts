@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { serverInstanceName } from '../../core/index.js';
 import { getFreeClusterOptions } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { faultKinds } from '../../simulator/faults/fault-kinds.js';
 import { runSeedSimulation } from '../../simulator/seeds/run-seed.js';
+import { simulatedProtocols } from '../../simulator/simulated.js';
 import { TextbookCluster } from './textbook-cluster.js';
 
 const faults = new Set(faultKinds.filter((kind) => kind !== 'byzantine'));
@@ -11,9 +11,9 @@ const faults = new Set(faultKinds.filter((kind) => kind !== 'byzantine'));
 test.each(['raft', 'zab', 'multi-paxos'] as const)(
   '%s is safe and live with the options of a free cluster',
   (name) => {
-    const found = protocols[name];
+    const found = simulatedProtocols[name];
     const sampleOptions = () => found.parseOptions(getFreeClusterOptions(name));
-    const protocol = { ...found, faultModel: { ...found.faultModel, sampleOptions } };
+    const protocol = { ...found, sampleOptions };
     for (const seed of [1, 2]) {
       const { verdict } = runSeedSimulation({
         protocol,

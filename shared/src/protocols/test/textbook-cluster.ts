@@ -1,9 +1,9 @@
 import { TraceInvariantChecker } from '../../check/index.js';
 import { type NodeId, serverInstanceName } from '../../core/index.js';
 import { getTextbookOptions, type ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
 import { MessageRouter } from '../../simulator/scripted/message-router.js';
+import { simulatedProtocols } from '../../simulator/simulated.js';
 import {
   type Command,
   type CommandResult,
@@ -32,7 +32,7 @@ export class TextbookCluster extends VirtualCluster<MessageRouter> {
   private readonly checker: TraceInvariantChecker;
 
   constructor(name: ProtocolName, options: object, voters = 'abc') {
-    const protocol = protocols[name];
+    const protocol = simulatedProtocols[name];
     const protocolOptions = protocol.parseOptions(options);
     const checker = new TraceInvariantChecker(listTraceInvariants(name, protocolOptions));
     super({

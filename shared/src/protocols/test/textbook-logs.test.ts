@@ -2,10 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { listSeeds } from '../../../testing/seeds.js';
-import type { AnyProtocol } from '../../core/index.js';
 import { getTextbookOptions } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { faultKinds, runSeedSimulation } from '../../simulator/index.js';
+import { simulatedProtocols } from '../../simulator/simulated.js';
 import { maxSessionsPerClient } from '../../store/bounds.js';
 import { manualRaft, TextbookCluster } from './textbook-cluster.js';
 
@@ -93,17 +92,14 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test.each(listSeeds([1], 12))('stays safe and live under random faults (seed %i)', (seed) => {
-    const { faultModel, ...rest }: AnyProtocol = protocols[name];
-    const protocol: AnyProtocol = {
+    const rest = simulatedProtocols[name];
+    const protocol: typeof rest = {
       ...rest,
-      faultModel: {
-        ...faultModel,
-        sampleOptions: (random) =>
-          rest.parseOptions({
-            ...Object(faultModel.sampleOptions(random)),
-            ...options,
-          }),
-      },
+      sampleOptions: (random) =>
+        rest.parseOptions({
+          ...Object(rest.sampleOptions(random)),
+          ...options,
+        }),
     };
     const report = runSeedSimulation({ protocol, nodes: 4, seed, steps: 1_000, faults: new Set(faultKinds) });
     expect(report.verdict, report.violation?.reason).not.toBe('violated');

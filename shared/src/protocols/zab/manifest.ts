@@ -11,7 +11,7 @@ export const zabManifest = {
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: { min: 3, max: maxVoters, canChange: false },
   parseOptions,
-  mutator: { strategies: ['equivocating'] },
+  byzantineStrategies: ['equivocating'],
   faultModel: {},
   // ZAB trusts its servers, so no message is signed.
   invariants: { claims: extractZabClaims },

@@ -11,9 +11,6 @@ import { zabManifest } from './manifest.js';
 import { parseMessage, type ZabMessage } from './messages.js';
 import type { ZabOptions } from './options.js';
 import type { ZabState } from './state.js';
-import { ZabChecker } from './verification/invariants.js';
-import { zabMessageMutator } from './verification/mutator.js';
-import { sampleOptions } from './verification/sample-options.js';
 import { zabServer } from './zab.js';
 
 const senders: PermittedSenderTable<ZabMessage> = {
@@ -41,7 +38,6 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   parseMessage,
   isSentOnRequest: isForwardedRequest,
   senderOf: ({ type }) => senders[type],
-  mutator: zabMessageMutator,
   describe: describeZabMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
@@ -56,12 +52,10 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
       heartbeatMs: tickMs,
       toleratesPartialConnectivity: true,
     }),
-    sampleOptions,
     smallLimits: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
   },
   invariants: {
     ...zabManifest.invariants,
-    createChecker: (voters) => new ZabChecker(voters),
     hasFifoClientOrder: true,
     evidenceNotes: ['epoch-promised'],
   },

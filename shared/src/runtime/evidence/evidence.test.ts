@@ -29,7 +29,6 @@ function claimOf({ statement, body }: Signed<unknown>): SignedClaim | null {
 type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
 /** A mutator that changes nothing, so that a toy node can be marked Byzantine. */
 const mutator: MessageMutator<ToyMessage> = {
-  strategies: ['equivocating', 'colluding'],
   equivocate: () => null,
 };
 const exclusiveToys = {

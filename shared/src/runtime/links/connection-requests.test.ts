@@ -9,6 +9,7 @@ import {
 import type { NodeId, Scheduler } from '../../core/index.js';
 import type { VirtualNode } from '../../simulator/cluster/node.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
+import { withoutVerification } from '../../simulator/verification.js';
 import { maxRequestedLinks } from '../limits.js';
 
 const connect = (peer: NodeId): ToyEffect => ({ type: 'connect', peer });
@@ -106,7 +107,7 @@ describe('links in the simulator', () => {
     const linkEvents: string[] = [];
     const cluster = new VirtualCluster({
       run: 'run',
-      protocol: toyProtocol,
+      protocol: withoutVerification(toyProtocol),
       protocolOptions: { on: { start: [connect('p')] } },
       nodes: ['n1'],
       voters: ['n1'],

@@ -15,7 +15,6 @@ import { type AdversarySpec, type SimulatorStrategy, simulatorStrategies } from 
 import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
 
 const mutator: MessageMutator<ToyMessage> = {
-  strategies: ['equivocating', 'forge-votes', 'colluding'],
   equivocate: () => null,
   corrupt: (message, mutation, { self }) =>
     message.type === 'claim' ? { type: 'claim', claim: createStatement(self, mutation) } : null,

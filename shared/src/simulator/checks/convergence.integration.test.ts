@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
-import { type AnyProtocol, type ProcessEvent, seedRandom } from '../../core/index.js';
+import { type ProcessEvent, seedRandom } from '../../core/index.js';
 import type { RaftMessage } from '../../protocols/raft/messages.js';
-import { protocols } from '../../registry.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { LogWorkload } from '../workloads/log-workload.js';
 import { StoreClients } from '../workloads/store-clients.js';
 import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
@@ -45,7 +46,7 @@ function withRoundedCommit(event: ProcessEvent<unknown>): ProcessEvent<unknown> 
  * Runs clients whose sessions need renewing, and returns the outcome of the final checks. Unless `downMs` is
  * 0, `node4` is down for that long when the checks begin.
  */
-function checkAfterSessionClients(protocol: AnyProtocol, downMs: number): SeedOutcome {
+function checkAfterSessionClients(protocol: SimulatedProtocol, downMs: number): SeedOutcome {
   const cluster = startSeedCluster(protocol, 4);
   const owners = new WatchAndEphemeralClients(cluster, seedRandom(1), true);
   const workload = new LogWorkload(cluster, idle, seedRandom(1), owners);
@@ -60,7 +61,7 @@ function checkAfterSessionClients(protocol: AnyProtocol, downMs: number): SeedOu
 
 describe('the convergence check', () => {
   test('detects followers that apply an entry only when another request arrives', () => {
-    const protocol = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+    const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
       step: (state, event) => server.step(state, withoutCommitInHeartbeat(event)),
     }));
     const report = runSeedSimulation({ protocol, nodes: 3, seed: 2, steps: 300, faults: new Set() });
@@ -68,7 +69,7 @@ describe('the convergence check', () => {
   });
 
   test('detects followers that catch up only because session renewals extend the log', () => {
-    const protocol = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+    const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
       step: (state, event) => server.step(state, withRoundedCommit(event)),
     }));
     expect(checkAfterSessionClients(protocol, 0)).toMatchObject({
@@ -80,7 +81,7 @@ describe('the convergence check', () => {
   test.each(['raft', 'pbft'] as const)(
     'passes for %s if sessions time out while a server catches up',
     (name) => {
-      expect(checkAfterSessionClients(protocols[name], 3_000)).toMatchObject({
+      expect(checkAfterSessionClients(simulatedProtocols[name], 3_000)).toMatchObject({
         verdict: 'clean',
         reason: '',
       });
@@ -89,13 +90,19 @@ describe('the convergence check', () => {
 
   test('passes for a PBFT seed in which a replica used to stay behind', () => {
     const faults = new Set(faultKinds);
-    const report = runSeedSimulation({ protocol: protocols.pbft, nodes: 4, seed: 1, steps: 3_000, faults });
+    const report = runSeedSimulation({
+      protocol: simulatedProtocols.pbft,
+      nodes: 4,
+      seed: 1,
+      steps: 3_000,
+      faults,
+    });
     expect(report).toMatchObject({ verdict: 'clean', reason: '' });
   });
 
   test('passes if a PBFT primary restarts just as the view timers expire, so that one backup leaves alone', () => {
     const network = { ...perfectNetwork, delayMinMs: 1, delayMaxMs: 40 };
-    const cluster = startSeedCluster(protocols.pbft, 4, { network });
+    const cluster = startSeedCluster(simulatedProtocols.pbft, 4, { network });
     const clients = new StoreClients(cluster, idle, seedRandom(1));
     const advance = (ms: number, isDone?: () => boolean): boolean =>
       cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);

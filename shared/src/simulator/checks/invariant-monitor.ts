@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type Effect,
   type InvariantChecker,
   type NodeId,
@@ -9,6 +8,7 @@ import {
 } from '../../core/index.js';
 import type { EquivocationProof } from '../../runtime/index.js';
 import type { VirtualNode } from '../cluster/node.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { DurabilityChecker } from './durability.js';
 import { describeInvariant } from './invariant-descriptions.js';
 import { LinearizableReadChecker } from './read-checker.js';
@@ -34,7 +34,7 @@ export type ProcessStep = {
 };
 
 export type InvariantMonitorOptions = {
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   readonly protocolOptions: unknown;
   readonly voters: readonly NodeId[];
   /** If true, reads and leases are not checked. */
@@ -62,7 +62,7 @@ export class InvariantMonitor {
   constructor(options: InvariantMonitorOptions) {
     const { protocol, protocolOptions, voters, allowsStaleReads } = options;
     this.options = options;
-    this.checker = protocol.invariants.createChecker(voters, protocolOptions);
+    this.checker = protocol.createChecker(voters, protocolOptions);
     this.reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
   }
 

@@ -5,12 +5,14 @@ import {
   withPatchedProtocolRole,
 } from '../../../testing/runtime/index.js';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
-import { type AnyProtocol, type NodeId, seedRandom } from '../../core/index.js';
+import { type NodeId, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
+import { withoutVerification } from '../verification.js';
 import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
 import type { Workload } from '../workloads/workload-types.js';
@@ -38,7 +40,7 @@ const noOpWorkload: Workload = {
 
 /** Starts five nodes, crashes some, and begins a stable period if one is possible. */
 function begin(
-  protocol: AnyProtocol,
+  protocol: SimulatedProtocol,
   seed: number,
   down: readonly NodeId[] = [],
   isLast = false,
@@ -68,7 +70,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   test('keeps a quorum fully connected and cuts other links in one or both directions', () => {
     let oneWay = 0;
     for (const seed of seeds) {
-      const { cluster, cuts } = begin(protocols.raft, seed, ['node1', 'node2']);
+      const { cluster, cuts } = begin(simulatedProtocols.raft, seed, ['node1', 'node2']);
       const isWhole = (group: readonly NodeId[]): boolean =>
         group.every((a) => cluster.node(a).up && group.every((b) => cluster.network.isConnected(a, b)));
       const trios = createSimulatedNodeIds(5).flatMap((a) =>
@@ -85,7 +87,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   test.each(listProtocolNames('log'))(
     '%s: ends once every node of the quorum has answered its test requests',
     (name) => {
-      const { cluster, run } = begin(protocols[name], 3, ['node4'], true);
+      const { cluster, run } = begin(simulatedProtocols[name], 3, ['node4'], true);
       expect(run()).toBe(true);
       expect(cluster.violation).toBeNull();
       for (const from of createSimulatedNodeIds(5))
@@ -94,7 +96,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   );
 
   test('reports a progress violation if the quorum never answers', () => {
-    const mute = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+    const mute = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
     const { cluster, run, isOver } = begin(mute, 1);
@@ -108,7 +110,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
     ['waits while a new leader copies its log at one entry per round trip', 0, undefined],
     ['reports a progress violation if the copying stops', 1, 'progress'],
   ])('%s', (_name, lossChance, invariant) => {
-    const protocol = protocols.zab;
+    const protocol = simulatedProtocols.zab;
     const protocolOptions = protocol.parseOptions({
       tickMs: 250,
       syncLimit: 20,
@@ -146,7 +148,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {
-    const selfish = withPatchedProtocolRole(protocols['best-effort'], 'server', (server) => ({
+    const selfish = withPatchedProtocolRole(simulatedProtocols['best-effort'], 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
     const payloads = (cluster: SeedCluster): Workload =>
@@ -157,7 +159,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('reports a violation if idle nodes exchange messages endlessly', () => {
-    const { cluster, run } = begin(toyProtocol, 1, [], true, () => noOpWorkload);
+    const { cluster, run } = begin(withoutVerification(toyProtocol), 1, [], true, () => noOpWorkload);
     const echo = encodeTestMessageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRunId);
     for (const atMs of [50, 51, 52])
       cluster.scheduler.schedule(atMs, () => cluster.node('node1').receive('node2', echo));
@@ -166,7 +168,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
   });
 
   test('does not start if too few nodes remain', () => {
-    const protocol = protocols.raft;
+    const protocol = simulatedProtocols.raft;
     const { cluster } = begin(protocol, 1);
     for (const id of ['node1', 'node2', 'node3']) cluster.remove(cluster.node(id), false);
     const rest = {

@@ -4,10 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { simulatedRunId } from '../seeds/seed-cluster.js';
+import { simulatedProtocols } from '../simulated.js';
+
+const { 'multi-paxos': multiPaxos } = simulatedProtocols;
 
 const path = '/lunch';
 

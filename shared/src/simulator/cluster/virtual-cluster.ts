@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type ClientNotification,
   getProcessNamesForNode,
   type NodeId,
@@ -21,6 +20,7 @@ import type {
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import { InvariantMonitor, type ProcessStep, type SimulationViolation } from '../checks/invariant-monitor.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { VirtualLinks } from './links.js';
 import { VirtualNode, type VirtualNodeOptions } from './node.js';
 
@@ -55,7 +55,7 @@ export type ClusterListeners = {
 
 export type VirtualClusterOptions<Network extends ClusterNetwork> = ClusterListeners & {
   readonly run: RunId;
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   /** The result of `protocol.parseOptions`. */
   readonly protocolOptions: unknown;
   readonly nodes: readonly NodeId[];

@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type Effect,
   type InvariantChecker,
   type NodeId,
@@ -11,6 +10,7 @@ import { perfectNetwork } from '../cluster/network.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { sampleUniform } from '../faults/sampling.js';
 import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { standaloneDetector } from './standalone.js';
 
 /** A failure detector to be measured, with its options. */
@@ -158,7 +158,7 @@ function open(
 function withProcess(
   process: DetectorUnderTest['process'],
   onEffects: (by: NodeId, effects: readonly Effect<unknown>[]) => void,
-): AnyProtocol {
+): SimulatedProtocol {
   const checker: InvariantChecker<unknown, unknown> = {
     invariants: [],
     afterStep: (node, _state, _event, effects) => {
@@ -171,7 +171,7 @@ function withProcess(
   return {
     ...standaloneDetector,
     instances: { ...instances, server: { ...instances.server, process } },
-    invariants: { createChecker: () => checker },
+    createChecker: () => checker,
   };
 }
 

@@ -10,6 +10,7 @@ import {
   parseDetectorOptions,
   sampleDetectorOptions,
 } from '../../detector/index.js';
+import type { SimulatedProtocol } from '../verification.js';
 
 const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
   name: 'detector',
@@ -25,16 +26,16 @@ const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptio
   parseMessage: parseDetectorMessage,
   senderOf: () => 'participant',
   describe: describeDetectorMessage,
-  faultModel: {
-    sampleOptions: sampleDetectorOptions,
-  },
-  invariants: {
-    createChecker: () => new DetectorChecker(),
-  },
+  faultModel: {},
+  invariants: {},
 };
 
 /** The failure detector alone, wrapped as a protocol so that it can be simulated. */
-export const standaloneDetector: AnyProtocol = standalone;
+export const standaloneDetector: SimulatedProtocol = {
+  ...standalone,
+  createChecker: () => new DetectorChecker(),
+  sampleOptions: sampleDetectorOptions,
+};
 
 /** Returns whether a protocol is `standaloneDetector` or a variant of it. */
 export function isStandaloneDetector({ parseMessage }: AnyProtocol): boolean {

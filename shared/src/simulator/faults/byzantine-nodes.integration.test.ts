@@ -6,17 +6,17 @@ import { listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
 import { simulatorStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { getFreeClusterOptions } from '../../textbook-options.js';
 import { standaloneDetector } from '../detector/standalone.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
+import { simulatedProtocols } from '../simulated.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
 
-const found = protocols.pbft;
+const found = simulatedProtocols.pbft;
 const protocol = {
   ...found,
-  faultModel: { ...found.faultModel, sampleOptions: () => found.parseOptions(smallPbftOptions) },
+  sampleOptions: () => found.parseOptions(smallPbftOptions),
 };
 const steps = 1_200;
 
@@ -71,7 +71,7 @@ describe('PBFT with f Byzantine nodes', () => {
 
   test('tolerates an equivocating primary and other faults with the options of a free cluster', () => {
     const sampleOptions = () => found.parseOptions(getFreeClusterOptions('pbft'));
-    const free = { ...found, faultModel: { ...found.faultModel, sampleOptions } };
+    const free = { ...found, sampleOptions };
     for (const seed of listSeeds([1, 2], 20)) {
       const { verdict, reason } = run(4, seed, byzantineNodesWith('equivocating', 'node1'), false, free);
       expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
@@ -153,7 +153,7 @@ describe('a protocol without Byzantine fault tolerance', () => {
       const hasViolation = seeds.some((seed) => {
         const byzantineNodes = byzantineNodesWith(strategy, byzantineNode);
         const report = runSeedSimulation({
-          protocol: protocols[name],
+          protocol: simulatedProtocols[name],
           nodes: 3,
           seed,
           steps,
@@ -167,16 +167,16 @@ describe('a protocol without Byzantine fault tolerance', () => {
     },
   );
 
-  test.each(listProtocolNames().filter((name) => protocols[name].faultModel.maxByzantineNodes === undefined))(
-    '%s: random fault selection never makes a node Byzantine',
-    (name) => {
-      for (const seed of listSeeds([1, 2, 3], 6)) {
-        const faults = new Set(faultKinds);
-        expect(
-          runSeedSimulation({ protocol: protocols[name], nodes: 3, seed, steps: 50, faults }).byzantineNodes,
-          `seed ${seed}`,
-        ).toEqual({});
-      }
-    },
-  );
+  test.each(
+    listProtocolNames().filter((name) => simulatedProtocols[name].faultModel.maxByzantineNodes === undefined),
+  )('%s: random fault selection never makes a node Byzantine', (name) => {
+    for (const seed of listSeeds([1, 2, 3], 6)) {
+      const faults = new Set(faultKinds);
+      expect(
+        runSeedSimulation({ protocol: simulatedProtocols[name], nodes: 3, seed, steps: 50, faults })
+          .byzantineNodes,
+        `seed ${seed}`,
+      ).toEqual({});
+    }
+  });
 });

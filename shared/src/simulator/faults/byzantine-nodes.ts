@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type NodeId,
   nextBoolean,
   nextInt,
@@ -9,6 +8,7 @@ import {
   shuffled,
 } from '../../core/index.js';
 import { type AdversarySpec, type SimulatorStrategy, simulatorStrategies } from '../../faults/index.js';
+import type { SimulatedProtocol } from '../verification.js';
 import type { FaultBudget } from './budget.js';
 
 /** The Byzantine nodes of a run and their behaviour. */
@@ -31,7 +31,7 @@ const secondStrategyChance = 0.25;
  */
 export function sampleByzantineNodes(
   seed: number,
-  { mutator, faultModel }: AnyProtocol,
+  { mutator, faultModel }: SimulatedProtocol,
   voters: readonly NodeId[],
   { gone }: FaultBudget,
 ): ByzantineNodes {
@@ -65,7 +65,7 @@ export function sampleByzantineNodes(
  */
 export function sampleExcessByzantineNodes(
   seed: number,
-  { faultModel }: AnyProtocol,
+  { faultModel }: SimulatedProtocol,
   voters: readonly NodeId[],
   { gone }: FaultBudget,
 ): ByzantineNodes {
@@ -83,7 +83,7 @@ export function sampleExcessByzantineNodes(
  * violations are not bugs.
  */
 export function exceedsByzantineBound(
-  { faultModel }: AnyProtocol,
+  { faultModel }: SimulatedProtocol,
   voters: readonly NodeId[],
   byzantineNodes: ByzantineNodes,
   goneCount: number,

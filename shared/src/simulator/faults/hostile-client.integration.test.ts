@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
-import type { AnyProtocol } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { decodeLogCommand } from '../../store/index.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
 import type { SeedCluster } from '../seeds/seed-cluster.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { HostileClient } from './hostile-client.js';
 
 /** Returns whether a log entry holds something that no correct client submits. */
@@ -19,7 +19,7 @@ function isOdd(command: Uint8Array | null): boolean {
 }
 
 /** Runs four nodes under attack from a hostile client for a few seconds. */
-function attacked(protocol: AnyProtocol, seed: number): SeedCluster {
+function attacked(protocol: SimulatedProtocol, seed: number): SeedCluster {
   const cluster = startSeedCluster(protocol, 4, { seed, expectsHostileFrames: true });
   new HostileClient(cluster, protocol, seed);
   cluster.run(3_000, Number.POSITIVE_INFINITY);
@@ -30,7 +30,7 @@ test.each(listProtocolNames('log'))(
   '%s: survives a hostile client that gets malformed entries committed',
   (name) => {
     let odd = 0;
-    const watched = withPatchedProtocolRole(protocols[name], 'server', (server) => ({
+    const watched = withPatchedProtocolRole(simulatedProtocols[name], 'server', (server) => ({
       step: (state, event) => {
         const effects = server.step(state, event);
         for (const effect of effects)
@@ -44,7 +44,7 @@ test.each(listProtocolNames('log'))(
 );
 
 test('reports a violation if hostile input crashes a node', () => {
-  const fragile = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+  const fragile = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
     step: (state, event) => {
       const effects = server.step(state, event);
       const ends = effects.some(
@@ -62,13 +62,13 @@ test('reports a violation if hostile input crashes a node', () => {
 test.each(['raft', 'gossip', 'paxos'] as const)(
   '%s: runs the hostile client deterministically for a seed',
   (name) => {
-    const hash = (): string => attacked(protocols[name], 5).hash.digest();
+    const hash = (): string => attacked(simulatedProtocols[name], 5).hash.digest();
     expect(hash()).toBe(hash());
   },
 );
 
 test('a hostile client that impersonates another client avoids the request ids which that client uses', () => {
-  const seed = { protocol: protocols.pbft, nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
+  const seed = { protocol: simulatedProtocols.pbft, nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
   const faults = new Set(['loss', 'hostile-clients'] as const);
   expect(runSeedSimulation({ ...seed, faults, actions: new Set(), checkpoints: true }).verdict).toBe('clean');
 });

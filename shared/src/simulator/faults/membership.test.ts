@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { seedRandom } from '../../core/index.js';
-import { protocols } from '../../registry.js';
 import { createSimulatedNodeIds } from '../seeds/seed-cluster.js';
+import { simulatedProtocols } from '../simulated.js';
 import { MembershipChangeDriver } from './membership.js';
 
 test('a simulated administrator removes voters one at a time until one is left, and then adds them back', () => {
-  const cluster = startSeedCluster(protocols.raft, 4);
+  const cluster = startSeedCluster(simulatedProtocols.raft, 4);
   const plan = { voters: createSimulatedNodeIds(4), changeEveryMs: 300, transferChance: 0, isStepwise: true };
   const changes = new MembershipChangeDriver(cluster, plan, seedRandom(1));
   const sizes: number[] = [];

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import type { ProcessEvent } from '../../core/index.js';
-import { protocols } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { TranscriptLog } from '../seeds/transcript-log.js';
+import { simulatedProtocols } from '../simulated.js';
 import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';
 
@@ -13,7 +13,7 @@ type Seen = { readonly node: string; readonly atMs: number; readonly event: Proc
 
 /** Creates three Raft nodes, a record of their servers' events, and a nemesis with the given schedule. */
 function cluster(faults: readonly (readonly [atMs: number, fault: InjectedFault])[]) {
-  const { raft } = protocols;
+  const { raft } = simulatedProtocols;
   const seen: Seen[] = [];
   const transcript = new TranscriptLog();
   let nodeOf = new WeakMap<object, string>();

@@ -2,13 +2,15 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { assert, serverInstanceName } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
-import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { Runtime } from '../../runtime/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
+import { simulatedProtocols } from '../simulated.js';
 import { PlaybackFaultInjector } from './playback-fault-injector.js';
+
+const { 'multi-paxos': multiPaxos } = simulatedProtocols;
 
 const slow = 1 / 20;
 const path = '/x';

@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { isFull } from '../../../testing/suite.js';
-import { type AnyProtocol, assert, nextFloat, seedRandom, shuffled } from '../../core/index.js';
+import { assert, nextFloat, seedRandom, shuffled } from '../../core/index.js';
 import { parseEvidence } from '../../evidence/index.js';
 import { getSupportedStrategies, maxFaults, parseFault } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { findProtocol } from '../../registry.js';
 import { maxBreakpoints } from '../../runtime/index.js';
 import { encodeOperation } from '../../store/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { deriveNodeId, encodeValue } from '../../wire/index.js';
 import { createSimulatedIdentity, verifySimulatedSignature } from '../cluster/crypto.js';
+import { findSimulatedProtocol } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { applyAction, type SimulationAction } from './actions.js';
 import {
   ClusterHistory,
@@ -28,7 +29,7 @@ const voters = [ada, minji, jun, sam];
 
 /** Returns the options of a cluster with four voters and one client. */
 function optionsFor(name: string, options: object = {}) {
-  const protocol = findProtocol(name);
+  const protocol = findSimulatedProtocol(name);
   assert(protocol !== null, 'the protocol is registered');
   const protocolOptions = protocol.parseOptions(options);
   return { room: 'room', run: 'run', protocol, protocolOptions, identities, voters, seed: 1 };
@@ -41,7 +42,7 @@ function start(name = 'raft', listeners: HistoryListeners = {}): ClusterHistory 
   return history;
 }
 
-function submit({ kind }: AnyProtocol, node: string, value: string): SimulationAction {
+function submit({ kind }: SimulatedProtocol, node: string, value: string): SimulationAction {
   const operation = kind === 'log' ? encodeOperation({ op: 'put', path: '/x', value }) : encodeValue(value);
   return { type: 'propose', node, operation };
 }
@@ -58,8 +59,8 @@ const leaderOf = ({ cluster }: ClusterHistory): string => cluster.leader?.id ?? 
 const traceOf = ({ trace }: ClusterHistory): string => JSON.stringify(trace.all);
 
 /** Returns actions of every kind that can affect a protocol. */
-function scriptFor(protocol: AnyProtocol): readonly SimulationAction[] {
-  const strategies = getSupportedStrategies(protocol.mutator);
+function scriptFor(protocol: SimulatedProtocol): readonly SimulationAction[] {
+  const strategies = getSupportedStrategies(protocol);
   const read = encodeOperation({ op: 'get', path: '/x' });
   const drop = parseFault({ kind: 'drop', from: '*', to: '*', rate: 0.1 });
   const slowClock = parseFault({ kind: 'clock', node: jun, rate: 0.9 });

@@ -1,4 +1,4 @@
-import { type AnyProtocol, type NodeId, nextFloat, type RunId, seedRandom } from '../../core/index.js';
+import { type NodeId, nextFloat, type RunId, seedRandom } from '../../core/index.js';
 import {
   addManualChoice,
   type ByzantineBehaviourName,
@@ -14,6 +14,7 @@ import { createIdealisedCrypto, type SimulatedIdentity } from '../cluster/crypto
 import { perfectNetwork, VirtualNetwork } from '../cluster/network.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type ClusterListeners, VirtualCluster } from '../cluster/virtual-cluster.js';
+import type { SimulatedProtocol } from '../verification.js';
 
 /** Interval between trace flushes in slow motion, in ms. It is short enough for smooth animation. */
 const slowTraceEveryMs = 33;
@@ -22,7 +23,7 @@ export type InteractiveClusterOptions = {
   /** The room code and the run's id. Every signature covers both. */
   readonly room: string;
   readonly run: RunId;
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   /** The result of `protocol.parseOptions`. */
   readonly protocolOptions: unknown;
   readonly identities: readonly SimulatedIdentity[];

@@ -1,6 +1,6 @@
 import { assert, type CostModel, type NodeId } from '../../core/index.js';
 import { listProtocolNames, type ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
+import { simulatedProtocols } from '../simulated.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { ScriptedAnswer, ScriptedCluster } from './scripted-cluster.js';
 
@@ -34,7 +34,7 @@ export type MeasuredProtocol = CostModel & {
 /** Returns the protocols that have a cost model. */
 export function listMeasuredProtocols(): readonly MeasuredProtocol[] {
   return listProtocolNames().flatMap((name) => {
-    const { kind, cost, faultModel } = protocols[name];
+    const { kind, cost, faultModel } = simulatedProtocols[name];
     if (cost === undefined) return [];
     // Tolerating a Byzantine node takes four nodes.
     const [sizes, size] = faultModel.maxByzantineNodes === undefined ? [[3, 4, 5, 7], 5] : [[4, 5, 7], 4];
@@ -61,7 +61,8 @@ export function measureSingleCommandCost(
   // A protocol that decides only once needs a new cluster for each command.
   for (let i = 1; i <= commands; i += 1) {
     costs.push(cluster.run());
-    if (protocols[protocol].kind === 'decision') cluster = openCluster(protocol, nodes, client, i + 1);
+    if (simulatedProtocols[protocol].kind === 'decision')
+      cluster = openCluster(protocol, nodes, client, i + 1);
   }
   const median = (of: (cost: CommandCost) => number): number =>
     costs.map(of).sort((a, b) => a - b)[(commands - 1) / 2] ?? Number.NaN;
@@ -83,7 +84,7 @@ function openCluster(
   const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, seed);
   const at = ids[client === 'leader' ? 0 : 1];
   assert(at !== undefined, 'a cluster has more than one node');
-  if (protocols[protocol].kind === 'decision') return { run: () => costOf(cluster, at, 'propose') };
+  if (simulatedProtocols[protocol].kind === 'decision') return { run: () => costOf(cluster, at, 'propose') };
   // The first command opens a session.
   costOf(cluster, at, 'put');
   return { run: () => costOf(cluster, at, 'put') };

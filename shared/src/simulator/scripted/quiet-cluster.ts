@@ -1,7 +1,7 @@
 import { assert, clientInstanceName, type NodeId } from '../../core/index.js';
 import type { ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import type { MessageId, TraceEvent } from '../../trace/index.js';
+import { simulatedProtocols } from '../simulated.js';
 import { ScriptedCluster } from './scripted-cluster.js';
 
 /** Time allowed for all links to come up, and for an election, in ms. */
@@ -16,9 +16,13 @@ export function openCostMeasurementCluster(
   nodes: number,
   seed: number,
 ): { readonly cluster: ScriptedCluster; readonly ids: readonly NodeId[] } {
-  const { kind, cost } = protocols[protocol];
+  const { kind, cost } = simulatedProtocols[protocol];
   assert(cost !== undefined, 'a measured protocol has a cost model');
-  const cluster = new ScriptedCluster(protocols[protocol], { nodes, seed, options: cost.quietOptions });
+  const cluster = new ScriptedCluster(simulatedProtocols[protocol], {
+    nodes,
+    seed,
+    options: cost.quietOptions,
+  });
   const { ids } = cluster;
   for (const node of ids) cluster.setWriteDuration(node, 0);
   cluster.run(connectMs);

@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type NodeId,
   type Observation,
   OptionsError,
@@ -21,6 +20,7 @@ import { decodePayloadForDisplay, encodeValue } from '../../wire/index.js';
 import type { SimulationViolation } from '../checks/invariant-monitor.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { VirtualCluster } from '../cluster/virtual-cluster.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { ImpossibleStepError, MessageRouter } from './message-router.js';
 
 /** Duration of a write in ms, unless a step slows the disk. */
@@ -70,7 +70,7 @@ export type ScriptedAnswer =
 export class ScriptedCluster {
   /** The node ids `n1`, `n2` and so on. */
   readonly ids: readonly NodeId[];
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   /** The result of `protocol.parseOptions`. */
   readonly protocolOptions: unknown;
   private readonly cluster: VirtualCluster<MessageRouter>;
@@ -78,7 +78,7 @@ export class ScriptedCluster {
   private readonly events: TraceEvent[] = [];
 
   constructor(
-    protocol: AnyProtocol,
+    protocol: SimulatedProtocol,
     { nodes, seed, options }: { readonly nodes: number; readonly seed: number; readonly options: Json },
   ) {
     const { min, max } = protocol.voters;
@@ -272,7 +272,7 @@ export class ScriptedCluster {
   }
 }
 
-function parseOptions(protocol: AnyProtocol, options: unknown): unknown {
+function parseOptions(protocol: SimulatedProtocol, options: unknown): unknown {
   try {
     return protocol.parseOptions(options);
   } catch (error) {

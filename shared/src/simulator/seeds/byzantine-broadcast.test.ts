@@ -4,13 +4,13 @@ import { TraceInvariantChecker } from '../../check/index.js';
 import { getProcessNamesForNode } from '../../core/index.js';
 import { UnsignedEquivocationDetector } from '../../evidence/index.js';
 import { findManifest, listProtocolNames, type ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { listTraceInvariants } from '../../trace-invariants.js';
 import { encodeValue } from '../../wire/index.js';
+import { simulatedProtocols } from '../simulated.js';
 
 /** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
 function broadcastFromByzantine(name: ProtocolName) {
-  const protocol = protocols[name];
+  const protocol = simulatedProtocols[name];
   const options = protocol.parseOptions({});
   const harness = new RuntimeHarness({ nodes: 4 }).start(
     { protocol, options, instances: getProcessNamesForNode(protocol, true) },
@@ -38,7 +38,7 @@ function broadcastFromByzantine(name: ProtocolName) {
 }
 
 const protocolsWithMutator = listProtocolNames('broadcast').filter(
-  (name) => findManifest(name)?.mutator !== undefined,
+  (name) => findManifest(name)?.byzantineStrategies !== undefined,
 );
 
 describe.each(protocolsWithMutator)('%s broadcast', (name) => {

@@ -3,9 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
-import { type AnyProtocol, assert } from '../../core/index.js';
+import { assert } from '../../core/index.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { findSimulatedProtocol, listSimulatedProtocolNames } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { runSeedSimulation } from './run-seed.js';
 
 /**
@@ -19,13 +20,13 @@ const seeds = listSeeds([1], 12).map((seed) => 10 * seed);
  */
 const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
 
-function protocolNamed(name: string): AnyProtocol {
+function protocolNamed(name: string): SimulatedProtocol {
   const protocol = findSimulatedProtocol(name);
   assert(protocol !== null, 'the protocol exists');
   return protocol;
 }
 
-function expectSameTraces(protocol: AnyProtocol): void {
+function expectSameTraces(protocol: SimulatedProtocol): void {
   for (const seed of seeds) {
     const report = runSeedSimulation({ protocol, nodes: 4, seed, steps: 400, faults, checkpoints: true });
     expect(report.invariant, `seed ${seed}`).not.toBe('checkpoints');
@@ -44,7 +45,7 @@ describe('a seed that is rewound to checkpoints under random faults', { timeout:
   it('reports a violation if the protocol keeps state that checkpoints do not save', () => {
     const raft = protocolNamed('raft');
     let described = 0;
-    const protocol: AnyProtocol = {
+    const protocol: SimulatedProtocol = {
       ...raft,
       describe: (message) => ({ ...raft.describe(message), epoch: described++ }),
     };

@@ -2,14 +2,16 @@
 
 import { describe, expect, it } from 'vitest';
 import { isSweep, listSeeds } from '../../../testing/seeds.js';
-import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
+import type { InvariantChecker, NodeId, Signed } from '../../core/index.js';
 import type { SimulatorStrategy } from '../../faults/index.js';
-import { pbft } from '../../protocols/pbft/index.js';
-import { protocols } from '../../registry.js';
 import { faultKinds, runSeedSimulation, type SeedSimulationReport } from '../index.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
+
+const { pbft } = simulatedProtocols;
 
 function run(
-  protocol: AnyProtocol,
+  protocol: SimulatedProtocol,
   seed: number,
   nodes: number,
   strategy?: SimulatorStrategy,
@@ -72,7 +74,7 @@ describe('a correct replica', () => {
   });
 
   it('fails the simulation if a bug causes it to be accused of equivocation', () => {
-    const careless: AnyProtocol = {
+    const careless: SimulatedProtocol = {
       ...pbft,
       signed: {
         statementsIn: () => [],
@@ -91,7 +93,7 @@ describe('a correct replica', () => {
  * Returns a copy of the protocol that records in `contradictions` whenever a sender contradicts itself. An
  * example is two different requests for the same view and sequence number.
  */
-function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
+function listeningTo(protocol: SimulatedProtocol, contradictions: string[]): SimulatedProtocol {
   const received = new Map<string, string>();
   const listen = (node: NodeId, from: NodeId, message: unknown): void => {
     for (const { slot, what } of protocol.invariants.claims?.(message, node) ?? []) {
@@ -109,7 +111,7 @@ function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtoc
     },
     afterCrash: () => undefined,
   });
-  return { ...protocol, invariants: { ...protocol.invariants, createChecker } };
+  return { ...protocol, createChecker };
 }
 
 describe('unsigned messages from one sender', () => {
@@ -121,7 +123,7 @@ describe('unsigned messages from one sender', () => {
     ['reliable', 'node1'],
     ['gossip', 'node1'],
   ] as const)('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
-    const protocol = protocols[name];
+    const protocol = simulatedProtocols[name];
     const contradictions: string[] = [];
     for (const seed of listSeeds([1, 2], 15)) {
       run(listeningTo(protocol, contradictions), seed, 3);

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { isFull } from '../../../testing/suite.js';
 import { listProtocolNames } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import type { DiskAreaContents } from '../../runtime/index.js';
+import { simulatedProtocols } from '../simulated.js';
 import { simulatedRunId } from './seed-cluster.js';
 
 const commandBytes = 250 * 1024;
@@ -13,7 +13,7 @@ const commands = 100;
 test.each(listProtocolNames('log').filter((name) => (isFull ? name !== 'pbft' : name === 'raft')))(
   '%s: keeps the log below 20 MiB even with large commands',
   (name) => {
-    const protocol = protocols[name];
+    const protocol = simulatedProtocols[name];
     const protocolOptions = protocol.parseOptions({ commandBytesMax: 256 * 1024 });
     const cluster = startSeedCluster(protocol, 3, { protocolOptions });
     let answered = 0;

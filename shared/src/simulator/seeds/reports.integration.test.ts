@@ -5,11 +5,11 @@ import { smallPbftOptions } from '../../../testing/runtime/index.js';
 import { isSweep, listSeeds } from '../../../testing/seeds.js';
 import { type InvariantReport, TraceInvariantChecker } from '../../check/index.js';
 import type { ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { listTraceInvariants } from '../../trace-invariants.js';
 import type { ByzantineNodes } from '../faults/byzantine-nodes.js';
 import { faultKinds } from '../faults/fault-kinds.js';
+import { simulatedProtocols } from '../simulated.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 
 const steps = 800;
@@ -21,7 +21,7 @@ function run(
   byzantineNodes: ByzantineNodes | 'beyond',
   faulty: boolean,
 ) {
-  const found = protocols[name];
+  const found = simulatedProtocols[name];
   // Disable the simulator's own checker, which would end the run at the first violation before any node could
   // report it.
   const blind = {
@@ -30,13 +30,11 @@ function run(
     afterCrash: () => undefined,
     markByzantine: () => undefined,
   };
-  const invariants =
-    byzantineNodes === 'beyond' ? { ...found.invariants, createChecker: () => blind } : found.invariants;
   const sampleOptions = () => found.parseOptions(smallPbftOptions);
   const protocol = {
     ...found,
-    invariants,
-    faultModel: name === 'pbft' ? { ...found.faultModel, sampleOptions } : found.faultModel,
+    ...(byzantineNodes === 'beyond' && { createChecker: () => blind }),
+    ...(name === 'pbft' && { sampleOptions }),
   };
   const events: TraceEvent[] = [];
   const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'byzantine') : []);
@@ -50,9 +48,7 @@ function run(
     byzantineNodes,
     onTrace,
   });
-  const checker = new TraceInvariantChecker(
-    listTraceInvariants(name, protocol.faultModel.sampleOptions({} as never)),
-  );
+  const checker = new TraceInvariantChecker(listTraceInvariants(name, protocol.sampleOptions({} as never)));
   for (const event of events) checker.add(event, event.wallMs);
   const safety = (...known: string[]): InvariantReport => checker.verdict(new Set(known));
   const proven = new Set(events.flatMap((event) => (event.type === 'evidence' ? [event.signer] : [])));

@@ -4,12 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { forEachSeed, isSweep, listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
-import type { AnyProtocol, Effect } from '../../core/index.js';
-import { protocols } from '../../registry.js';
+import type { Effect } from '../../core/index.js';
 import { decodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { sampleFaultBudget } from '../faults/budget.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { formsBatches, runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { createSimulatedNodeIds } from './seed-cluster.js';
 import { TranscriptLog } from './transcript-log.js';
@@ -18,20 +19,20 @@ const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
 const steps = 1500;
 
-const raft = protocols.raft;
-const pbft = protocols.pbft;
+const raft = simulatedProtocols.raft;
+const pbft = simulatedProtocols.pbft;
 
 /**
  * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
  */
-function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
+function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): SimulatedProtocol {
   return withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
 
 /** Runs seeds from 1 upwards and returns the first report with a violation. */
-function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulationReport | null {
+function firstViolation(protocol: SimulatedProtocol, maxSeeds: number): SeedSimulationReport | null {
   for (let seed = 1; seed <= maxSeeds; seed++) {
     const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults: swarm });
     if (report.verdict === 'violated') return report;
@@ -44,7 +45,7 @@ describe('runSeedSimulation', () => {
     'commits batches under %s in a seed with backlogs',
     (name) => {
       const options = Array.from({ length: 200 }, (_, seed) => ({
-        protocol: protocols[name],
+        protocol: simulatedProtocols[name],
         nodes: 3,
         seed,
         steps,
@@ -183,7 +184,11 @@ describe('runSeedSimulation', () => {
 });
 
 /** Expects that no seed violates an invariant within the protocol's fault model. */
-function expectNoViolation(protocol: AnyProtocol, nodes: number, seeds: readonly number[]): Promise<void> {
+function expectNoViolation(
+  protocol: SimulatedProtocol,
+  nodes: number,
+  seeds: readonly number[],
+): Promise<void> {
   return forEachSeed(seeds, (seed) => {
     const { verdict, reason } = runSeedSimulation({ protocol, nodes, seed, steps, faults: swarm });
     // A fresh seed may exceed the fault model, and a violation is then expected.
@@ -245,7 +250,7 @@ describe('the invariant checkers', () => {
           : [{ type: 'refuse', request, error: 'busy' }];
       },
     }));
-    const stale: AnyProtocol = {
+    const stale: SimulatedProtocol = {
       ...lying,
       faultModel: { ...lying.faultModel, clocks: () => ({ driftPercent: 10, jumps: false }) },
     };
@@ -301,7 +306,7 @@ test.each([
   ['Raft makes progress after a transfer to a node that cannot reach a majority', raft, 5, 704_896_198],
   ['a client keeps a watch that a session renewal has overtaken', raft, 5, 794_628_501],
   ['a PBFT replica catches up while session renewals keep creating checkpoints', pbft, 4, 229_255_607],
-])('%s', (_name, protocol: AnyProtocol, nodes, seed) => {
+])('%s', (_name, protocol: SimulatedProtocol, nodes, seed) => {
   const report = runSeedSimulation({ protocol, nodes, seed, steps: 4_000, faults: swarm });
   expect(report).toMatchObject({ verdict: 'clean', reason: '' });
 });

@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   maxToleratedCrashes,
   type NodeId,
   nextBoolean,
@@ -30,6 +29,7 @@ import { HostileClient } from '../faults/hostile-client.js';
 import { MembershipChangeDriver, sampleMembershipPlan, sampleVoters } from '../faults/membership.js';
 import { Nemesis } from '../faults/nemesis.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from '../faults/schedule.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
 import { PipeliningClients } from '../workloads/pipelining-clients.js';
@@ -74,7 +74,7 @@ const sessionClientsChance = 0.3;
 const pipeliningChance = 0.4;
 
 export type SeedSimulationOptions = {
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   readonly nodes: number;
   readonly seed: number;
   /**
@@ -249,7 +249,7 @@ function sampleRun(options: SeedSimulationOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
   const nodes = createSimulatedNodeIds(options.nodes);
   const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
-  const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
+  const protocolOptions = protocol.sampleOptions(seedRandom(seed, 'options'));
   const isDetector = isStandaloneDetector(protocol);
   const initialVoters = isDetector ? nodes : sampleVoters(protocol, nodes, seed);
   const tolerated =
@@ -298,11 +298,15 @@ function sampleRun(options: SeedSimulationOptions) {
 }
 
 /** Returns whether a seed has backlogs, and clients whose queues are long enough for a full batch. */
-export function formsBatches({ protocol: { faultModel }, seed, faults }: SeedSimulationOptions): boolean {
+export function formsBatches({
+  protocol: { faultModel, sampleOptions },
+  seed,
+  faults,
+}: SeedSimulationOptions): boolean {
   if (faultModel.maxByzantineNodes !== undefined || !sampleFaultAndLoadPlan(seed, faults).hasBacklogs)
     return false;
   const { clientRequestsMax }: { clientRequestsMax?: number } = Object(
-    faultModel.sampleOptions(seedRandom(seed, 'options')),
+    sampleOptions(seedRandom(seed, 'options')),
   );
   return (clientRequestsMax ?? 0) >= maxCommandsPerBatch;
 }

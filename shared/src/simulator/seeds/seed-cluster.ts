@@ -1,5 +1,4 @@
 import {
-  type AnyProtocol,
   type ClientNotification,
   type Index,
   type NodeId,
@@ -20,13 +19,14 @@ import { type NetworkContext, VirtualCluster } from '../cluster/virtual-cluster.
 import { formatScheduledFault, type ScheduledFault } from '../faults/actions.js';
 import { type ByzantineNodes, noByzantineNodes } from '../faults/byzantine-nodes.js';
 import type { DirectedLink } from '../faults/partitions.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { createViolationOutcome, type SeedOutcome } from '../workloads/workload-types.js';
 import { TraceHash } from './trace-hash.js';
 import { formatTraceEventLine } from './transcript.js';
 import { describeFrameForTranscript, type TranscriptLog } from './transcript-log.js';
 
 export type SeedClusterOptions = {
-  readonly protocol: AnyProtocol;
+  readonly protocol: SimulatedProtocol;
   readonly nodes: readonly NodeId[];
   /** The initial voters. */
   readonly voters: readonly NodeId[];
@@ -292,7 +292,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
 }
 
 /** Returns a copy of the protocol whose client sends no messages while `isMuted` returns true. */
-function withClientMuting(protocol: AnyProtocol, isMuted: () => boolean): AnyProtocol {
+function withClientMuting(protocol: SimulatedProtocol, isMuted: () => boolean): SimulatedProtocol {
   const { client } = protocol.instances;
   if (client === undefined) return protocol;
   const step: typeof client.process.step = (state, event) => {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
-import type { AnyProtocol } from '../../core/index.js';
-import { protocols } from '../../registry.js';
 import { faultKinds } from '../faults/fault-kinds.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
 import { shrinkFailingFaults } from './shrink.js';
 
 /** Returns a Raft whose server does not reload its term and vote on start. */
-function forgetful(): AnyProtocol {
-  const { raft } = protocols;
+function forgetful(): SimulatedProtocol {
+  const { raft } = simulatedProtocols;
   return withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) =>
       server.step(state, event.type === 'start' ? { ...event, disk: { ...event.disk, values: {} } } : event),
@@ -72,7 +72,7 @@ describe('minimising the faults of a failing simulation', () => {
 });
 
 test('shrinking the faults of a failing simulation keeps a malicious client that the failure depends on', () => {
-  const { raft } = protocols;
+  const { raft } = simulatedProtocols;
   const protocol = withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) => {
       if (event.type === 'deliver' && event.from === 'guest')

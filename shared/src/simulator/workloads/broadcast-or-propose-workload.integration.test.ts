@@ -5,7 +5,6 @@ import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { isSweep, listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
 import {
-  type AnyProtocol,
   type Effect,
   formatBroadcastId,
   type InvariantChecker,
@@ -15,11 +14,12 @@ import {
   type Violation,
 } from '../../core/index.js';
 import type { ProtocolName } from '../../manifest.js';
-import { protocols } from '../../registry.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { shrinkFailingFaults } from '../seeds/shrink.js';
 import { TranscriptLog } from '../seeds/transcript-log.js';
+import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const steps = 800;
@@ -62,17 +62,21 @@ class AgreementChecker implements InvariantChecker<unknown, unknown> {
  * Returns the named broadcast protocol with agreement as its only checked invariant. All three nodes are
  * initial members (voters), because a node that joins later may miss messages.
  */
-function withAgreementChecker(name: ProtocolName): AnyProtocol {
-  const protocol = protocols[name];
+function withAgreementChecker(name: ProtocolName): SimulatedProtocol {
+  const protocol = simulatedProtocols[name];
   return {
     ...protocol,
     voters: { min: 3, max: 9, canChange: false },
-    faultModel: { ...protocol.faultModel, sampleOptions: () => protocol.parseOptions({}) },
-    invariants: { ...protocol.invariants, createChecker: () => new AgreementChecker() },
+    sampleOptions: () => protocol.parseOptions({}),
+    createChecker: () => new AgreementChecker(),
   };
 }
 
-function firstViolation(protocol: AnyProtocol, seeds: number, faults = swarm): SeedSimulationReport | null {
+function firstViolation(
+  protocol: SimulatedProtocol,
+  seeds: number,
+  faults = swarm,
+): SeedSimulationReport | null {
   for (let seed = 1; seed <= seeds; seed++) {
     const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults });
     if (report.verdict === 'violated') return report;
@@ -101,7 +105,7 @@ describe('senders that crash during a broadcast', () => {
 });
 
 describe.each(['best-effort', 'reliable'] as const)('simulating %s broadcast', (name) => {
-  const protocol = protocols[name];
+  const protocol = simulatedProtocols[name];
 
   test('keeps its invariants under all fault kinds', () => {
     const verdicts = new Set<string>();
@@ -170,8 +174,8 @@ describe('a liveness property that stops holding after it was met', () => {
           : { invariant: 'agreement', node: 'node1', reason: 'it lacks something' };
       },
     };
-    const found = protocols['best-effort'];
-    const protocol = { ...found, invariants: { ...found.invariants, createChecker: () => checker } };
+    const found = simulatedProtocols['best-effort'];
+    const protocol = { ...found, createChecker: () => checker };
     return runSeedSimulation({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
   };
 

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { AnyProtocol } from '../../../src/core/index.js';
-import { protocols } from '../../../src/registry.js';
+import { simulatedProtocols } from '../../../src/simulator/simulated.js';
+import type { SimulatedProtocol } from '../../../src/simulator/verification.js';
 import { withPatchedProtocolRole } from '../../runtime/index.js';
 import { isSweep, listSeeds } from '../../seeds.js';
 import {
@@ -106,7 +106,7 @@ const script = fc
  * Runs the steps that are possible and skips the rest. Returns any violation together with a script that
  * reproduces it, or null.
  */
-function findViolation(steps: readonly ScriptStep[], protocol: AnyProtocol): string | null {
+function findViolation(steps: readonly ScriptStep[], protocol: SimulatedProtocol): string | null {
   const runner = new ScriptRunner({ findProtocol: () => protocol });
   const done: ScriptStep[] = [];
   for (const [at, step] of steps.entries()) {
@@ -121,13 +121,13 @@ function findViolation(steps: readonly ScriptStep[], protocol: AnyProtocol): str
 describe('random scripts', () => {
   test('violate no invariant and end with equal stores after healing', () => {
     const property = fc.property(script, (steps) => {
-      expect(findViolation(steps, protocols.raft)).toBeNull();
+      expect(findViolation(steps, simulatedProtocols.raft)).toBeNull();
     });
     fc.assert(property, { numRuns: runs, seed });
   });
 
   test('find a deliberately injected protocol bug and print a script that reproduces it', () => {
-    const protocol = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+    const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
         server.step(state, event).map((effect) => {

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { type AnyProtocol, AssertionFailed, type Effect } from '../../../src/core/index.js';
-import { protocols } from '../../../src/registry.js';
+import { AssertionFailed, type Effect } from '../../../src/core/index.js';
+import { simulatedProtocols } from '../../../src/simulator/simulated.js';
+import type { SimulatedProtocol } from '../../../src/simulator/verification.js';
+import { withoutVerification } from '../../../src/simulator/verification.js';
 import { withPatchedProtocolRole } from '../../runtime/index.js';
 import { parseScriptFile, runScript, type ScriptResult, ScriptRunner } from '../index.js';
 
 /** Runs commands, one per line. */
-function runCommands(commands: string, protocol: AnyProtocol = protocols.raft): ScriptResult {
+function runCommands(commands: string, protocol: SimulatedProtocol = simulatedProtocols.raft): ScriptResult {
   const steps = parseScriptFile(commands).map(({ step }) => step);
   return runScript(
     steps,
@@ -13,7 +15,7 @@ function runCommands(commands: string, protocol: AnyProtocol = protocols.raft): 
   );
 }
 
-function failureOf(commands: string, protocol?: AnyProtocol): string {
+function failureOf(commands: string, protocol?: SimulatedProtocol): string {
   const { failure } = runCommands(commands, protocol);
   if (failure === null) throw new Error('nothing failed');
   return `step ${failure.step + 1}: ${failure.why}`;
@@ -29,8 +31,8 @@ function lastTranscript(commands: string): readonly string[] {
 /**
  * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
  */
-function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): SimulatedProtocol {
+  return withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
@@ -59,7 +61,7 @@ describe('script failures', () => {
   });
 
   test('reports stores that differ after applying the same entries', () => {
-    const forgetting = withPatchedProtocolRole(protocols.raft, 'server', (server) => ({
+    const forgetting = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
         server.step(state, event).map((effect) => {
@@ -69,12 +71,7 @@ describe('script failures', () => {
             : effect;
         }),
     }));
-    const forgetful: AnyProtocol = {
-      ...forgetting,
-      invariants: {
-        createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
-      },
-    };
+    const forgetful = withoutVerification(forgetting);
     const why = failureOf('cluster 3 raft\nrun until leader\nput /x 1 at 2\nrun 1s', forgetful);
     expect(why).toContain(
       'step 4: equal-stores violated at n1: Applying the same entries produces the same store.',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../../core/index.js';
-import { parseOptions, sampleOptions } from '../options.js';
+import { parseOptions, sampleBestEffortOptions } from '../options.js';
 
 test('randomly sampled options cover the full range of each option, including both ends', () => {
-  const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
+  const sampled = Array.from({ length: 500 }, (_, seed) => sampleBestEffortOptions(seedRandom(seed)));
   const span = (name: keyof ReturnType<typeof parseOptions>): readonly number[] => {
     const values = sampled.map((options) => options[name]);
     return [Math.min(...values), Math.max(...values)];

@@ -1,6 +1,5 @@
 import type { MessageMutator } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
-import { bestEffortManifest } from '../manifest.js';
 import type { BestEffortMessage } from '../messages.js';
 
 /**
@@ -9,6 +8,5 @@ import type { BestEffortMessage } from '../messages.js';
  * because messages do not name their origin.
  */
 export const bestEffortMutator = {
-  ...bestEffortManifest.mutator,
   equivocate: (message) => (message.type === 'broadcast' ? corruptBroadcastMessage(message) : null),
 } satisfies MessageMutator<BestEffortMessage>;

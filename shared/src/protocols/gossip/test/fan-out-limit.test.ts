@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
-import { protocols } from '../../../registry.js';
 import { ScriptedCluster } from '../../../simulator/index.js';
+import { simulatedProtocols } from '../../../simulator/simulated.js';
 
 function broadcast(variant: string, nodes: number, fanOutMax: number) {
-  const cluster = new ScriptedCluster(protocols.gossip, { nodes, seed: 1, options: { variant, fanOutMax } });
+  const cluster = new ScriptedCluster(simulatedProtocols.gossip, {
+    nodes,
+    seed: 1,
+    options: { variant, fanOutMax },
+  });
   cluster.run(5_000);
   cluster.submitValue('n1', 'broadcast', 'pizza', () => undefined);
   cluster.run(15_000);

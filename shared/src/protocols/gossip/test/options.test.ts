@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../../core/index.js';
 import { optionSpecs } from '../options.js';
-import { sampleOptions } from '../verification/sample-options.js';
+import { sampleGossipOptions } from '../verification/sample-options.js';
 
 test('randomly sampled options include the minimum, default and maximum of every option', () => {
-  const sampled = Array.from({ length: 400 }, (_, seed) => sampleOptions(seedRandom(seed, 'options')));
+  const sampled = Array.from({ length: 400 }, (_, seed) => sampleGossipOptions(seedRandom(seed, 'options')));
   for (const [name, option] of Object.entries(optionSpecs)) {
     const values = new Set(sampled.map((options) => options[name as keyof typeof optionSpecs]));
     const ends = typeof option === 'boolean' ? [false, true] : Object.values(option);

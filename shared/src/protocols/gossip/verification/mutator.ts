@@ -1,6 +1,5 @@
 import type { MessageMutator, MutationContext } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
-import { gossipManifest } from '../manifest.js';
 import { type GossipMessage, getMessageKey } from '../messages.js';
 
 /**
@@ -8,7 +7,6 @@ import { type GossipMessage, getMessageKey } from '../messages.js';
  * and leaves HyParView's membership messages unchanged.
  */
 export const gossipMutator = {
-  ...gossipManifest.mutator,
   equivocate,
   isCopyAltered,
 } satisfies MessageMutator<GossipMessage>;

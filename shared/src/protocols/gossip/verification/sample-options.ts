@@ -9,7 +9,7 @@ import {
 import { type GossipOptions, minAntiEntropyIntervalMs, optionSpecs, parseOptions } from '../options.js';
 
 /** Samples random gossip options for one simulation from their full ranges. */
-export function sampleOptions(random: RandomState): GossipOptions {
+export function sampleGossipOptions(random: RandomState): GossipOptions {
   const sampled: { [name: string]: unknown } = {};
   const { variant: _, staggerMs, fanOutMax, fanOutAmong, ...numbersAndFlags } = optionSpecs;
   for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(numbersAndFlags))

@@ -1,13 +1,11 @@
 import type { MessageMutator } from '../../../core/index.js';
-import { manifest } from '../manifest.js';
 import type { MultiPaxosMessage, SlotValue } from '../messages.js';
 
 /**
  * Mutates Multi-Paxos messages for a Byzantine node. Nothing is signed, so one node can violate safety by
  * proposing two values in a slot.
  */
-export const multiPaxosByzantineMutator = {
-  ...manifest.mutator,
+export const multiPaxosMutator = {
   equivocate: (message) =>
     message.type === 'accept' ? { ...message, values: reorderValues(message.values) } : null,
 } satisfies MessageMutator<MultiPaxosMessage>;

@@ -1,13 +1,11 @@
 import { flipLastBit, type MessageMutator } from '../../../core/index.js';
-import { manifest } from '../manifest.js';
 import type { PaxosMessage } from '../messages.js';
 
 /**
  * Defines how a Byzantine node alters its outgoing Paxos messages. Paxos does not tolerate this: one proposer
  * that sends two values in a ballot can cause both to be learned.
  */
-export const paxosByzantineMutator = {
-  ...manifest.mutator,
+export const paxosMutator = {
   equivocate: (message) =>
     message.type === 'accept' || message.type === 'accepted'
       ? { ...message, value: { ...message.value, payload: flipLastBit(message.value.payload) } }

@@ -11,7 +11,6 @@ import {
 } from '../../../core/index.js';
 import { describeEntry } from '../../../store/index.js';
 import { computeBatchDigest } from '../digests.js';
-import { manifest } from '../manifest.js';
 import {
   type Batch,
   type Digest,
@@ -27,7 +26,6 @@ import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } fro
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
 export const pbftMutator: Required<Omit<MessageMutator<PbftMessage>, 'isCopyAltered'>> = {
-  ...manifest.mutator,
   equivocate: (message, context) => mutate(message, 'reorder', context),
   recordProposal,
   findProposer,

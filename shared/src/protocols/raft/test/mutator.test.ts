@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseMessage, type RaftMessage } from '../messages.js';
-import { raftByzantineMutator } from '../verification/mutator.js';
+import { raftMutator } from '../verification/mutator.js';
 import { commandEntry, makeAppendEntries } from './index.js';
 
 const append = (...texts: readonly string[]): RaftMessage =>
@@ -13,9 +13,9 @@ const append = (...texts: readonly string[]): RaftMessage =>
 
 describe('the Raft message mutator', () => {
   it('replaces commands while keeping their terms and indexes', () => {
-    const swapped = raftByzantineMutator.equivocate(append('x', 'y'));
+    const swapped = raftMutator.equivocate(append('x', 'y'));
     expect(swapped).toEqual(append('y', 'x'));
-    const alone = raftByzantineMutator.equivocate(append('x'));
+    const alone = raftMutator.equivocate(append('x'));
     expect(alone).toMatchObject({ entries: [{ kind: 'noop' }, { term: 2, kind: 'noop' }] });
     for (const mutated of [swapped, alone]) expect(parseMessage(structuredClone(mutated))).toEqual(mutated);
   });

@@ -1,14 +1,12 @@
 import type { MessageMutator } from '../../../core/index.js';
 import type { LogEntry } from '../log.js';
-import { manifest } from '../manifest.js';
 import type { RaftMessage } from '../messages.js';
 
 /**
  * Corrupts the Raft messages that a Byzantine node sends. Raft does not tolerate Byzantine faults, so one
  * such node can violate safety.
  */
-export const raftByzantineMutator = {
-  ...manifest.mutator,
+export const raftMutator = {
   equivocate: (message) =>
     message.type === 'appendEntries' ? { ...message, entries: reorderCommands(message.entries) } : null,
 } satisfies MessageMutator<RaftMessage>;

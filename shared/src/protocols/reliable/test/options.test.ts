@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../../core/index.js';
 import { parseOptions } from '../options.js';
-import { sampleOptions } from '../verification/sample-options.js';
+import { sampleReliableOptions } from '../verification/sample-options.js';
 
 test('randomly sampled options cover the full range of each option, including both ends', () => {
-  const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
+  const sampled = Array.from({ length: 500 }, (_, seed) => sampleReliableOptions(seedRandom(seed)));
   const span = (of: (options: ReturnType<typeof parseOptions>) => number): readonly number[] => [
     Math.min(...sampled.map(of)),
     Math.max(...sampled.map(of)),

@@ -1,6 +1,5 @@
 import type { MessageMutator } from '../../../core/index.js';
 import { corruptBroadcastMessage } from '../../common/broadcast/mutate-payload.js';
-import { reliableBroadcastManifest } from '../manifest.js';
 import type { ReliableMessage } from '../messages.js';
 
 /**
@@ -8,7 +7,6 @@ import type { ReliableMessage } from '../messages.js';
  * crashes, so these attacks can succeed.
  */
 export const reliableMutator = {
-  ...reliableBroadcastManifest.mutator,
   equivocate: (message) =>
     message.type === 'broadcast' || message.type === 'relay'
       ? { ...message, messages: message.messages.map(corruptBroadcastMessage) }

@@ -6,7 +6,7 @@ import { minDigestIntervalMs, optionSpecs, parseOptions, type ReliableBroadcastO
  * Samples random options for one simulation, covering all combinations of uniform, FIFO and eager broadcast
  * and the full range of each limit.
  */
-export function sampleOptions(random: RandomState): ReliableBroadcastOptions {
+export function sampleReliableOptions(random: RandomState): ReliableBroadcastOptions {
   const sample = (
     name: 'windowMax' | 'pendingMax' | 'storeMax' | 'storeBytesMax' | 'payloadBytesMax',
   ): number => nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);

@@ -4,9 +4,11 @@ import { seedRandom } from '../../../core/index.js';
 import { perfectNetwork } from '../../../simulator/cluster/network.js';
 import type { MessageFilter } from '../../../simulator/scripted/message-router.js';
 import { ScriptedCluster } from '../../../simulator/scripted/scripted-cluster.js';
+import { simulatedProtocols } from '../../../simulator/simulated.js';
 import { PipeliningClients } from '../../../simulator/workloads/pipelining-clients.js';
 import type { Command, Json } from '../../../store/index.js';
-import { zab } from '../index.js';
+
+const { zab } = simulatedProtocols;
 
 const requests: MessageFilter = { kinds: ['ClientRequests'], from: ['n1'], to: null };
 const responses: MessageFilter = { kinds: ['ClientResponses'], from: null, to: ['n1'] };

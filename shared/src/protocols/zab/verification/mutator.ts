@@ -1,14 +1,12 @@
 import { flipLastBit, type MessageMutator } from '../../../core/index.js';
 import type { Transaction } from '../history.js';
-import { zabManifest } from '../manifest.js';
 import type { ZabMessage } from '../messages.js';
 
 /**
  * Mutates ZAB messages for a Byzantine node. Nothing is signed, so one node can violate safety by sending
  * different transactions with the same zxid.
  */
-export const zabMessageMutator = {
-  ...zabManifest.mutator,
+export const zabMutator = {
   equivocate: (message) =>
     message.type === 'propose' ? { ...message, transactions: reorderCommands(message.transactions) } : null,
 } satisfies MessageMutator<ZabMessage>;

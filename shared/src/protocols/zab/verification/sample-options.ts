@@ -6,7 +6,7 @@ import { maxTransactionsPerMessage, optionSpecs, parseOptions, type ZabOptions }
  * Generates random ZAB options for a simulation. The limits on message size, in-flight messages and history
  * length are usually small, so that rare code paths run often.
  */
-export function sampleOptions(random: RandomState): ZabOptions {
+export function sampleZabOptions(random: RandomState): ZabOptions {
   const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = optionSpecs;
   const sampledLimit = nextInt(random, syncLimit.min, pickRandom(random, [8, syncLimit.max]));
   return parseOptions({

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createMutationContext } from '../../../../../testing/index.js';
-import type { AnyProtocol } from '../../../../core/index.js';
+import type { RunnableProtocol } from '../../../../core/index.js';
+import { protocols } from '../../../../registry.js';
 import { decodeValue, encodeValue } from '../../../../wire/index.js';
-import { bestEffortProtocol } from '../../../best-effort/index.js';
-import { gossipProtocol } from '../../../gossip/index.js';
-import { reliableBroadcastProtocol } from '../../../reliable/index.js';
 import { corruptBroadcastMessage } from '../mutate-payload.js';
 
 const named = { originIncarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
@@ -12,15 +10,15 @@ const message = { origin: 'a', ...named };
 const holdings = [{ origin: 'b', upTo: 4, ahead: [7] }];
 
 describe('broadcast message mutators', () => {
-  it.each<readonly [AnyProtocol, object, boolean]>([
-    [bestEffortProtocol, { type: 'broadcast', base: 1, ...named }, true],
-    [bestEffortProtocol, { type: 'acknowledge', originIncarnation: 1, sequence: 5 }, false],
-    [reliableBroadcastProtocol, { type: 'broadcast', messages: [message] }, true],
-    [reliableBroadcastProtocol, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, true],
-    [reliableBroadcastProtocol, { type: 'acknowledge', holdings }, false],
-    [gossipProtocol, { type: 'gossip', message, round: 0, isRepair: false }, true],
-    [gossipProtocol, { type: 'repair', messages: [{ message, round: 2 }], more: false }, true],
-    [gossipProtocol, { type: 'keepalive' }, false],
+  it.each<readonly [RunnableProtocol, object, boolean]>([
+    [protocols['best-effort'], { type: 'broadcast', base: 1, ...named }, true],
+    [protocols['best-effort'], { type: 'acknowledge', originIncarnation: 1, sequence: 5 }, false],
+    [protocols.reliable, { type: 'broadcast', messages: [message] }, true],
+    [protocols.reliable, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, true],
+    [protocols.reliable, { type: 'acknowledge', holdings }, false],
+    [protocols.gossip, { type: 'gossip', message, round: 0, isRepair: false }, true],
+    [protocols.gossip, { type: 'repair', messages: [{ message, round: 2 }], more: false }, true],
+    [protocols.gossip, { type: 'keepalive' }, false],
   ])(
     'turns a message with a payload into a different valid message (%#)',
     (protocol, original, hasPayload) => {
