@@ -32,7 +32,6 @@ test('the breakpoint sample lets only one follower receive the next command', as
   await sim.waitFor(quorate.start({ protocol: 'raft' }));
   const leader = waitForLeader(sim, sim.tabs);
   const followers = tabsExcept(sim.tabs, leader);
-  await sim.waitFor(leader.quorate.openSession());
   await sim.waitFor(
     runSample('docs/api.md', 'breakpoints', { quorate, leader: leader.id, jun: followers[0]?.id }),
   );

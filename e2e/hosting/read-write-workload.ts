@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
-import type { BasicStoreCommand } from '@quorate/shared/store';
+import type { Command } from '@quorate/shared/store';
 import { HistoryRecorder } from '../support/recorder.js';
 import { type Tab, waitForStoresToAgree } from '../support/tabs.js';
 
@@ -60,7 +60,7 @@ export class ReadWriteWorkload {
       while (!this.#isOver && (this.#answered[client] ?? 0) > Math.min(...this.#answered) + maxLead)
         await sleep(50);
       const path = `/load/${i % 2}`;
-      const command: BasicStoreCommand =
+      const command: Command =
         (i + client) % 3 === 0 ? { op: 'get', path } : { op: 'put', path, value: `${client}.${i}` };
       if ((await this.#recorder.submit(tab, `${client} ${incarnation}`, command)) !== null) {
         this.#answered[client] = (this.#answered[client] ?? 0) + 1;

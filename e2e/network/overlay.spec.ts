@@ -83,7 +83,6 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol: 'raft', voters, options: longTimeouts }),
   );
-  // Each tab opens its session when the run starts, through tunnels.
   for (const tab of watchers)
     await expect.poll(() => linkCount(tab), { timeout: 100_000 }).toBeLessThanOrEqual(maxOverlayLinks);
   // Every tab sees a voter as the leader, even without a link to it.

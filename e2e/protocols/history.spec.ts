@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { type BrowserContext, expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
 import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
-import type { BasicStoreCommand } from '@quorate/shared/store';
+import type { Command } from '@quorate/shared/store';
 import type { Json } from '../../client/src/api/types.js';
 import { sweepSeed } from '../../shared/testing/suite.js';
 import { test } from '../support/live.js';
@@ -67,7 +67,7 @@ class WorkloadClient {
    * Samples a random command. Every written value is unique, so each read identifies the write that it
    * observed.
    */
-  #randomCommand(value: string, seen: Json): BasicStoreCommand {
+  #randomCommand(value: string, seen: Json): Command {
     const path = pickRandom(this.#random, paths);
     const kind = nextInt(this.#random, 0, 9);
     if (kind < 4) return { op: 'get', path };

@@ -1,5 +1,5 @@
 import type { HistoryLine } from '@quorate/shared/check';
-import type { BasicStoreCommand } from '@quorate/shared/store';
+import type { Command } from '@quorate/shared/store';
 import type { CommandResult, Json } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 
@@ -18,7 +18,7 @@ export class HistoryRecorder {
   }
 
   /** Submits a command and records it. Returns its result, or null if the outcome is unknown. */
-  async submit(tab: Tab, process: string, command: BasicStoreCommand): Promise<CommandResult | null> {
+  async submit(tab: Tab, process: string, command: Command): Promise<CommandResult | null> {
     const op = this.#nextOp++;
     const written = writtenBy(command);
     const write = (type: HistoryLine['type'], value: Json): void => {
@@ -41,7 +41,7 @@ export class HistoryRecorder {
   }
 }
 
-function writtenBy(command: BasicStoreCommand): Json {
+function writtenBy(command: Command): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;

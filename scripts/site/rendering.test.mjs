@@ -36,7 +36,7 @@ it('documents exported declarations and their members, without function bodies',
 
 it('documents a type that is imported from shared, and the types that it refers to', () => {
   const page = describeExports(["import type { Command } from '@quorate/shared/store';"], []);
-  expect(page.match(/(?<=^## ).*/gm)).toEqual(['BasicStoreCommand', 'Command', 'Json', 'WatchKind']);
+  expect(page.match(/(?<=^## ).*/gm)).toEqual(['Command', 'Json']);
 });
 
 it('lists the default, range and meaning of each protocol option', async () => {

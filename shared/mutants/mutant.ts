@@ -72,8 +72,4 @@ export const simulatorInvariantNames: readonly string[] = [
   'fifo-client-order',
   'fresh-reads',
   'lease-exclusivity',
-  'watch-before-read',
-  'watch-once',
-  'ephemeral-retention',
-  'session-liveness',
 ];

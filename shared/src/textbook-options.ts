@@ -7,7 +7,7 @@ import type { zab } from './protocols/zab/index.js';
 type Options = { readonly [option: string]: boolean | number };
 type OptionsOf<Protocol extends AnyProtocol> = Partial<ReturnType<Protocol['parseOptions']>>;
 
-const log = { implicitSessions: true, oneEntryPerCommand: true };
+const log = { oneEntryPerCommand: true };
 
 const textbookOptions = new Map<string, Options>(
   Object.entries({

@@ -1,4 +1,4 @@
-import type { BroadcastId, Index, NodeId, ProtocolKind, RunId } from '@quorate/shared/core';
+import type { BroadcastId, NodeId, ProtocolKind, RunId } from '@quorate/shared/core';
 import { decodeBroadcastReply } from '@quorate/shared/protocols/common/broadcast';
 import { decodeDecision } from '@quorate/shared/protocols/paxos';
 import type { RequestResult } from '@quorate/shared/runtime';
@@ -13,18 +13,9 @@ import {
 import { maxPayloadPreviewLength } from '@quorate/shared/trace';
 import { decodePayloadForDisplay, decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
 import { mapError, QuorateError } from './error.js';
-import { OperationHistory, toCheckableCommand } from './operation-history.js';
+import { OperationHistory } from './operation-history.js';
 import { toResultBytesOrError } from './request-errors.js';
-import type {
-  ChosenValue,
-  ClientApi,
-  Command,
-  CommandResult,
-  Json,
-  OperationHistoryEvent,
-  WatchEvent,
-  WatchOptions,
-} from './types.js';
+import type { ChosenValue, ClientApi, Command, CommandResult, Json, OperationHistoryEvent } from './types.js';
 
 /** A client request, encoded for a node's runtime. */
 export type EncodedRequest = { readonly kind: 'propose' | 'read'; readonly operation: Uint8Array };
@@ -34,11 +25,6 @@ export type RequestTarget = {
   readonly node: NodeId;
   readonly run: RunId;
   readonly protocolKind: ProtocolKind;
-  /**
-   * The node's watches, each identified by the log index at which it was set. `add` registers a callback that
-   * is called once: when the watch fires, or with null if the watch is lost.
-   */
-  readonly watches: { add(run: RunId, watch: Index, callback: (index: Index | null) => void): void };
   send(request: EncodedRequest): Promise<RequestResult | 'crashed'>;
   wallMs(): number;
 };
@@ -85,8 +71,9 @@ export class NodeClient implements Omit<ClientApi, 'status'> {
     const { node, run, protocolKind, send, wallMs } = this.#getTarget();
     const request = encodeSubmission(protocolKind, command);
     if (this.#history?.run !== run) this.#history = new OperationHistory(node, run, wallMs);
-    const plain = toCheckableCommand(command);
-    const complete = plain === null ? undefined : this.#history.invoke(plain);
+    // The checker cannot use the rest of a list.
+    const isContinuation = command.op === 'list' && command.after !== undefined;
+    const complete = isContinuation ? undefined : this.#history.invoke(command);
     const answer = toResultBytesOrError(await send(request));
     if (answer instanceof QuorateError) {
       const isUnknown = answer.code !== 'busy' && answer.code !== 'too-large';
@@ -97,31 +84,6 @@ export class NodeClient implements Omit<ClientApi, 'status'> {
     const result = readCommandResult(answer);
     complete?.(result instanceof QuorateError ? 'unknown' : result);
     return orThrow(result);
-  }
-
-  async openSession(): Promise<void> {
-    const { protocolKind, send } = this.#getTarget();
-    requireKind(protocolKind, 'log');
-    orThrow(toResultBytesOrError(await send({ kind: 'propose', operation: new Uint8Array() })));
-  }
-
-  async watch(
-    path: string,
-    onChange: (event: WatchEvent) => void,
-    { of = 'value', sessionMs }: WatchOptions = {},
-  ): Promise<CommandResult> {
-    if (typeof onChange !== 'function')
-      throw new QuorateError('bad-command', 'Pass a callback: quorate.watch(path, callback).');
-    const { run, watches } = this.#getTarget();
-    const command = { op: 'watch', path, of } as const;
-    const result = await this.submit(sessionMs === undefined ? command : { ...command, sessionMs });
-    const notify = async (index: number | null): Promise<void> => {
-      // Yield first, so that an error in the script cannot affect the node.
-      await undefined;
-      onChange({ path: result.path, of, index });
-    };
-    if ('index' in result) watches.add(run, result.index, (index) => void notify(index));
-    return result;
   }
 
   async broadcast(value: Json): Promise<BroadcastId> {

@@ -34,15 +34,6 @@ describe('OperationHistory', () => {
     expect(checkLinearizability(history.lines()).verdict).toBe('linearizable');
   });
 
-  test('does not record reads of ephemeral or sequentially named store entries', () => {
-    const history = new OperationHistory('node1', 'run', () => 0);
-    const owner = { session: 1, client: 'node2', sessionMs: 10_000 };
-    const found = { ok: true, op: 'get', value: 'ada', version: 1 } as const;
-    history.invoke({ op: 'get', path: '/here/ada' })({ ...found, path: '/here/ada', owner });
-    history.invoke({ op: 'get', path: '/n-0000000007' })({ ...found, path: '/n-0000000007' });
-    expect(history.lines()).toEqual([]);
-  });
-
   test('omits a command only if it is known never to have been executed', () => {
     const history = new OperationHistory('node1', 'run', () => 0);
     const stored = history.invoke({ op: 'put', path: '/a', value: 1 });

@@ -1,4 +1,3 @@
-import type { BasicStoreCommand } from '@quorate/shared/store';
 import type { Command, CommandResult, Json, OperationHistoryEvent } from './types.js';
 
 /**
@@ -37,12 +36,12 @@ export class OperationHistory {
    * Records an invocation and returns a function to call once with its outcome. A command that was definitely
    * not executed (`not-taken`) is removed from the history.
    */
-  invoke(command: BasicStoreCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
+  invoke(command: Command): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
     const op = this.#nextOp++;
     const written = writtenValue(command);
     this.#add(op, command, 'invoke', written);
     return (outcome) => {
-      if (outcome === 'not-taken' || isUntrackedRead(outcome)) this.#remove(op);
+      if (outcome === 'not-taken' || isPartialList(outcome)) this.#remove(op);
       else if (outcome === 'unknown') this.#add(op, command, 'info', written);
       // A full store rejects the command regardless of its condition, so the checker learns nothing from it.
       else if (!outcome.ok)
@@ -61,7 +60,7 @@ export class OperationHistory {
     if (at >= 0) this.#lines.splice(at, 1);
   }
 
-  #add(op: number, command: BasicStoreCommand, type: OperationHistoryEvent['type'], value: Json): void {
+  #add(op: number, command: Command, type: OperationHistoryEvent['type'], value: Json): void {
     // A checker cannot use a completion whose invocation has been evicted.
     if (op <= this.#lastEvictedOp) return;
     const ifVersion = 'ifVersion' in command ? command.ifVersion : undefined;
@@ -82,30 +81,12 @@ export class OperationHistory {
   }
 }
 
-/**
- * Converts a store command to the linearizability checker's format. Returns null if it creates an ephemeral
- * or sequentially named entry (as in ZooKeeper), because the checker cannot model those.
- */
-export function toCheckableCommand(command: Command): BasicStoreCommand | null {
-  if (command.op === 'watch' || (command.op === 'list' && command.after !== undefined)) return null;
-  if (command.op !== 'create') return command;
-  const { path, value, ephemeral, sequential } = command;
-  return ephemeral || sequential ? null : { op: 'put', path, value, ifVersion: 0 };
+/** Returns whether the outcome is only a part of a list, which the checker cannot use. */
+function isPartialList(outcome: CommandResult | 'unknown'): boolean {
+  return outcome !== 'unknown' && 'hasMore' in outcome;
 }
 
-const sequentialPath = /\d{10}$/;
-
-/**
- * Returns true if a read returned an ephemeral or sequentially named store entry. Writes of such entries are
- * not recorded in the history, so their reads must not be either. Nor can the checker use a partial list.
- */
-function isUntrackedRead(outcome: CommandResult | 'unknown'): boolean {
-  if (typeof outcome === 'string' || !outcome.ok) return false;
-  if (outcome.op !== 'get') return 'hasMore' in outcome;
-  return outcome.owner !== undefined || sequentialPath.test(outcome.path);
-}
-
-function writtenValue(command: BasicStoreCommand): Json {
+function writtenValue(command: Command): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;

@@ -10,7 +10,7 @@ import type {
 } from '@quorate/shared/faults';
 import type { Submission } from '@quorate/shared/protocols/custom';
 import type { Breakpoint, PauseTrigger } from '@quorate/shared/runtime';
-import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
+import type { Command, CommandResult, Json } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
@@ -32,27 +32,6 @@ export type * from './labs.js';
 export type * from './lessons.js';
 export type * from './polls.js';
 export type * from './room.js';
-
-/** The one-time notification that a watch delivers to its callback. */
-export type WatchEvent = {
-  readonly path: string;
-  readonly of: WatchKind;
-  /**
-   * The index of the log entry that changed the watched path. Null if the watch was cancelled instead,
-   * because the session expired, the node crashed or the run ended. This tab's ephemeral entries are then
-   * gone too.
-   */
-  readonly index: number | null;
-};
-export type WatchOptions = {
-  /** Which kind of change to watch for. Defaults to `value`. */
-  readonly of?: WatchKind;
-  /**
-   * The session timeout in ms of cluster time. If this tab is inactive for longer, it loses its ephemeral
-   * entries and watches. The timeout is 10,000 until a call sets another value.
-   */
-  readonly sessionMs?: number;
-};
 
 export type {
   Breakpoint,
@@ -220,16 +199,6 @@ export interface ClientApi {
   status(): ClusterStatus;
   /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
   submit(command: Command): Promise<CommandResult>;
-  /**
-   * Opens this tab's client session in advance. Opening a session needs a quorum, so without this call a
-   * first command could not reach the log while the quorum is lost.
-   */
-  openSession(): Promise<void>;
-  /**
-   * Calls `onChange` once when the value at `path`, or its list of children, changes. Resolves to the current
-   * contents.
-   */
-  watch(path: string, onChange: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
   /**
    * Broadcasts a value to every node, under a broadcast protocol or one with a log. Resolves to its id
    * once this tab's node has accepted it. Each delivery appears as a `delivery` trace event.

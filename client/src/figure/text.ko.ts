@@ -25,7 +25,7 @@ export const figure: typeof figureText.value = {
     missed: (count) => `사본이 하나도 닿지 않은 노드 ${count}개`,
     repaired: (count, total) => `안티엔트로피로 ${total}개 중 ${count}개 복구`,
   },
-  internalEntries: { 'no-op': 'no-op', session: '세션', configuration: '구성', corrupt: '손상' },
+  internalEntries: { 'no-op': 'no-op', configuration: '구성', corrupt: '손상' },
   notSentYet: '(보내기 전)',
   fates: { held: '지연', lost: '유실', unsent: '보내지 못함' },
 };

@@ -16,6 +16,5 @@ export {
   type RequestOutcome,
 } from './node-handle.js';
 export type { NodeSettings } from './node-settings.js';
-export { WatchRegistry } from './watches.js';
 export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

@@ -286,26 +286,6 @@ describe('crashes and restarts', () => {
       mustExist: true,
     });
   });
-
-  test('a watch fires on the worker’s notice, and is lost when its run stops or the node crashes', () => {
-    const { nodeHandle, worker } = createIdleNode();
-    const outcomes: unknown[] = [];
-    nodeHandle.settings.joinRun(run);
-    for (const [id, watch] of [
-      ['run1', 1],
-      ['run1', 2],
-      ['run2', 3],
-    ] as const)
-      nodeHandle.watches.add(id, watch, (index) => outcomes.push([watch, index]));
-    worker().emit({ type: 'notice', run: 'run1', notice: { kind: 'fired', watch: 1, index: 9 } });
-    nodeHandle.settings.leaveRunsExcept(null);
-    expect(outcomes.splice(0)).toEqual([
-      [1, 9],
-      [2, null],
-    ]);
-    nodeHandle.crash('by button');
-    expect(outcomes).toEqual([[3, null]]);
-  });
 });
 
 test.each(['pause', 'crash'] as const)(

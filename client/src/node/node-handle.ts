@@ -4,7 +4,6 @@ import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../net/index.js';
 import type { StoredKeys } from './keys/index.js';
 import { NodeSettings } from './node-settings.js';
-import { WatchRegistry } from './watches.js';
 import type {
   FromWorkerMessage,
   NodeFailure,
@@ -89,12 +88,7 @@ type WantLink = Extract<FromWorkerMessage, { type: 'wantLink' }>;
  * no worker, requests fail immediately with `crashed`.
  */
 export class NodeHandle {
-  /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
-  readonly watches = new WatchRegistry();
-  readonly settings = new NodeSettings(
-    (message) => this.#post(message),
-    (run) => this.watches.cancelRun(run),
-  );
+  readonly settings = new NodeSettings((message) => this.#post(message));
   readonly #options: NodeHandleOptions;
   readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
   readonly #pendingSteps = new Map<number, (outcome: ManualStepOutcome) => void>();
@@ -250,7 +244,6 @@ export class NodeHandle {
     // Run the callbacks last, because they may restart the node.
     this.#notifyOpened();
     for (const answer of waiting) answer('crashed');
-    this.watches.cancelAll();
   }
 
   /** Starts a new worker on the same disk, from which the protocol recovers. */
@@ -330,8 +323,6 @@ export class NodeHandle {
       case 'answers':
         for (const { id, answer } of message.answers) popEntry(this.#pending, id)?.(answer);
         return;
-      case 'notice':
-        return this.watches.handleNotice(message.run, message.notice);
       case 'stepped':
         return popEntry(this.#pendingSteps, message.id)?.(message.error);
       case 'breakpointHit':

@@ -18,12 +18,8 @@ const admission = createNodeAdmission(createFakeKeyPair('n1'));
 /** Creates settings. `take` returns the messages that were posted since its last call. */
 function createSettings() {
   const posted: ToWorkerMessage[] = [];
-  const stopped: string[] = [];
-  const settings = new NodeSettings(
-    (message) => posted.push(message),
-    (run) => stopped.push(run),
-  );
-  return { settings, stopped, take: () => posted.splice(0) };
+  const settings = new NodeSettings((message) => posted.push(message));
+  return { settings, take: () => posted.splice(0) };
 }
 
 test('replays every setting to a new worker, with the runs last', () => {
@@ -92,12 +88,10 @@ test('updates the processes, faults and breakpoints of a joined run without rest
   expect(join({ instances })).toEqual([{ type: 'extend', run: 'a', instances }, faults]);
 });
 
-test('stops every run except the given one, and reports each run that stops or ends', () => {
-  const { settings, stopped, take } = createSettings();
+test('stops every run except the given one', () => {
+  const { settings, take } = createSettings();
   for (const run of ['a', 'b']) settings.joinRun({ ...config, run });
   take();
   settings.leaveRunsExcept('b');
   expect(take()).toEqual([{ type: 'stop', run: 'a' }]);
-  settings.endRun('b');
-  expect(stopped).toEqual(['a', 'b']);
 });

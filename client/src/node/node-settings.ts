@@ -9,7 +9,6 @@ import type { NodeAdmission, RunConfig, ToWorkerMessage } from './worker/message
  */
 export class NodeSettings {
   readonly #post: (message: ToWorkerMessage) => void;
-  readonly #onRunStopped: (run: RunId) => void;
   readonly #runs = new Map<RunId, RunConfig>();
   /** The ids of the runs that have ended. It stays small, because a room lists only a few runs. */
   readonly #ended = new Set<RunId>();
@@ -21,9 +20,8 @@ export class NodeSettings {
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
 
-  constructor(post: (message: ToWorkerMessage) => void, onRunStopped: (run: RunId) => void) {
+  constructor(post: (message: ToWorkerMessage) => void) {
     this.#post = post;
-    this.#onRunStopped = onRunStopped;
   }
 
   get isPaused(): boolean {
@@ -62,7 +60,6 @@ export class NodeSettings {
       if (id === run) continue;
       this.#runs.delete(id);
       this.#post({ type: 'stop', run: id });
-      this.#onRunStopped(id);
     }
   }
 
@@ -73,7 +70,6 @@ export class NodeSettings {
     if (this.#ended.has(run)) return;
     this.#ended.add(run);
     this.#post({ type: 'end', run });
-    this.#onRunStopped(run);
   }
 
   /** Sets this node's Byzantine behaviour in a run. Null makes the node correct again. */

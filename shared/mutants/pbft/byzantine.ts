@@ -143,8 +143,7 @@ export const byzantineMutants: readonly Mutant[] = [
     nodes: 4,
     byzantineStrategy: 'corrupt-replies',
     maxSeeds: 200,
-    // The one false reply may also claim that the client's session has expired.
-    foundBy: ['linearizability', 'session-liveness'],
+    foundBy: ['linearizability'],
   },
   {
     name: 'accept-a-second-pre-prepare',

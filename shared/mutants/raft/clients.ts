@@ -102,9 +102,7 @@ export const raftClientMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 600,
-    // Resources created in another client's session have no owner, so a store cannot be restored from such a
-    // snapshot.
-    foundBy: ['linearizability', 'progress', 'node-assertion'],
+    foundBy: ['linearizability', 'progress'],
   },
   {
     name: 'impersonate-another-client',

@@ -5,7 +5,6 @@ import { electionMutants } from './elections.js';
 import { membershipMutants } from './membership.js';
 import { replicationMutants } from './replication.js';
 import { runtimeMutants } from './runtime.js';
-import { sessionResourceMutants } from './session-resources.js';
 import { snapshotMutants } from './snapshots.js';
 
 /** The mutants of Raft and of the runtime under Raft, each of which breaks one rule. */
@@ -17,7 +16,6 @@ export const raftMutants: MutantList = {
     ...commitmentMutants,
     ...snapshotMutants,
     ...raftClientMutants,
-    ...sessionResourceMutants,
     ...membershipMutants,
     ...runtimeMutants,
   ],

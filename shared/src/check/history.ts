@@ -1,4 +1,4 @@
-import type { BasicStoreCommand, Json } from '../store/index.js';
+import type { Command, Json } from '../store/index.js';
 
 /**
  * One line of a Jepsen-style operation history, as returned by `window.quorate.history()`. Each operation has
@@ -12,7 +12,7 @@ export type HistoryLine = {
   readonly op: number;
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly f: BasicStoreCommand['op'];
+  readonly f: Command['op'];
   readonly key: string;
   readonly value: Json;
   readonly ifVersion?: number;

@@ -9,23 +9,7 @@ export const minClusterSpeed = 1 / 1000;
 export type ApplyResult = {
   readonly index: Index;
   readonly result: Uint8Array;
-  /**
-   * The clients whose subscriptions to store changes (watches) this entry triggered, and that need a separate
-   * notification.
-   */
-  readonly clientsToNotify?: readonly NodeId[];
 };
-
-/**
- * An unsolicited notification from a client process to its user.
- *
- * - `fired`: the log entry at `index` changed data that the user subscribed to. `watch` identifies the
- *   subscription by the index of the entry that created it.
- * - `session-expired`: the client's session has ended, along with its subscriptions and ephemeral entries.
- */
-export type ClientNotification =
-  | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
-  | { readonly kind: 'session-expired' };
 
 /**
  * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
@@ -146,11 +130,6 @@ export type ProcessEvent<Message> =
       readonly isPaused: boolean;
     }
   /**
-   * The node's clock now runs `scale` times slower than cluster time, so that its timeouts fit a slow network. Only a
-   * `client` process gets this event, because it must still renew its session before a faster server expires it.
-   */
-  | { readonly type: 'timeoutsScaled'; readonly now: number; readonly scale: number }
-  /**
    * The node's clock has jumped, so a leader can no longer trust its lease. `byMs` is how long the machine
    * slept. It is 0 if the cause was that the cluster resumed or changed speed.
    */
@@ -230,7 +209,6 @@ export type Effect<Message> =
     }
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
-  | { readonly type: 'notify'; readonly notice: ClientNotification }
   /** Crashes the node, because the user's program that it runs has failed. */
   | { readonly type: 'crash'; readonly reason: string }
   /**

@@ -5,7 +5,6 @@ import {
   encodePut,
   type HarnessNode,
   harnessRunId,
-  openSession,
   RuntimeHarness,
   sendText,
   slowCrypto,
@@ -42,7 +41,7 @@ function expectSameEndFromEveryCheckpoint(
 /** Starts sending a snapshot of several chunks from the first node to the second, which then commits more. */
 function startSnapshotTransfer(harness: RuntimeHarness): void {
   const put = (sequence: number): Uint8Array => encodePut(`/a${sequence}`, 'x'.repeat(14_000), sequence);
-  const commands = [openSession, ...[1, 2, 3, 4, 5, 6, 7, 8].map(put)];
+  const commands = [1, 2, 3, 4, 5, 6, 7, 8].map(put);
   const index = commands.length;
   const [sender, receiver] = [harness.n1, harness.n2];
   sender.performEffects([commitCommands(commands), { type: 'takeSnapshot', index, meta: null, ops: [] }]);

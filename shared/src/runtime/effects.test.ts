@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   commitCommands,
   encodePut,
-  openSession,
   RuntimeHarness,
   sendText,
   type ToyEffect,
@@ -27,13 +26,6 @@ describe('performing effects', () => {
     harness.run(10);
     expect(harness.n2.texts()).toEqual(['a', 'b']);
     expect(harness.n1.indications).toEqual(['x', 'y']);
-  });
-
-  it('passes a `notify` effect to the `onNotify` callback', () => {
-    const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const notice = { kind: 'fired', watch: 7, index: 9 } as const;
-    harness.n1.performEffects([{ type: 'notify', notice }]);
-    expect(harness.n1.notices).toEqual([notice]);
   });
 
   it('stamps events with monotonic cluster time', () => {
@@ -66,7 +58,7 @@ it("a local query reads the store as of the node's applied index", () => {
   };
   const get = encodeOperation({ op: 'get', path: '/x' });
   expect(held()).toMatchObject({ ok: true, value: null, version: 0 });
-  harness.n1.performEffects([commitCommands([openSession, encodePut('/x', 7)])]);
+  harness.n1.performEffects([commitCommands([encodePut('/x', 7)])]);
   expect(held()).toMatchObject({ ok: true, value: 7, version: 1 });
 });
 

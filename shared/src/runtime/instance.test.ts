@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
+  anyCommand,
   layeredToyProtocol,
-  openSession,
   RuntimeHarness,
   sendText,
   type ToyEffect,
 } from '../../testing/runtime/index.js';
-import { encodeChatCommand, encodeEnvelope, encodeOperation } from '../store/index.js';
+import { chooseSessionId, encodeChatCommand, encodeEnvelope, encodeOperation } from '../store/index.js';
 import { maxEventsBeforeStart, maxMessagesAwaitingDiskWrite } from './limits.js';
 
 const commit = (index: number, command: Uint8Array | null = null, isTentative = false): ToyEffect => ({
@@ -20,9 +20,9 @@ describe('executing entries', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
     const before = node.server?.digest;
-    node.performEffects([commit(1, openSession, true)]);
+    node.performEffects([commit(1, anyCommand, true)]);
     expect(node.server?.digest).toBe(before);
-    node.performEffects([commit(1, openSession)]);
+    node.performEffects([commit(1, anyCommand)]);
     const [tentative, final] = node.eventsOfType('executed');
     expect(tentative).toMatchObject({ isTentative: true, outcomes: final?.outcomes, digest: final?.digest });
     expect([final?.isTentative, node.server?.digest]).toEqual([undefined, final?.digest]);
@@ -30,7 +30,7 @@ describe('executing entries', () => {
 
   it('rolls back a tentative entry so that another can replace it', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.n1.performEffects([commit(1, openSession, true), { type: 'rollback' }, commit(1)]);
+    harness.n1.performEffects([commit(1, anyCommand, true), { type: 'rollback' }, commit(1)]);
     expect(harness.n1.eventsOfType('executed')).toHaveLength(2);
     expect(harness.n1.failures).toEqual([]);
   });
@@ -46,15 +46,15 @@ describe('executing entries', () => {
     const operation = encodeChatCommand('client', 'hello');
     const envelope = encodeEnvelope({
       client: 'client',
-      session: 1,
+      session: chooseSessionId(1, 1),
       sequence: 1,
       firstUnanswered: 1,
       operation,
     });
-    harness.n1.performEffects([commit(1, openSession), commit(2, envelope)]);
+    harness.n1.performEffects([commit(1, envelope)]);
     harness.run(20);
     expect(harness.n1.traced('delivery')).toMatchObject([
-      { origin: 'client', sequence: 2, isRecovered: true },
+      { origin: 'client', sequence: 1, isRecovered: true },
     ]);
   });
 });

@@ -72,7 +72,7 @@ export class Instance implements Stepper {
     this.area = `${spec.run}/${name}`;
     this.process = getProcessDefinition(spec.protocol, name).process;
     this.loop = new ProcessLoop(this, node, localClock);
-    this.store = new InstanceStore(run, this.loop, this.area, targets.requests);
+    this.store = new InstanceStore(run, this.loop, this.area);
     this.connections = new ConnectionRequests(run, this.loop, this.area);
     this.processTimers = new Timers(
       localClock,
@@ -156,7 +156,6 @@ export class Instance implements Stepper {
   close(): void {
     this.loop.close();
     this.processTimers.cancelAll();
-    this.store.sessionExpiry.close();
     this.heldSends.clear();
     this.receivedSnapshot = null;
   }
@@ -204,7 +203,7 @@ export class Instance implements Stepper {
   }
 
   private performEffect(effect: Effect<unknown>, sendDelayMs = 0): void {
-    const { node, spec, tracer } = this.run;
+    const { node, tracer } = this.run;
     switch (effect.type) {
       case 'send':
         return sendDelayMs === 0 ? this.send(effect) : this.sendLater(effect, sendDelayMs);
@@ -230,8 +229,6 @@ export class Instance implements Stepper {
         return this.targets.requests.answer(effect.request, effect.result);
       case 'refuse':
         return this.targets.requests.answer(effect.request, effect.error);
-      case 'notify':
-        return node.options.onNotify?.(spec.run, effect.notice);
       case 'crash':
         return node.runtime.fail('its program failed', new ProgramFailure(effect.reason));
       case 'indicate':

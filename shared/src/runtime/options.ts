@@ -1,12 +1,4 @@
-import type {
-  ClientNotification,
-  Effect,
-  InstanceName,
-  NodeId,
-  ProcessEvent,
-  QuotaOverrun,
-  RunId,
-} from '../core/index.js';
+import type { Effect, InstanceName, NodeId, ProcessEvent, QuotaOverrun, RunId } from '../core/index.js';
 import type { TraceEvent, TraceLimits, TraceRecorderOptions } from '../trace/index.js';
 import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { EquivocationProof } from './evidence/statements.js';
@@ -48,8 +40,6 @@ export type RuntimeOptions = {
    * unrelated to the work done.
    */
   readonly onQuotaExceeded?: (overrun: QuotaOverrun) => void;
-  /** Called when a client `Process` has a notification for its user. */
-  readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
   /**
    * Called with a process's output, such as a delivered broadcast, if no other process on this node consumes
    * it.

@@ -1,6 +1,5 @@
 import {
   type ClockAssumptions,
-  clientInstanceName,
   type InstanceName,
   minClusterSpeed,
   type NodeId,
@@ -220,11 +219,8 @@ export class Run {
   notifyOfSpeed(cluster: { readonly speed: number; readonly paused: boolean }): void {
     const speed = Math.min(cluster.speed, this.maxSpeed);
     const scale = cluster.speed / speed;
-    const wasScaled = this.services.timeoutScale > 1;
     this.services.timeoutScale = scale;
     this.clockFaults.setBaseRate(1 / scale);
-    if (scale > 1 || wasScaled)
-      this.services.loops.get(clientInstanceName)?.dispatch({ type: 'timeoutsScaled', scale });
     if (this.clockDriftBound === null) return;
     this.services.loops
       .get(serverInstanceName)
@@ -238,10 +234,8 @@ export class Run {
    */
   clockJumped(byMs: number): void {
     if (this.clockFaults.isSlowerThan(this.clockDriftBound)) return;
-    for (const instance of this.instancesByName.values()) {
-      instance.store.sessionExpiry.reset();
+    for (const instance of this.instancesByName.values())
       instance.loop.dispatch({ type: 'clockJumped', byMs });
-    }
   }
 
   /**

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
+  anyCommand,
   commitCommands,
   commitNoOps,
   encodePut,
   encodeSnapshotChunk,
   encodeTestMessageFrame,
   harnessRunId,
-  openSession,
   RuntimeHarness,
   sendText,
 } from '../../testing/runtime/index.js';
@@ -61,7 +61,7 @@ describe('starting a run', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
     node.performEffects([
-      commitCommands([openSession]),
+      commitCommands([anyCommand]),
       { type: 'takeSnapshot', index: 1, meta: { epoch: 1 }, ops: [] },
     ]);
     harness.run(20);
@@ -166,11 +166,10 @@ describe('invalid frames', () => {
 describe('user requests', () => {
   it('a write is applied to the store, answered once and visible to a later read', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const opened = harness.n1.request('propose', openSession);
     const written = harness.n1.request('propose', encodePut('/a', 5));
     const read = harness.n1.request('read', get('/a'));
     harness.run(50);
-    expect([opened.length, written.length]).toEqual([1, 1]);
+    expect(written).toHaveLength(1);
     expect(read.map((answer) => (answer.ok ? decodeResult(answer.result) : answer))).toMatchObject([
       { ok: true, value: 5, version: 1 },
     ]);
@@ -184,17 +183,17 @@ describe('user requests', () => {
       ],
     } as const;
     const harness = new RuntimeHarness({ nodes: 1, toy: { on } }).start();
-    expect(harness.n1.request('propose', openSession)).toEqual([{ ok: false, error: 'timeout' }]);
+    expect(harness.n1.request('propose', anyCommand)).toEqual([{ ok: false, error: 'timeout' }]);
   });
 
   it('defers a request until the disk is open', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     const node = harness.n1;
     harness.startRun(node, {});
-    const opened = node.request('propose', openSession);
-    expect(opened).toEqual([]);
+    const answers = node.request('propose', anyCommand);
+    expect(answers).toEqual([]);
     harness.run(50);
-    expect(opened).toMatchObject([{ ok: true }]);
+    expect(answers).toMatchObject([{ ok: true }]);
   });
 
   const startClientOnly = (harness: RuntimeHarness): ReturnType<RuntimeHarness['node']> => {
@@ -207,25 +206,25 @@ describe('user requests', () => {
 
   it.each(['stopRun', 'close'] as const)('a pending request fails with a `stopped` error on %s', (how) => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
-    const answers = node.request('propose', openSession);
+    const answers = node.request('propose', anyCommand);
     expect(answers).toEqual([]);
     if (how === 'close') node.runtime.close();
     else node.runtime.stopRun(harnessRunId);
     expect(answers).toEqual([{ ok: false, error: 'stopped' }]);
-    expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'stopped' }]);
+    expect(node.request('read', anyCommand)).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
   it('a pending request fails with a `stopped` error when the node crashes', () => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
-    const answers = node.request('propose', openSession);
+    const answers = node.request('propose', anyCommand);
     node.injectMessage('n2', { type: 'break', rule: 'x' }, 'client');
     expect(answers).toEqual([{ ok: false, error: 'stopped' }]);
   });
 
   it('a request fails immediately with a `busy` error if too many are pending', () => {
     const node = startClientOnly(new RuntimeHarness({ nodes: 1 }));
-    const open = Array.from({ length: maxPendingRequests }, () => node.request('read', openSession));
-    expect(node.request('read', openSession)).toEqual([{ ok: false, error: 'busy' }]);
+    const open = Array.from({ length: maxPendingRequests }, () => node.request('read', anyCommand));
+    expect(node.request('read', anyCommand)).toEqual([{ ok: false, error: 'busy' }]);
     expect(open.flat()).toEqual([]);
   });
 });

@@ -2,22 +2,18 @@ import { expect, test } from 'vitest';
 import { encodeValue } from '../wire/index.js';
 import { decodeBatchResults, encodeBatch, maxCommandsPerBatch } from './batch.js';
 import { describeEntry, extractChatMessageFromEntry } from './entry-contents.js';
-import { decodeAnswer, encodeEnvelope, getImplicitSessionId } from './envelope.js';
-import { encodeSessionExpiryClaim } from './session-operations.js';
+import { decodeAnswer, encodeEnvelope } from './envelope.js';
+import { chooseSessionId } from './sessions.js';
 import { createStore } from './store.js';
 
-const session = getImplicitSessionId(1, 1);
+const session = chooseSessionId(1, 1);
 const put = encodeValue({ op: 'put', path: '/a', value: 1 });
-const watch = encodeValue({ op: 'watch', of: 'value', path: '/a' });
 const toEntry = (operation: Uint8Array, sequence = 1): Uint8Array =>
   encodeEnvelope({ client: 'ada', session, sequence, firstUnanswered: 1, operation });
 
 test.each([
-  ['a watch', watch],
-  ['a create', encodeValue({ op: 'create', path: '/n', value: 1, sequential: true })],
   ['a list', encodeValue({ op: 'list', path: '/' })],
   ['a chat message', encodeValue({ op: 'put', path: '/chat/ada', value: 1 })],
-  ['an expiry claim', encodeSessionExpiryClaim({ session, lastUse: 1 })],
   ['a batch', encodeBatch([put, put])],
   ['garbage', Uint8Array.of(0xc1)],
 ])('rejects %s inside a batch, and executes the other commands', (_, operation) => {
@@ -43,14 +39,12 @@ test.each([[[]], [[put, 1]], ['put'], [Array(maxCommandsPerBatch + 1).fill(put)]
   },
 );
 
-test('a batch fires a watch once, and a retry after a snapshot receives the same answer', () => {
+test('a retry of a batch after a snapshot receives the same answer', () => {
   const [store, restored] = [createStore(), createStore()];
-  store.apply(1, toEntry(watch));
-  const entry = toEntry(encodeBatch([put, put]), 2);
-  const answer = store.apply(2, entry);
-  expect(decodeAnswer(answer)).toMatchObject({ update: { events: [[1, 1, 2]] } });
+  const entry = toEntry(encodeBatch([put, put]));
+  const answer = store.apply(1, entry);
   restored.restore(store.snapshot());
-  expect(restored.apply(3, entry)).toEqual(answer);
+  expect(restored.apply(2, entry)).toEqual(answer);
 });
 
 test('a batch is displayed as its size and its first command', () => {

@@ -1,6 +1,5 @@
 import type { Index } from '../core/index.js';
 import { decodeTrustedValue, encodeValue } from '../wire/index.js';
-import { maxWatchBytesPerSession } from './bounds.js';
 import { chatPath, mentionsChatPath } from './chat.js';
 import {
   type Command,
@@ -9,8 +8,7 @@ import {
   storeLimits,
   tryDecodeOperation,
 } from './command.js';
-import { decodeLogCommand } from './envelope.js';
-import { tryDecodeValue } from './session-operations.js';
+import { decodeLogCommand, tryDecodeValue } from './envelope.js';
 
 /*
  * A batch is one operation that holds several commands of one client. It takes one sequence number and one log entry,
@@ -22,7 +20,7 @@ export const maxCommandsPerBatch = 32;
 /** Upper bounds on the bytes that `encodeBatch` adds to its commands. */
 export const batchOverheadBytes = { header: 10, perCommand: 5 } as const;
 
-/** Watches, sequential paths and chat messages are identified by their log index, so they cannot share one. */
+/** Chat messages are identified by their log index, so they cannot be part of a batch although they are puts. */
 const batchableOps = ['put', 'cas', 'delete'] as const;
 type BatchedCommand = Extract<Command, { op: (typeof batchableOps)[number] }>;
 const batchablePrefixes = batchableOps.map((op) => encodeValue({ op }).subarray(1));
@@ -52,10 +50,10 @@ export function splitBatch(operation: Uint8Array): readonly Uint8Array[] | null 
   return hasValidLength && operations.every((each) => each instanceof Uint8Array) ? operations : null;
 }
 
-/** Returns the encoded operations in a log entry: several for a batch, and none if it opens a session or is invalid. */
+/** Returns the encoded operations in a log entry: several for a batch, and none if it is invalid. */
 export function listEntryOperations(entry: Uint8Array): readonly Uint8Array[] {
   const command = decodeLogCommand(entry);
-  return command?.kind === 'command' ? (splitBatch(command.operation) ?? [command.operation]) : [];
+  return command === null ? [] : (splitBatch(command.operation) ?? [command.operation]);
 }
 
 function hasBatchableOp(command: Command): command is BatchedCommand {
@@ -76,7 +74,7 @@ export function decodeBatchedCommand(operation: Uint8Array): BatchedCommand | nu
 export function getMaxAnswerBytes(operation: Uint8Array): number {
   const { maxListBytes, maxValueBytes, maxPathBytes } = storeLimits;
   const commands = splitBatch(operation)?.length ?? 1;
-  return maxListBytes + maxWatchBytesPerSession + commands * (maxValueBytes + maxPathBytes);
+  return maxListBytes + commands * (maxValueBytes + maxPathBytes);
 }
 
 /**

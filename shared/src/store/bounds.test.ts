@@ -4,28 +4,22 @@ import {
   cachedAnswerOverheadBytes,
   maxCachedAnswerBytesPerSession,
   maxCachedAnswersPerSession,
-  maxSessionExpiryClaims,
   maxSessions,
   maxStoreSnapshotBytes,
   maxTotalCachedAnswerBytes,
 } from './bounds.js';
 import { type Json, storeLimits } from './command.js';
-import { createWatchKey, SessionResources } from './session-resources.js';
 import { SessionTable } from './sessions.js';
 import { decodeSnapshot, encodeSnapshot, storeDigestLengthBytes } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
 
-const snapshotOf = (
-  tree: KeyValueTree,
-  sessions = new SessionTable(),
-  resources = new SessionResources(),
-): Uint8Array =>
+const snapshotOf = (tree: KeyValueTree, sessions = new SessionTable()): Uint8Array =>
   encodeSnapshot({
     appliedIndex: Number.MAX_SAFE_INTEGER,
     digest: new Uint8Array(storeDigestLengthBytes),
     entries: tree.entries(),
     sessions: sessions.state(),
-    resources: resources.state(),
+    evictedSessions: sessions.evictedIds,
   });
 
 function treeIn(snapshot: Uint8Array): KeyValueTree {
@@ -37,7 +31,7 @@ function treeIn(snapshot: Uint8Array): KeyValueTree {
 /** Opens a session and caches `count` unacknowledged answers of the given size. */
 function answer(sessions: SessionTable, id: number, count: number, bytes: number): void {
   const each = new Uint8Array(bytes);
-  sessions.open(id, `client ${id}`, 'x'.repeat(64));
+  sessions.replace(`client ${id}`, Number.MAX_SAFE_INTEGER, id);
   for (let sequence = 1; sequence <= count; sequence++) sessions.cacheAnswer(id, sequence, each);
 }
 
@@ -76,27 +70,14 @@ describe('size accounting', () => {
   });
 });
 
-describe('the watches and ephemeral entries of sessions', () => {
-  it('fit in the snapshot space reserved for them, even at their limits and with the longest names', () => {
-    const sessions = new SessionTable();
-    const resources = new SessionResources();
-    const client = '가'.repeat(maxNodeIdLength);
-    let index = Number.MAX_SAFE_INTEGER;
-    for (let at = 0; at < maxSessions; at++) {
-      const session = Number.MAX_SAFE_INTEGER - at;
-      sessions.open(session, `${client.slice(4)}${1_000 + at}`, client);
-      // Three-byte characters fill the same space as ASCII, and are measured in a third of the time.
-      const place = createWatchKey('children', `/${at}${at % 64 === 0 ? '' : `x${'가'.repeat(333)}`}`);
-      while (resources.watch(place, { client, session, index }, storeLimits.sessionMs.max)) index -= 1;
-      if (at % 64 === 0) resources.fire(place, index);
-      const [{ lastUse = 0 } = {}] = resources.expirableSessions().slice(-1);
-      for (let server = 0; server < maxSessionExpiryClaims; server++)
-        resources.claim({ session, lastUse }, `${client.slice(1)}${server}`, maxSessionExpiryClaims + 1);
-    }
-    const { length } = snapshotOf(new KeyValueTree(), sessions, resources);
-    expect(length).toBeLessThanOrEqual(overheadBytes);
-    expect(length).toBeGreaterThan(overheadBytes / 2);
-  });
+it('reserves enough snapshot space for the sessions with the longest names, and for those evicted', () => {
+  const sessions = new SessionTable();
+  const largest = Number.MAX_SAFE_INTEGER;
+  for (let at = 0; at < 2 * maxSessions; at++)
+    sessions.replace(`${'가'.repeat(maxNodeIdLength - 4)}${1_000 + at}`, largest, largest - at);
+  const { length } = snapshotOf(new KeyValueTree(), sessions);
+  expect(length).toBeLessThanOrEqual(overheadBytes);
+  expect(length).toBeGreaterThan(overheadBytes / 2);
 });
 
 describe('a session table, before and after a snapshot', () => {
@@ -122,7 +103,7 @@ describe('a session table, before and after a snapshot', () => {
     for (const one of both(sessions)) {
       lookUp(one, 1, 1);
       expect(one.state()).toHaveLength(maxSessions);
-      one.open(maxSessions + 1, 'client', '');
+      answer(one, maxSessions + 1, 0, 0);
       expect([one.state().length, one.state()[0]?.[0]]).toEqual([maxSessions, 3]);
     }
   });
@@ -133,7 +114,7 @@ describe('a session table, before and after a snapshot', () => {
       answer(sessions, id, 2, maxTotalCachedAnswerBytes / 8 - cachedAnswerOverheadBytes);
     for (const one of both(sessions)) {
       lookUp(one, 1, 3);
-      one.cacheAnswer(one.open(5, 'client 5', ''), 1, new Uint8Array(0));
+      answer(one, 5, 1, 0);
       expect(one.state().map(([id]) => id)).toEqual([3, 4, 1, 5]);
     }
   });

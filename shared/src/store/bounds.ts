@@ -25,29 +25,12 @@ export const maxCachedAnswerBytesPerSession = 8 * 1024 * 1024;
 /** Maximum snapshot size of all cached answers. Beyond it, the session with the most bytes is evicted. */
 export const maxTotalCachedAnswerBytes = 24 * 1024 * 1024;
 
-/** Maximum snapshot size of a session's watches and unacknowledged events. */
-export const maxWatchBytesPerSession = 16 * 1024;
-/** Snapshot overhead per watch, in addition to its path. */
-export const watchOverheadBytes = 40;
-/** Maximum number of ephemeral entries per session. Bounded because they are all deleted in one step. */
-export const maxEphemeralEntries = 1_024;
-/**
- * Maximum number of timeout reports stored for a session that has not expired yet. A session expires once f +
- * 1 servers report it, so this is the largest f that any cluster tolerates.
- */
-export const maxSessionExpiryClaims = 8;
-
 /**
  * Bytes that a session takes in a snapshot, excluding its cached answers. It allows for a few numbers, the
- * client id, the nonce and the id of one ended implicit session.
+ * client id and the id of one evicted session.
  */
-const sessionOverheadBytes = 41 + 2 * 3 * maxNodeIdLength;
-/** Maximum snapshot size of one session's watches, watch events and expiry state. */
-const maxResourceBytes = maxWatchBytesPerSession + 64 + (1 + maxSessionExpiryClaims) * 3 * maxNodeIdLength;
-/**
- * Maximum snapshot size of everything except key-value entries and cached answers: headers, sessions and
- * their watches.
- */
-const maxOverheadBytes = 1_024 + (sessionOverheadBytes + maxResourceBytes) * maxSessions;
+const sessionOverheadBytes = 48 + 3 * maxNodeIdLength;
+/** Maximum snapshot size of everything except key-value entries and cached answers. */
+const maxOverheadBytes = 1_024 + sessionOverheadBytes * maxSessions;
 /** Upper bound on the size of a store snapshot. Disks and peers must accept snapshots of this size. */
 export const maxStoreSnapshotBytes = storeLimits.maxBytes + maxTotalCachedAnswerBytes + maxOverheadBytes;

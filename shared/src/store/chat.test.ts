@@ -3,22 +3,23 @@ import { decodeValue, encodeValue } from '../wire/index.js';
 import { encodeChatCommand } from './chat.js';
 import { encodeCommandRejection } from './command.js';
 import { extractChatMessageFromEntry } from './entry-contents.js';
-import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
+import { encodeAnswer, encodeEnvelope, noOperation } from './envelope.js';
 import { encodeOperation } from './parse-command.js';
-import { sessionRenewalOperation } from './session-operations.js';
+import { chooseSessionId } from './sessions.js';
 import { createStore } from './store.js';
 
+const session = chooseSessionId(1, 1);
+
 /**
- * Creates a store with one session. Returns a function that applies an operation and returns its broadcast
+ * Creates a store . Returns a function that applies an operation and returns its broadcast
  * message, if any.
  */
 function setUp() {
   const store = createStore();
-  store.apply(1, encodeOpenSession('n1', 'nonce'));
   return (index: number, sequence: number, operation: Uint8Array) => {
     const command = encodeEnvelope({
       client: 'n1',
-      session: 1,
+      session,
       sequence,
       firstUnanswered: sequence,
       operation,
@@ -31,11 +32,11 @@ describe('extracting chat messages from applied log entries', () => {
   it('returns a message only once, even if its command is retried', () => {
     const apply = setUp();
     const hello = encodeChatCommand('n1', 'hello');
-    const message = apply(2, 1, hello);
+    const message = apply(1, 1, hello);
     expect(message?.from).toBe('n1');
     expect(decodeValue(message?.payload ?? new Uint8Array())).toBe('hello');
-    expect(apply(3, 1, hello)).toBeNull();
-    expect(apply(4, 2, hello)).not.toBeNull();
+    expect(apply(2, 1, hello)).toBeNull();
+    expect(apply(3, 2, hello)).not.toBeNull();
   });
 
   it('returns null for a command that is not a chat message', () => {
@@ -51,9 +52,8 @@ describe('extracting chat messages from applied log entries', () => {
       { op: 'delete', path: '/chat/n1' },
     ];
     others.forEach((command, i) => {
-      expect(apply(i + 2, i + 1, encodeOperation(command))).toBeNull();
+      expect(apply(i + 1, i + 1, encodeOperation(command))).toBeNull();
     });
-    expect(extractChatMessageFromEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
   it('returns null for an unparsable entry or a duplicate command', () => {
@@ -64,24 +64,22 @@ describe('extracting chat messages from applied log entries', () => {
     };
     const letters = new TextEncoder().encode('/chat/n1');
     const entry = (operation: Uint8Array) =>
-      encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    applyEntry(encodeOpenSession('n1', 'nonce'));
+      encodeEnvelope({ client: 'n1', session, sequence: 1, firstUnanswered: 1, operation });
     expect(applyEntry(letters)).toBeNull();
     expect(applyEntry(entry(encodeChatCommand('n1', 'hello')))).not.toBeNull();
     expect(applyEntry(entry(letters))).toBeNull();
-    expect(applyEntry(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
   it('returns null if the store rejected the command', () => {
     const operation = encodeChatCommand('n1', 'hello');
-    const command = encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
+    const command = encodeEnvelope({ client: 'n1', session, sequence: 1, firstUnanswered: 1, operation });
     const answer = encodeAnswer({ kind: 'result', result: encodeCommandRejection('there is too much') });
     expect(extractChatMessageFromEntry(2, command, answer)).toBeNull();
     const noResult = encodeAnswer({ kind: 'result', result: encodeValue(7) });
     expect(extractChatMessageFromEntry(2, command, noResult)).toBeNull();
   });
 
-  it('does not mistake a session renewal for a chat message because its bytes contain "/chat/"', () => {
-    expect(setUp()(2, 0x2f636861742f, sessionRenewalOperation)).toBeNull();
+  it('does not mistake a no-op for a chat message because its bytes contain "/chat/"', () => {
+    expect(setUp()(1, 0x2f636861742f, noOperation)).toBeNull();
   });
 });

@@ -8,12 +8,6 @@ export function formatCommandText(command: Command): string {
       return `put ${command.path} ${formatValueText(command.value)}`;
     case 'cas':
       return `cas ${command.path} ${formatValueText(command.from)} ${formatValueText(command.to)}`;
-    case 'create': {
-      const kinds = [command.ephemeral && 'ephemeral', command.sequential && 'sequential'].filter(Boolean);
-      return ['create', ...kinds, command.path, formatValueText(command.value)].join(' ');
-    }
-    case 'watch':
-      return `watch ${command.of} ${command.path}`;
     default:
       return `${command.op} ${command.path}`;
   }

@@ -1,15 +1,12 @@
 import * as v from 'valibot';
-import { createWholeNumberSchema, isWellFormed, type NodeId, utf8Length } from '../core/index.js';
+import { createWholeNumberSchema, isWellFormed, utf8Length } from '../core/index.js';
 import { computeEncodedLength, decodeValue, encodeValue, WireError } from '../wire/index.js';
 
 /** A JSON value, as stored at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** What a watch observes: a path's value, or the list of its children. */
-export type WatchKind = 'value' | 'children';
-
-/** The store commands that do not involve watches or ephemeral entries. */
-export type BasicStoreCommand =
+/** A command to the replicated store. Paths look like `/class/a`. All commands are linearizable. */
+export type Command =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
@@ -18,43 +15,11 @@ export type BasicStoreCommand =
   | { readonly op: 'list'; readonly path: string; readonly after?: string };
 
 /** The read-only commands, which need no log entry. */
-export type ReadCommand = Extract<BasicStoreCommand, { op: 'get' | 'list' }>;
+export type ReadCommand = Extract<Command, { op: 'get' | 'list' }>;
 
 export function isReadCommand(command: Command): command is ReadCommand {
   return command.op === 'get' || command.op === 'list';
 }
-
-/**
- * A command to the replicated store. Paths look like `/class/a`. All commands are linearizable, except that
- * `get` and `list` may be stale in runs where any server answers reads.
- *
- * A `sequential` path has the entry's ten-digit index appended. An `ephemeral` entry is deleted when its
- * session ends. A watch fires once. A session with an ephemeral entry or a watch expires after being idle for
- * `sessionMs` of cluster time.
- */
-export type Command =
-  | BasicStoreCommand
-  | {
-      readonly op: 'create';
-      readonly path: string;
-      readonly value: Json;
-      readonly sequential?: boolean;
-      readonly ephemeral?: boolean;
-      readonly sessionMs?: number;
-    }
-  | {
-      readonly op: 'watch';
-      readonly path: string;
-      readonly of: WatchKind;
-      readonly sessionMs?: number;
-    };
-
-/** The session and client that own an ephemeral entry, and the session's timeout in cluster ms. */
-export type EphemeralOwner = {
-  readonly session: number;
-  readonly client: NodeId;
-  readonly sessionMs: number;
-};
 
 /** Sorted child paths. `hasMore` is present if further children did not fit in the result. */
 export type PathPage = { readonly paths: readonly string[]; readonly hasMore?: true };
@@ -71,12 +36,10 @@ export type CommandResult =
       readonly path: string;
       readonly value: Json;
       readonly version: number;
-      /** The session that owns the entry. Present only if the entry is ephemeral. */
-      readonly owner?: EphemeralOwner;
     }
   | {
       readonly ok: true;
-      readonly op: 'put' | 'cas' | 'create';
+      readonly op: 'put' | 'cas';
       readonly path: string;
       readonly version: number;
       readonly index: number;
@@ -89,33 +52,11 @@ export type CommandResult =
       readonly index: number;
     }
   | ({ readonly ok: true; readonly op: 'list'; readonly path: string } & PathPage)
-  /**
-   * The result of setting a watch, which includes the path's current value or children. `index` is the log
-   * index of the command, and serves as the watch's id.
-   */
-  | {
-      readonly ok: true;
-      readonly op: 'watch';
-      readonly of: 'value';
-      readonly path: string;
-      readonly value: Json;
-      readonly version: number;
-      readonly index: number;
-    }
-  | {
-      readonly ok: true;
-      readonly op: 'watch';
-      readonly of: 'children';
-      readonly path: string;
-      readonly paths: readonly string[];
-      readonly hasMore?: true;
-      readonly index: number;
-    }
   | {
       readonly ok: false;
-      readonly op: 'put' | 'delete' | 'cas' | 'create';
+      readonly op: 'put' | 'delete' | 'cas';
       readonly path: string;
-      readonly reason: 'version-mismatch' | 'value-mismatch' | 'exists' | 'quota-exceeded' | 'full';
+      readonly reason: 'version-mismatch' | 'value-mismatch' | 'quota-exceeded' | 'full';
       readonly value: Json;
       readonly version: number;
     };
@@ -143,18 +84,7 @@ export const storeLimits = {
    */
   maxListPaths: 1_024,
   maxListBytes: 64 * 1024,
-  /**
-   * The default, minimum and maximum session timeout, in ms. The minimum leaves enough time to commit one
-   * renewal.
-   */
-  sessionMs: { defaultValue: 10_000, min: 250, max: 3_600_000 },
 } as const;
-
-/**
- * Number of digits appended to the path of a sequential `create`. They hold the command's log index, which
- * only ever increases.
- */
-export const sequentialPathDigits = 10;
 
 const parts = /^(\/[^/]+){1,16}$/;
 const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;
@@ -237,16 +167,6 @@ const value = (name: string) =>
     v.check(isWithinValueLimit, `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`),
   );
 
-const { min: minSessionMs, max: maxSessionMs } = storeLimits.sessionMs;
-const sessionMsRule = `sessionMs is ${minSessionMs} to ${maxSessionMs}, in ms of cluster time`;
-const SessionMsSchema = v.pipe(
-  v.number(sessionMsRule),
-  v.safeInteger(sessionMsRule),
-  v.minValue(minSessionMs, sessionMsRule),
-  v.maxValue(maxSessionMs, sessionMsRule),
-);
-const flag = (name: string) => v.exactOptional(v.boolean(`${name} is true or false`));
-
 const op = <const Name extends Command['op']>(name: Name) => v.literal(name);
 const CommandSchema = v.variant(
   'op',
@@ -261,22 +181,8 @@ const CommandSchema = v.variant(
     v.strictObject({ op: op('delete'), path: PathSchema, ifVersion: v.exactOptional(VersionSchema) }),
     v.strictObject({ op: op('cas'), path: PathSchema, from: value('from'), to: value('to') }),
     v.strictObject({ op: op('list'), path: ListPathSchema, after: v.exactOptional(PathSchema) }),
-    v.strictObject({
-      op: op('create'),
-      path: PathSchema,
-      value: value('value'),
-      sequential: flag('sequential'),
-      ephemeral: flag('ephemeral'),
-      sessionMs: v.exactOptional(SessionMsSchema),
-    }),
-    v.strictObject({
-      op: op('watch'),
-      path: ListPathSchema,
-      of: v.picklist(['value', 'children'], 'of is value or children'),
-      sessionMs: v.exactOptional(SessionMsSchema),
-    }),
   ],
-  'op is one of get, put, delete, cas, list, create, watch',
+  'op is one of get, put, delete, cas, list',
 );
 
 /** Command schemas by `op`. A lookup is faster than `CommandSchema`, which tries each schema in turn. */
@@ -314,17 +220,6 @@ export function tryDecodeOperation(bytes: Uint8Array): Command | null {
   }
 }
 
-/** The bytes at the start of every encoded `watch` command, after its one-byte MessagePack map header. */
-const watchPrefix = encodeValue({ op: 'watch' }).subarray(1);
-
-/**
- * Returns whether an encoded command is a `watch`. It checks only the first bytes, so it is reliable only for
- * commands that this tab encoded.
- */
-export function isEncodedWatchCommand(operation: Uint8Array): boolean {
-  return watchPrefix.every((byte, at) => operation[at + 1] === byte);
-}
-
 export function encodeResult(result: CommandResult): Uint8Array {
   return encodeValue(result);
 }
@@ -342,41 +237,16 @@ const ok = v.literal(true);
 const path = v.string();
 const whole = createWholeNumberSchema();
 const page = { paths: v.array(v.string()), hasMore: v.exactOptional(v.literal(true)) };
-const OwnerSchema = v.strictObject({ session: whole, client: v.string(), sessionMs: whole });
 const ResultSchema = v.union([
-  v.strictObject({ ok, op: v.picklist(['put', 'cas', 'create']), path, version: whole, index: whole }),
-  v.strictObject({
-    ok,
-    op: op('get'),
-    path,
-    value: JsonSchema,
-    version: whole,
-    owner: v.exactOptional(OwnerSchema),
-  }),
+  v.strictObject({ ok, op: v.picklist(['put', 'cas']), path, version: whole, index: whole }),
+  v.strictObject({ ok, op: op('get'), path, value: JsonSchema, version: whole }),
   v.strictObject({ ok, op: op('delete'), path, existed: v.boolean(), index: whole }),
   v.strictObject({ ok, op: op('list'), path, ...page }),
   v.strictObject({
-    ok,
-    op: op('watch'),
-    of: v.literal('value'),
-    path,
-    value: JsonSchema,
-    version: whole,
-    index: whole,
-  }),
-  v.strictObject({
-    ok,
-    op: op('watch'),
-    of: v.literal('children'),
-    path,
-    ...page,
-    index: whole,
-  }),
-  v.strictObject({
     ok: v.literal(false),
-    op: v.picklist(['put', 'delete', 'cas', 'create']),
+    op: v.picklist(['put', 'delete', 'cas']),
     path,
-    reason: v.picklist(['version-mismatch', 'value-mismatch', 'exists', 'quota-exceeded', 'full']),
+    reason: v.picklist(['version-mismatch', 'value-mismatch', 'quota-exceeded', 'full']),
     value: JsonSchema,
     version: whole,
   }),

@@ -1,6 +1,6 @@
 import type { Index, NodeId } from '../core/index.js';
 import { encodeValue, WireError } from '../wire/index.js';
-import { decodeBatchedCommand, listEntryOperations, splitBatch } from './batch.js';
+import { decodeBatchedCommand, listEntryOperations } from './batch.js';
 import { extractChatMessageFromCommand, mentionsChatPath } from './chat.js';
 import {
   type Command,
@@ -21,16 +21,10 @@ import { decodeLogCommand, tryDecodeAnswer } from './envelope.js';
  */
 export type EntryDescription = { readonly author: NodeId; readonly text: string; readonly request: string };
 
-/**
- * Returns a log entry's author and display text. Returns null if the entry holds no user command, sets a
- * watch or creates an ephemeral entry.
- */
+/** Returns a log entry's author and display text, or null if the entry holds no user command. */
 export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const command = decodeLogCommand(entry);
-  if (command?.kind !== 'command') return null;
-  const operation = findFirstCommand(splitBatch(command.operation) ?? [command.operation]);
-  if (operation === null || operation.op === 'watch') return null;
-  if (operation.op === 'create' && operation.ephemeral === true) return null;
+  if (command === null) return null;
   const text = formatLogEntryText(entry);
   const { client: author, session, sequence } = command;
   return text === null ? null : { author, text, request: `${session}/${sequence}` };
@@ -87,8 +81,7 @@ export function extractChatMessageFromEntry(
   const result = parseResult(answer);
   if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
   const entry = decodeLogCommand(command);
-  const found =
-    entry?.kind === 'command' ? extractChatMessageFromCommand(decodeOperation(entry.operation)) : null;
+  const found = entry && extractChatMessageFromCommand(decodeOperation(entry.operation));
   return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 

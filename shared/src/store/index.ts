@@ -12,21 +12,18 @@ export {
   encodeChatCommand,
 } from './chat.js';
 export {
-  type BasicStoreCommand,
   type Command,
   CommandError,
   type CommandResult,
   decodeOperation,
   decodeResult,
   encodeCommandRejection,
-  isEncodedWatchCommand,
   isJson,
   isReadCommand,
   type Json,
   type ReadCommand,
   storeLimits,
   tryDecodeOperation,
-  type WatchKind,
 } from './command.js';
 export {
   formatCommandForDisplay,
@@ -45,20 +42,13 @@ export {
   decodeLogCommand,
   encodeAnswer,
   encodeEnvelope,
-  encodeOpenSession,
-  getImplicitSessionId,
-  isMessagePackArray,
   isResultDiscarded,
   mayClientSubmitCommand,
+  noOperation,
   type StoreAnswer,
   tryDecodeAnswer,
 } from './envelope.js';
 export { encodeOperation, isValidUserPath, parseCommand } from './parse-command.js';
-export {
-  encodeSessionExpiryClaim,
-  isSessionExpiryClaim,
-  sessionRenewalOperation,
-} from './session-operations.js';
-export type { SessionUpdate } from './session-resources.js';
+export { chooseSessionId } from './sessions.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';

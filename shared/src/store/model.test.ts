@@ -3,24 +3,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type BasicStoreCommand,
+  type Command,
   type CommandResult,
+  chooseSessionId,
   createStore,
   decodeAnswer,
   decodeResult,
   encodeEnvelope,
-  encodeOpenSession,
   encodeOperation,
   type Json,
   SnapshotError,
-  type Store,
 } from './index.js';
 
 /** A minimal reference model of the store's documented behaviour. */
 class NaiveStore {
   readonly #entries = new Map<string, { readonly value: Json; readonly version: number }>();
 
-  run(command: BasicStoreCommand, index: number): CommandResult {
+  run(command: Command, index: number): CommandResult {
     const { op, path } = command;
     const { value, version } = this.#entries.get(path) ?? { value: null, version: 0 };
     const refused = (reason: 'version-mismatch' | 'value-mismatch'): CommandResult =>
@@ -66,7 +65,7 @@ const values: fc.Arbitrary<Json> = fc.oneof(
 );
 const versions = fc.option(fc.nat({ max: 3 }), { nil: undefined });
 const condition = (ifVersion: number | undefined): object => (ifVersion === undefined ? {} : { ifVersion });
-const commands: fc.Arbitrary<BasicStoreCommand> = fc.oneof(
+const commands: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ op: fc.constant('get' as const), path: paths }),
   fc.record({
     op: fc.constant('list' as const),
@@ -75,19 +74,14 @@ const commands: fc.Arbitrary<BasicStoreCommand> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), path: paths, from: values, to: values }),
   fc
     .tuple(paths, values, versions)
-    .map(([path, value, version]): BasicStoreCommand => ({ op: 'put', path, value, ...condition(version) })),
+    .map(([path, value, version]): Command => ({ op: 'put', path, value, ...condition(version) })),
   fc
     .tuple(paths, versions)
-    .map(([path, version]): BasicStoreCommand => ({ op: 'delete', path, ...condition(version) })),
+    .map(([path, version]): Command => ({ op: 'delete', path, ...condition(version) })),
 );
 
-const session = 1;
-const opened = (): Store => {
-  const store = createStore();
-  store.apply(1, encodeOpenSession('client', 'client'));
-  return store;
-};
-const entryOf = (command: BasicStoreCommand, sequence: number, firstUnanswered: number): Uint8Array =>
+const session = chooseSessionId(1, 1);
+const entryOf = (command: Command, sequence: number, firstUnanswered: number): Uint8Array =>
   encodeEnvelope({
     client: 'client',
     session,
@@ -106,7 +100,7 @@ describe('the store under random commands', () => {
   it('returns the same results as the reference model', () => {
     fc.assert(
       fc.property(fc.array(commands, { maxLength: 40 }), (submitted) => {
-        const store = opened();
+        const store = createStore();
         const naive = new NaiveStore();
         submitted.forEach((command, at) => {
           const index = store.appliedIndex + 1;
@@ -123,7 +117,7 @@ describe('the store under random commands', () => {
     const copies = fc.array(fc.nat({ max: 9 }), { minLength: 10, maxLength: 40 });
     fc.assert(
       fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (submitted, order) => {
-        const store = opened();
+        const store = createStore();
         const naive = new NaiveStore();
         const first = new Map<number, CommandResult>();
         for (const at of order) {
@@ -146,7 +140,7 @@ describe('the store under random commands', () => {
         fc.array(commands, { maxLength: 30 }),
         fc.array(commands, { maxLength: 30 }),
         (before, after) => {
-          const store = opened();
+          const store = createStore();
           before.forEach((command, at) => {
             store.apply(store.appliedIndex + 1, entryOf(command, at + 1, Math.max(1, at - 3)));
           });
@@ -170,7 +164,7 @@ describe('the store under random commands', () => {
   it('returns the same answer on every node for a log entry of arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 60 })), (entries) => {
-        const [one, other] = [opened(), opened()];
+        const [one, other] = [createStore(), createStore()];
         for (const entry of entries) {
           const index = one.appliedIndex + 1;
           expect(one.apply(index, entry)).toEqual(other.apply(index, entry));
@@ -198,13 +192,13 @@ describe('a corrupted snapshot', () => {
         fc.nat(),
         fc.nat({ max: 7 }),
         (submitted, at, bit) => {
-          const store = opened();
+          const store = createStore();
           submitted.forEach((command, number) => {
             store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
           });
           const bytes = store.snapshot();
           const place = at % bytes.length;
-          const other = opened();
+          const other = createStore();
           const before = other.digest();
           expect(() => other.restore(bytes.subarray(0, place))).toThrow(SnapshotError);
           bytes[place] = (bytes[place] ?? 0) ^ (1 << bit);
@@ -213,7 +207,7 @@ describe('a corrupted snapshot', () => {
           } catch (error) {
             expect(error).toBeInstanceOf(SnapshotError);
             expect(other.digest()).toBe(before);
-            expect(other.appliedIndex).toBe(1);
+            expect(other.appliedIndex).toBe(0);
           }
         },
       ),

@@ -1,11 +1,5 @@
 import { encodeValue } from '../wire/index.js';
-import {
-  type BasicStoreCommand,
-  type Command,
-  CommandError,
-  checkCommand,
-  sequentialPathDigits,
-} from './command.js';
+import { type Command, CommandError, checkCommand } from './command.js';
 
 /*
  * Validation that only the submitting tab performs. Replicas cannot, because it depends on each browser's
@@ -21,8 +15,6 @@ export function isValidUserPath(path: string): boolean {
 }
 
 /** Validates a user's command and normalises its path to NFC. Throws a `CommandError` if it is invalid. */
-export function parseCommand(given: BasicStoreCommand): BasicStoreCommand;
-export function parseCommand(given: unknown): Command;
 export function parseCommand(given: unknown): Command {
   // Treat `{ifVersion: undefined}` like `{}`.
   const fields: { [name: string]: unknown } = Object.fromEntries(
@@ -30,12 +22,7 @@ export function parseCommand(given: unknown): Command {
   );
   if (typeof fields['path'] === 'string') fields['path'] = fields['path'].normalize('NFC');
   const command = checkCommand(fields);
-  // The sequence number extends the last segment, which must still be valid afterwards.
-  const path =
-    command.op === 'create' && command.sequential
-      ? `${command.path}${'0'.repeat(sequentialPathDigits)}`
-      : command.path;
-  if (path !== '/' && !isValidUserPath(path)) throw new CommandError(`path ${rule}`);
+  if (command.path !== '/' && !isValidUserPath(command.path)) throw new CommandError(`path ${rule}`);
   return command;
 }
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { encodeValue } from '../wire/index.js';
-import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimits } from './index.js';
+import { chooseSessionId, createStore, decodeAnswer, encodeEnvelope, storeLimits } from './index.js';
 
 /**
  * The source folders whose code must behave identically on every replica. `parse-command.ts` is exempt, because
@@ -84,10 +84,10 @@ describe('replicas in different browsers', () => {
     expect(put(path)).toBe('bad-command');
   });
 
-  it('handle a malformed session nonce identically, whether or not they were restored from a snapshot', () => {
+  it('handle a malformed client id identically, whether or not they were restored from a snapshot', () => {
     // Enough lone surrogates that the codec replaces them when re-encoding.
     const half = Array.from({ length: 60 }, () => [0xed, 0xa0, 0x80]).flat();
-    const opening = Uint8Array.of(0x93, 1, 0xa1, 0x61, 0xd9, half.length, ...half);
+    const opening = Uint8Array.of(0x95, 0xd9, half.length, ...half, 1, 1, 1, 0xc4, 0);
     const first = createStore();
     first.apply(1, opening);
     const second = createStore();
@@ -99,8 +99,13 @@ describe('replicas in different browsers', () => {
 
 function put(path: string): string {
   const store = createStore();
-  store.apply(1, encodeOpenSession('client', 'client'));
   const operation = encodeValue({ op: 'put', path, value: 1 });
-  const envelope = { client: 'client', session: 1, sequence: 1, firstUnanswered: 1, operation };
-  return decodeAnswer(store.apply(2, encodeEnvelope(envelope))).kind;
+  const envelope = {
+    client: 'client',
+    session: chooseSessionId(1, 1),
+    sequence: 1,
+    firstUnanswered: 1,
+    operation,
+  };
+  return decodeAnswer(store.apply(1, encodeEnvelope(envelope))).kind;
 }

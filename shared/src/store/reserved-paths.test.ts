@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type Command, storeLimits } from './command.js';
-import { decodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
+import { decodeAnswer, encodeEnvelope } from './envelope.js';
 import { encodeOperation } from './parse-command.js';
+import { chooseSessionId } from './sessions.js';
 import { createStore } from './store.js';
 
 /**
@@ -12,8 +13,12 @@ function setUp() {
   const store = createStore();
   const apply = (command: Uint8Array): Uint8Array => store.apply(store.appliedIndex + 1, command);
   const submit = (client: string, command: Command): string => {
-    apply(encodeOpenSession(client, `${store.appliedIndex}`));
-    const envelope = { client, session: store.appliedIndex, sequence: 1, firstUnanswered: 1 };
+    const envelope = {
+      client,
+      session: chooseSessionId(1, store.appliedIndex),
+      sequence: 1,
+      firstUnanswered: 1,
+    };
     return decodeAnswer(apply(encodeEnvelope({ ...envelope, operation: encodeOperation(command) }))).kind;
   };
   return { store, submit };
@@ -26,9 +31,8 @@ describe('the reserved paths below /chat', () => {
     ["overwrite another client's message", say('ada', 'broccoli')],
     ["swap another client's message", { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
     ["delete another client's message", { op: 'delete', path: '/chat/ada' }],
-    ['invent a sender', { op: 'create', path: '/chat/nobody', value: 'broccoli' }],
+    ['invent a sender', say('nobody', 'broccoli')],
     ['invent a sender with a deeper path', say('nobody/eve', 'broccoli')],
-    ['number its own path', { op: 'create', path: '/chat/eve', value: 'broccoli', sequential: true }],
   ])('a client cannot %s', (_, command) => {
     const { store, submit } = setUp();
     submit('ada', say('ada', 'pizza'));

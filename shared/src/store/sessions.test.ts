@@ -3,34 +3,37 @@ import {
   maxCachedAnswerBytesPerSession,
   maxCachedAnswersPerSession,
   maxSessions,
+  maxSessionsPerClient,
   maxTotalCachedAnswerBytes,
 } from './bounds.js';
 import {
+  chooseSessionId,
   createStore,
   decodeAnswer,
   decodeResult,
   encodeEnvelope,
-  encodeOpenSession,
   encodeOperation,
   type Store,
   type StoreAnswer,
 } from './index.js';
 
+const neverOpened = 1_000_000;
 let store: Store;
 
 function apply(command: Uint8Array): StoreAnswer {
   return decodeAnswer(store.apply(store.appliedIndex + 1, command));
 }
 
-function opened(client: string, nonce: string): number {
-  const answer = apply(encodeOpenSession(client, nonce));
-  if (answer.kind !== 'opened') throw new Error('the session was not opened');
-  return answer.session;
+/** Returns the session with which the store replaces an unknown one. */
+function replace(client: string, unknown: number): number {
+  const answer = apply(entry(unknown, 1, 1, 0, client));
+  if (answer.kind !== 'session-expired') throw new Error('the session was not replaced');
+  return answer.nextSession;
 }
 
 /** Opens a session for a new client whose name is the session id. */
 function open(): number {
-  return opened(`${store.appliedIndex + 1}`, '');
+  return replace(`${store.appliedIndex + 1}`, neverOpened);
 }
 
 /** Returns a command that writes `/count`, whose version shows how often a command was executed. */
@@ -55,13 +58,9 @@ beforeEach(() => {
 });
 
 describe('a session', () => {
-  it('is identified by the log index of the entry that opened it', () => {
-    expect([open(), open()]).toEqual([1, 2]);
-  });
-
   it('executes nothing if it was never opened', () => {
     open();
-    expect(apply(entry(7, 1))).toEqual({ kind: 'session-expired' });
+    expect(apply(entry(7, 1))).toMatchObject({ kind: 'session-expired' });
     expect(version()).toBe(0);
   });
 
@@ -115,16 +114,16 @@ describe('a session', () => {
     open();
     expect(apply(entry(quiet, 2))).toMatchObject({ kind: 'result' });
     for (let others = 1; others < maxSessions; others++) open();
-    expect(apply(entry(active, 3))).toEqual({ kind: 'session-expired' });
     expect(apply(entry(quiet, 3))).toMatchObject({ kind: 'result' });
+    expect(apply(entry(active, 3))).toMatchObject({ kind: 'session-expired' });
   });
 
   it('is evicted when it has too many unacknowledged answers', () => {
     const session = open();
     for (let sequence = 1; sequence <= maxCachedAnswersPerSession; sequence++)
       apply(entry(session, sequence));
-    expect(apply(entry(session, maxCachedAnswersPerSession + 1))).toEqual({ kind: 'session-expired' });
-    expect(apply(entry(session, maxCachedAnswersPerSession + 1, maxCachedAnswersPerSession))).toEqual({
+    expect(apply(entry(session, maxCachedAnswersPerSession + 1))).toMatchObject({ kind: 'session-expired' });
+    expect(apply(entry(session, maxCachedAnswersPerSession + 1, maxCachedAnswersPerSession))).toMatchObject({
       kind: 'session-expired',
     });
     expect(version()).toBe(maxCachedAnswersPerSession);
@@ -146,26 +145,24 @@ describe('a session', () => {
     expect(apply(entry(other, 2))).toMatchObject({ kind: 'result' });
   });
 
-  it('is opened only once if the request to open it is repeated with the same nonce', () => {
-    expect([opened('a', '1'), opened('a', '2'), opened('b', '1'), opened('a', '1')]).toEqual([1, 2, 3, 1]);
-    expect(apply(entry(1, 1, 1, 0, 'a'))).toMatchObject({ kind: 'result' });
-  });
-
   it('ignores commands from any client but its opener', () => {
-    const session = opened('owner', '');
+    const session = replace('owner', neverOpened);
     apply(entry(session, 1, 1, 'mine', 'owner'));
     const far = Number.MAX_SAFE_INTEGER;
-    expect(apply(entry(session, far, far, 'theirs', 'other'))).toEqual({ kind: 'session-expired' });
+    expect(apply(entry(session, far, far, 'theirs', 'other'))).toMatchObject({ kind: 'session-expired' });
     expect(apply(entry(session, 2, 2, 'mine', 'owner'))).toMatchObject({ kind: 'result' });
     expect(version()).toBe(2);
   });
 
   it('is not evicted by another client that opens many sessions', () => {
-    const session = opened('honest', '');
-    const greedy = Array.from({ length: maxSessions + 1 }, (_, at) => opened('greedy', `${at}`));
+    const session = replace('honest', neverOpened);
+    const greedy = Array.from({ length: maxSessions + 1 }, (_, at) => replace('greedy', neverOpened + at));
     expect(apply(entry(session, 1, 1, 0, 'honest'))).toMatchObject({ kind: 'result' });
-    const kinds = greedy.slice(-5).map((own) => apply(entry(own, 1, 1, 0, 'greedy')).kind);
-    expect(kinds).toEqual(['session-expired', 'result', 'result', 'result', 'result']);
+    const kinds = greedy
+      .slice(-5)
+      .reverse()
+      .map((own) => apply(entry(own, 1, 1, 0, 'greedy')).kind);
+    expect(kinds).toEqual(['result', 'result', 'result', 'result', 'session-expired']);
   });
 
   it('keeps its answers when other sessions exceed the total size limit', () => {
@@ -185,5 +182,52 @@ describe('a session', () => {
     }
     expect(apply(entry(quiet, 1))).toMatchObject({ kind: 'result' });
     expect(version()).toBe(2);
+  });
+});
+
+describe('a session whose id the client has chosen', () => {
+  const commandOf = (session: number, client = 'ada'): Uint8Array => entry(session, 1, 1, 0, client);
+  const first = chooseSessionId(1, 7);
+
+  function restoreFromSnapshot(): void {
+    const snapshot = store.snapshot();
+    store = createStore();
+    store.restore(snapshot);
+  }
+
+  it('is opened by its first command, and belongs to the client that sent it', () => {
+    expect([apply(commandOf(first)).kind, apply(commandOf(first)).kind]).toEqual(['result', 'result']);
+    expect(apply(commandOf(first, 'jun')).kind).toBe('session-expired');
+    expect(version()).toBe(1);
+  });
+
+  it.each([
+    ['its own client', maxSessionsPerClient, (): string => 'ada'],
+    ['more clients than the store can remember', 3 * maxSessions, (at: number): string => `client ${at}`],
+  ])('does not execute a duplicate after %s evicted it, even from a snapshot', (_, count, clientAt) => {
+    apply(commandOf(first));
+    for (let at = 1; at <= count; at++) apply(commandOf(first + at, clientAt(at)));
+    const executed = version();
+    expect(apply(commandOf(first)).kind).toBe('session-expired');
+    restoreFromSnapshot();
+    expect(apply(commandOf(first)).kind).toBe('session-expired');
+    expect(version()).toBe(executed);
+  });
+
+  it('is replaced at once when the record of evicted sessions is full, and no duplicate executes', () => {
+    const commands = Array.from({ length: 3 * maxSessions }, (_, at) =>
+      commandOf(first + at, `client ${at}`),
+    );
+    for (const command of [...commands, ...commands]) apply(command);
+    expect(version()).toBe(2 * maxSessions);
+    const replacement = replace('ada', chooseSessionId(2, 7));
+    expect(apply(commandOf(replacement)).kind).toBe('result');
+  });
+
+  it('has one replacement for all commands that were in flight, even from a snapshot', () => {
+    apply(commandOf(first, 'jun'));
+    expect([replace('ada', first), replace('eve', first), replace('ada', first)]).toEqual([2, 3, 2]);
+    restoreFromSnapshot();
+    expect(replace('ada', first)).toBe(2);
   });
 });

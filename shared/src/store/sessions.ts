@@ -1,4 +1,4 @@
-import type { NodeId } from '../core/index.js';
+import type { Index, NodeId } from '../core/index.js';
 import {
   cachedAnswerOverheadBytes,
   maxCachedAnswerBytesPerSession,
@@ -7,11 +7,26 @@ import {
   maxSessionsPerClient,
   maxTotalCachedAnswerBytes,
 } from './bounds.js';
-import { type CommandEnvelope, isImplicitSessionId } from './envelope.js';
+import type { CommandEnvelope } from './envelope.js';
+
+const sessionIdsPerIncarnation = 2 ** 32;
+
+/**
+ * Returns an id for a session that the client's first command opens. `incarnation` is at least 1, so the id is above any
+ * log index. `random` distinguishes the client from others, and from its own incarnations before it lost its disk.
+ */
+export function chooseSessionId(incarnation: number, random: number): number {
+  return incarnation * sessionIdsPerIncarnation + (random % sessionIdsPerIncarnation);
+}
+
+function isChosenByClient(id: number): boolean {
+  return id >= sessionIdsPerIncarnation;
+}
 
 type Session = {
   readonly client: NodeId;
-  readonly nonce: string;
+  /** The id of the session that this one has replaced, or 0. */
+  readonly replaced: number;
   firstUnanswered: number;
   bytes: number;
   readonly answers: Map<number, Uint8Array>;
@@ -26,7 +41,7 @@ export type SessionState = readonly [
   firstUnanswered: number,
   answers: readonly (readonly [sequence: number, answer: Uint8Array])[],
   client: NodeId,
-  nonce: string,
+  replaced: number,
 ];
 
 /**
@@ -40,34 +55,30 @@ export type SessionLookup =
 /**
  * Deduplicates client commands by caching the answers in each session (Raft dissertation, section 6.3). The
  * table is derived from the log, so it is identical on all nodes.
+ *
+ * A client's first command opens a session under an id that the client has chosen. The table is bounded, so it evicts
+ * sessions. An evicted session must never be opened again, because its delayed duplicates would execute a second time. The
+ * table therefore records the chosen ids that it has evicted, and accepts no new chosen id once that record is full.
+ *
+ * A command in an unknown session is not executed. Its client gets a replacement, whose id is the command's log index. That
+ * id needs no record, because no later entry has the same index.
  */
 export class SessionTable {
   /** The sessions by id, ordered from least to most recently used in the log. */
   private readonly sessions = new Map<number, Session>();
   private totalBytes = 0;
-  private ended: number[] = [];
-  /** The implicit sessions that have ended. Reopening one would execute its delayed duplicates again. */
-  private endedImplicit: number[] = [];
-
-  /** Opens session `id` for a client and returns it, or returns the existing session with the same nonce. */
-  open(id: number, client: NodeId, nonce: string): number {
-    const own = [...this.sessions].filter(([, session]) => session.client === client);
-    const known = own.find(([, session]) => session.nonce === nonce);
-    if (known !== undefined) return known[0];
-    const [leastUsed] = own;
-    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.evict(leastUsed[0]);
-    this.sessions.set(id, { client, nonce, firstUnanswered: 1, bytes: 0, answers: new Map() });
-    if (this.sessions.size > maxSessions) this.evictOldest();
-    return id;
-  }
+  /** The chosen ids of evicted sessions. It holds at most `maxSessions`. */
+  private evicted: number[] = [];
 
   /**
-   * Returns whether a command in session `id` would open that session. Once the record of ended sessions is
-   * full, clients must open their sessions explicitly.
+   * Returns the session that replaces a client's unknown session, and opens it under the id `index` if necessary. All
+   * commands that were in flight in the unknown session thus get the same replacement.
    */
-  canOpenImplicitly(id: number): boolean {
-    if (!isImplicitSessionId(id) || this.sessions.has(id)) return false;
-    return this.endedImplicit.length < maxSessions && !this.endedImplicit.includes(id);
+  replace(client: NodeId, unknown: number, index: Index): number {
+    for (const [id, session] of this.sessions)
+      if (session.client === client && session.replaced === unknown) return id;
+    this.open(index, client, unknown);
+    return index;
   }
 
   /**
@@ -81,7 +92,7 @@ export class SessionTable {
     sequence,
     firstUnanswered,
   }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
-    if (this.canOpenImplicitly(id)) this.open(id, client, `${id}`);
+    if (this.canClientOpen(id)) this.open(id, client, 0);
     const session = this.sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
     this.sessions.delete(id);
@@ -107,52 +118,48 @@ export class SessionTable {
     while (this.totalBytes > maxTotalCachedAnswerBytes) this.evictLargest();
   }
 
-  /** Returns the client that owns a session, or undefined if the session does not exist. */
-  clientOf(id: number): NodeId | undefined {
-    return this.sessions.get(id)?.client;
-  }
-
-  /** Ends a session. Its later commands are treated like those of an unknown session. */
-  end(id: number): void {
-    if (this.sessions.has(id)) this.evict(id);
-  }
-
-  /** Returns the sessions that have ended, for any reason, since the last call. */
-  takeEnded(): readonly number[] {
-    const ended = this.ended;
-    if (ended.length > 0) this.ended = [];
-    return ended;
-  }
-
   /** Upper bound on the snapshot size of all cached answers. */
   get bytes(): number {
     return this.totalBytes;
   }
 
   state(): SessionState[] {
-    return [...this.sessions].map(([id, { client, nonce, firstUnanswered, answers }]) => [
+    return [...this.sessions].map(([id, { client, replaced, firstUnanswered, answers }]) => [
       id,
       firstUnanswered,
       [...answers],
       client,
-      nonce,
+      replaced,
     ]);
   }
 
-  get endedImplicitSessions(): readonly number[] {
-    return this.endedImplicit;
+  get evictedIds(): readonly number[] {
+    return this.evicted;
   }
 
-  static from(states: readonly SessionState[], endedImplicit: readonly number[] = []): SessionTable {
+  static from(states: readonly SessionState[], evicted: readonly number[] = []): SessionTable {
     const sessions = new SessionTable();
-    sessions.endedImplicit = [...endedImplicit];
-    for (const [id, firstUnanswered, answers, client, nonce] of states) {
+    sessions.evicted = [...evicted];
+    for (const [id, firstUnanswered, answers, client, replaced] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
-      sessions.sessions.set(id, { client, nonce, firstUnanswered, bytes, answers: new Map(answers) });
+      sessions.sessions.set(id, { client, replaced, firstUnanswered, bytes, answers: new Map(answers) });
       sessions.totalBytes += bytes;
     }
     return sessions;
+  }
+
+  private canClientOpen(id: number): boolean {
+    if (!isChosenByClient(id) || this.sessions.has(id)) return false;
+    return this.evicted.length < maxSessions && !this.evicted.includes(id);
+  }
+
+  private open(id: number, client: NodeId, replaced: number): void {
+    const own = [...this.sessions].filter(([, session]) => session.client === client);
+    const [leastUsed] = own;
+    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.evict(leastUsed[0]);
+    this.sessions.set(id, { client, replaced, firstUnanswered: 1, bytes: 0, answers: new Map() });
+    if (this.sessions.size > maxSessions) this.evictOldest();
   }
 
   private discardAcknowledged(session: Session, firstUnanswered: number): void {
@@ -202,7 +209,6 @@ export class SessionTable {
   private evict(id: number): void {
     this.totalBytes -= this.sessions.get(id)?.bytes ?? 0;
     this.sessions.delete(id);
-    this.ended.push(id);
-    if (isImplicitSessionId(id) && this.endedImplicit.length < maxSessions) this.endedImplicit.push(id);
+    if (isChosenByClient(id) && this.evicted.length < maxSessions) this.evicted.push(id);
   }
 }

@@ -7,23 +7,13 @@ import { decodeSnapshot, encodeSnapshot, SnapshotError, storeDigestLengthBytes }
 const digest = new Uint8Array(storeDigestLengthBytes);
 const entry = (path: string, version = 1) => [path, { value: 0, version, writer: 'client' }] as const;
 const session = (id: number, ...sequences: readonly number[]) =>
-  [id, 1, sequences.map((sequence) => [sequence, new Uint8Array(1)]), 'client', `${id}`] as const;
-const owner = (id: number, ...places: readonly string[]): readonly unknown[] => [
-  id,
-  'client',
-  1_000,
-  1,
-  [],
-  0,
-  [],
-  places.map((place, i) => [i + 1, place]),
-];
+  [id, 1, sequences.map((sequence) => [sequence, new Uint8Array(1)]), 'client', 0] as const;
 const numbers = (length: number) => Array.from({ length }, (_, i) => i + 1);
 
 describe('a store snapshot', () => {
   it('decodes to the stored entries, and to the sessions with their cached answers', () => {
     const bytes = encodeValue([
-      4,
+      5,
       9,
       digest,
       [[entry('/a')], [entry('/b', 2)]],
@@ -31,18 +21,17 @@ describe('a store snapshot', () => {
       [],
     ]);
     expect(decodeSnapshot(bytes)).toEqual({
-      endedImplicitSessions: [],
       appliedIndex: 9,
       digest,
       entries: [entry('/a'), entry('/b', 2)],
       sessions: [session(3, 1, 2), session(4, 1)],
-      resources: [],
+      evictedSessions: [],
     });
   });
 
   it("splits its entries into groups that fit the decoder's limit on array length, and reads them all back", () => {
     const entries = numbers(10_001).map((at) => entry(`/${at}`));
-    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries, sessions: [], resources: [] });
+    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries, sessions: [], evictedSessions: [] });
     const [, , , groups] = decodeValue(bytes) as readonly (readonly (readonly unknown[])[])[];
     expect(groups?.map(({ length }) => length)).toEqual([10_000, 1]);
     const read = decodeSnapshot(bytes).entries;
@@ -50,20 +39,20 @@ describe('a store snapshot', () => {
   });
 
   it("of an empty store decodes to data that does not share the snapshot's buffer", () => {
-    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], resources: [] });
-    expect(decodeValue(bytes)).toEqual([4, 9, digest, [], [], []]);
+    const bytes = encodeSnapshot({ appliedIndex: 9, digest, entries: [], sessions: [], evictedSessions: [] });
+    expect(decodeValue(bytes)).toEqual([5, 9, digest, [], [], []]);
     expect(decodeSnapshot(bytes).digest.buffer.byteLength).toBe(storeDigestLengthBytes);
   });
 
   it('is rejected if truncated', () => {
-    expect(() => decodeSnapshot(encodeValue([4, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
+    expect(() => decodeSnapshot(encodeValue([5, 9, digest, [], [], []]).subarray(0, -1))).toThrow(
       SnapshotError,
     );
   });
 
   it('preserves a short string that starts with a byte-order mark', () => {
     const marked = ['/a', { value: { '\ufeffx': '\ufeffx' }, version: 1, writer: 'client' }];
-    expect(decodeSnapshot(encodeValue([4, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
+    expect(decodeSnapshot(encodeValue([5, 9, digest, [[marked]], [], []])).entries).toEqual([marked]);
   });
 
   it.each<[string, unknown, string]>([
@@ -71,73 +60,34 @@ describe('a store snapshot', () => {
     ['without a version', ['3', 9, digest, [], [], []], 'invalid store snapshot: 0'],
     [
       'with a digest that is not binary',
-      [4, 9, 'x'.repeat(storeDigestLengthBytes), [], [], []],
+      [5, 9, 'x'.repeat(storeDigestLengthBytes), [], [], []],
       'invalid store snapshot: 2',
     ],
     [
       'with a value that is not JSON',
-      [4, 9, digest, [[['/a', { value: digest, version: 1, writer: 'client' }]]], [], []],
+      [5, 9, digest, [[['/a', { value: digest, version: 1, writer: 'client' }]]], [], []],
       '3.0.0.1.value',
     ],
-    ['with session id 0', [4, 9, digest, [], [session(0)], []], '4.0.0'],
-    ['with sequence number 0', [4, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
-    ['with too long a name', [4, 9, digest, [], [[1, 1, [], 'x'.repeat(65), '']], []], '4.0.3'],
+    ['with session id 0', [5, 9, digest, [], [session(0)], []], '4.0.0'],
+    ['with sequence number 0', [5, 9, digest, [], [session(3, 0)], []], '4.0.2.0.0'],
+    ['with too long a name', [5, 9, digest, [], [[1, 1, [], 'x'.repeat(65), 0]], []], '4.0.3'],
     ['of another version', [2, 9, digest, [], [], []], 'start a new run'],
-    ['with a negative applied index', [4, -1, digest, [], [], []], 'invalid store snapshot'],
-    ['with a truncated digest', [4, 9, digest.subarray(1), [], [], []], 'a digest'],
-    ['with an entry twice', [4, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
-    ['with an entry of version 0', [4, 9, digest, [[entry('/a', 0)]], [], []], 'invalid store snapshot'],
-    ['with an invalid path', [4, 9, digest, [[entry('a')]], [], []], 'a path'],
-    ['with too many entries', [4, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
-    [
-      'with an entry of an unknown owner',
-      [
-        4,
-        9,
-        digest,
-        [[['/a', { value: 0, version: 1, writer: 'client', owner: 4 }]]],
-        [session(3)],
-        [owner(3)],
-      ],
-      'without an owning session',
-    ],
-    [
-      'with an owner that has no session',
-      [4, 9, digest, [], [session(3)], [owner(4)]],
-      'without an owning session',
-    ],
-    ['with an owner twice', [4, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
-    [
-      'with a watch twice',
-      [4, 9, digest, [], [session(3), session(4)], [owner(3, 'value /a'), owner(4, 'value /b')]],
-      'one watch twice',
-    ],
-    [
-      'with a watch of an unknown kind',
-      [4, 9, digest, [], [session(3)], [owner(3, 'size /a')]],
-      'a watch key',
-    ],
-    [
-      'with a watch on an invalid path',
-      [4, 9, digest, [], [session(3)], [owner(3, 'value a')]],
-      'a watch key',
-    ],
-    [
-      'with too many watches',
-      [4, 9, digest, [], [session(3)], [owner(3, ...numbers(410).map(() => 'value /a'))]],
-      '5.0.7',
-    ],
-    ['with a malformed event', [4, 9, digest, [], [session(3)], [owner(3).with(6, [[1, 2]])]], '5.0.6'],
-    ['with a session twice', [4, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
-    ['with an answer twice', [4, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
+    ['with a negative applied index', [5, -1, digest, [], [], []], 'invalid store snapshot'],
+    ['with a truncated digest', [5, 9, digest.subarray(1), [], [], []], 'a digest'],
+    ['with an entry twice', [5, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
+    ['with an entry of version 0', [5, 9, digest, [[entry('/a', 0)]], [], []], 'invalid store snapshot'],
+    ['with an invalid path', [5, 9, digest, [[entry('a')]], [], []], 'a path'],
+    ['with too many entries', [5, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
+    ['with a session twice', [5, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
+    ['with an answer twice', [5, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [
       'with too many sessions',
-      [4, 9, digest, [], numbers(maxSessions + 1).map((id) => session(id)), []],
+      [5, 9, digest, [], numbers(maxSessions + 1).map((id) => session(id)), []],
       'invalid store snapshot',
     ],
     [
       'with too many answers in a session',
-      [4, 9, digest, [], [session(3, ...numbers(maxCachedAnswersPerSession + 1))], []],
+      [5, 9, digest, [], [session(3, ...numbers(maxCachedAnswersPerSession + 1))], []],
       'invalid store snapshot',
     ],
   ])('rejects a snapshot %s', (_what, content, why) => {
@@ -149,7 +99,7 @@ describe('a store snapshot', () => {
 describe('cached answers', () => {
   const withAnswers = (...sequences: readonly number[]): SessionTable => {
     const sessions = new SessionTable();
-    sessions.open(1, 'client', '');
+    sessions.replace('client', 100, 1);
     for (const sequence of sequences) sessions.cacheAnswer(1, sequence, new Uint8Array(10));
     return sessions;
   };
@@ -176,7 +126,7 @@ describe('cached answers', () => {
     const sessions = withAnswers(1, 2);
     sessions.cacheAnswer(7, 1, new Uint8Array(10));
     expect(cached(sessions)).toEqual([[1, 1, [1, 2]]]);
-    for (const id of [2, 3, 4, 5]) sessions.open(id, 'client', `${id}`);
+    for (const id of [2, 3, 4, 5]) sessions.replace('client', 100 + id, id);
     expect([cached(sessions).length, sessions.bytes]).toEqual([4, 0]);
   });
 });

@@ -1,20 +1,13 @@
 import * as v from 'valibot';
 import { maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import {
-  maxCachedAnswersPerSession,
-  maxSessionExpiryClaims,
-  maxSessions,
-  maxWatchBytesPerSession,
-  watchOverheadBytes,
-} from './bounds.js';
+import { maxCachedAnswersPerSession, maxSessions } from './bounds.js';
 import { isJson, isValidStorePath, storeLimits } from './command.js';
-import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
 import type { KeyValueEntry } from './tree.js';
 
-/** The snapshot format version. Version 4 added the writer of each entry. */
-const format = 4;
+/** The snapshot format version. */
+const format = 5;
 /** Entries are stored in groups of this size, because the codec limits the length of a list. */
 const maxGroupSize = 10_000;
 export const storeDigestLengthBytes = 16;
@@ -29,8 +22,7 @@ export type SnapshotContent = {
   readonly digest: Uint8Array;
   readonly entries: readonly (readonly [path: string, entry: KeyValueEntry])[];
   readonly sessions: readonly SessionState[];
-  readonly resources: readonly SessionResourcesState[];
-  readonly endedImplicitSessions?: readonly number[];
+  readonly evictedSessions: readonly number[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -48,24 +40,9 @@ const EntrySchema = v.tuple([
     value: v.custom<KeyValueEntry['value']>((value) => isJson(value)),
     version: positive,
     writer: name,
-    owner: v.exactOptional(positive),
   }),
 ]);
 const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswersPerSession));
-const maxWatches = maxWatchBytesPerSession / watchOverheadBytes;
-const SessionResourcesSchema = v.tuple([
-  positive,
-  name,
-  positive,
-  positive,
-  v.pipe(v.array(name), v.maxLength(maxSessionExpiryClaims)),
-  whole,
-  v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(maxWatches)),
-  v.pipe(
-    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isWatchKey, 'a watch key'))])),
-    v.maxLength(maxWatches),
-  ),
-]);
 const SnapshotSchema = v.tuple([
   v.literal(format),
   whole,
@@ -77,18 +54,16 @@ const SnapshotSchema = v.tuple([
     v.array(v.pipe(v.array(EntrySchema), v.maxLength(maxGroupSize))),
     v.maxLength(storeLimits.maxEntries / maxGroupSize),
   ),
-  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(maxSessions)),
-  v.pipe(v.array(SessionResourcesSchema), v.maxLength(maxSessions)),
-  v.optional(v.pipe(v.array(positive), v.maxLength(maxSessions)), []),
+  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, whole])), v.maxLength(maxSessions)),
+  v.pipe(v.array(positive), v.maxLength(maxSessions)),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {
-  const { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions = [] } = content;
+  const { appliedIndex, digest, entries, sessions, evictedSessions } = content;
   const groups: SnapshotContent['entries'][] = [];
   for (let from = 0; from < entries.length; from += maxGroupSize)
     groups.push(entries.slice(from, from + maxGroupSize));
-  const fields = [format, appliedIndex, digest, groups, sessions, resources];
-  return encodeValue(endedImplicitSessions.length === 0 ? fields : [...fields, endedImplicitSessions]);
+  return encodeValue([format, appliedIndex, digest, groups, sessions, evictedSessions]);
 }
 
 /** Decodes and validates a store snapshot. Throws a `SnapshotError` if it is invalid. */
@@ -101,7 +76,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
     const [issue] = parsed.issues;
     throw new SnapshotError(`invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`);
   }
-  const [, appliedIndex, digest, groups, sessions, resources, endedImplicitSessions] = parsed.output;
+  const [, appliedIndex, digest, groups, sessions, evictedSessions] = parsed.output;
   const entries = groups.flat();
   rejectDuplicates(
     'entry',
@@ -116,32 +91,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
       'answer',
       answers.map(([sequence]) => sequence),
     );
-  checkOwners(entries, sessions, resources);
-  return { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions };
-}
-
-/**
- * Checks that every watch and ephemeral entry belongs to an existing session, and that no watch appears
- * twice.
- */
-function checkOwners(
-  entries: SnapshotContent['entries'],
-  sessions: readonly SessionState[],
-  resources: readonly SessionResourcesState[],
-): void {
-  const clients = new Map(sessions.map(([id, , , client]) => [id, client]));
-  const owners = resources.map(([session]) => session);
-  rejectDuplicates('owner', owners);
-  rejectDuplicates(
-    'watch',
-    resources.flatMap(([, , , , , , , watches]) => watches.map(([watch]) => watch)),
-  );
-  const known = new Set(owners);
-  const isOwned = ([, { owner }]: SnapshotContent['entries'][number]): boolean =>
-    owner === undefined || known.has(owner);
-  const isSession = ([session, client]: SessionResourcesState): boolean => clients.get(session) === client;
-  if (!entries.every(isOwned) || !resources.every(isSession))
-    throw new SnapshotError('a snapshot holds a resource without an owning session');
+  return { appliedIndex, digest, entries, sessions, evictedSessions };
 }
 
 function readValue(snapshot: Uint8Array): unknown {

@@ -1,16 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { utf8Length } from '../core/index.js';
 import { encodeValue, maxFrameBytes } from '../wire/index.js';
-import { maxSessionsPerClient } from './bounds.js';
 import {
   type CommandResult,
+  chooseSessionId,
   createStore,
   decodeAnswer,
   decodeResult,
   encodeEnvelope,
-  encodeOpenSession,
   encodeOperation,
-  getImplicitSessionId,
   type Store,
   type StoreAnswer,
   storeLimits,
@@ -24,14 +22,8 @@ function apply(command: Uint8Array | null, to: Store = store): StoreAnswer | nul
   return answer.length === 0 ? null : decodeAnswer(answer);
 }
 
-let session: number;
+const session = chooseSessionId(1, 1);
 let sequence: number;
-
-function openSession(): number {
-  const answer = apply(encodeOpenSession('client', `client ${store.appliedIndex}`));
-  if (answer?.kind !== 'opened') throw new Error('the session was not opened');
-  return answer.session;
-}
 
 function run(command: unknown): CommandResult {
   sequence += 1;
@@ -57,7 +49,6 @@ const list = (path: string): readonly string[] => {
 
 beforeEach(() => {
   store = createStore();
-  session = openSession();
   sequence = 0;
 });
 
@@ -75,9 +66,9 @@ describe('a path', () => {
       op: 'put',
       path: '/a',
       version: 1,
-      index: 2,
+      index: 1,
     });
-    expect(put('/a', 'other')).toMatchObject({ ok: true, version: 2, index: 3 });
+    expect(put('/a', 'other')).toMatchObject({ ok: true, version: 2, index: 2 });
     expect(read({ op: 'get', path: '/a' })).toMatchObject({ value: 'other', version: 2 });
   });
 
@@ -90,7 +81,7 @@ describe('a path', () => {
   it('has no value after a delete, and gets version 1 on the next write', () => {
     put('/a', 1);
     put('/a', 2);
-    expect(remove('/a')).toEqual({ ok: true, op: 'delete', path: '/a', existed: true, index: 4 });
+    expect(remove('/a')).toEqual({ ok: true, op: 'delete', path: '/a', existed: true, index: 3 });
     expect(remove('/a')).toMatchObject({ ok: true, existed: false });
     expect(read({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 0 });
     expect(put('/a', 3)).toMatchObject({ version: 1 });
@@ -134,7 +125,7 @@ describe('a path', () => {
       op: 'cas',
       path: '/a',
       version: 2,
-      index: 4,
+      index: 3,
     });
   });
 
@@ -189,7 +180,7 @@ describe('a log entry', () => {
   it('changes only the applied index and the digest if it is a no-op', () => {
     const before = store.digest();
     expect(apply(null)).toBe(null);
-    expect(store.appliedIndex).toBe(2);
+    expect(store.appliedIndex).toBe(1);
     expect(store.digest()).not.toBe(before);
   });
 
@@ -201,8 +192,8 @@ describe('a log entry', () => {
     ['no bytes', new Uint8Array(0)],
     ['undecodable bytes', new Uint8Array([0xc1, 0xff])],
     ['a value that is not a command', encodeValue({ op: 'put' })],
-    ['an unknown tag', encodeValue([7])],
-    ['a session that is text', encodeValue([0, 'x', 1, 1, new Uint8Array(0)])],
+    ['a list that is too short', encodeValue([7])],
+    ['a session that is text', encodeValue(['client', 'x', 1, 1, new Uint8Array(0)])],
   ])('is answered with a `bad-command` error if it is malformed: %s', (_, bytes) => {
     expect(apply(bytes)).toMatchObject({ kind: 'bad-command' });
   });
@@ -220,7 +211,6 @@ describe('a log entry', () => {
     'is answered with a `bad-command` error on every node if its operation is invalid: %s',
     (_, operation) => {
       const other = createStore();
-      apply(encodeOpenSession('client', 'client 0'), other);
       const entry = encodeEnvelope({ client: 'client', session, sequence: 1, firstUnanswered: 1, operation });
       expect(apply(entry)).toMatchObject({ kind: 'bad-command' });
       apply(entry, other);
@@ -286,7 +276,7 @@ describe("the store's digest", () => {
     const commands = [1, 2, 3].map((value) =>
       encodeEnvelope({
         client: 'client',
-        session: 1,
+        session,
         sequence: value,
         firstUnanswered: 1,
         operation: encodeOperation({ op: 'put', path: '/a', value }),
@@ -294,36 +284,11 @@ describe("the store's digest", () => {
     );
     const digestAfter = (order: readonly number[]): string => {
       const fresh = createStore();
-      apply(encodeOpenSession('client', 'c'), fresh);
       for (const at of order) apply(commands[at] ?? null, fresh);
       return fresh.digest();
     };
     expect(digestAfter([0, 1, 2])).toBe(digestAfter([0, 1, 2]));
     expect(digestAfter([0, 1, 2])).toMatch(/^[0-9a-f]{32}$/);
     expect(new Set([[0, 1, 2], [1, 0, 2], [0, 1], [0, 1, 1], []].map(digestAfter)).size).toBe(5);
-  });
-});
-
-describe('an implicit session', () => {
-  const operation = encodeOperation({ op: 'put', path: '/x', value: 1 });
-  const commandOf = (incarnation: number, client = 'ada') =>
-    encodeEnvelope({
-      client,
-      session: getImplicitSessionId(incarnation, 7),
-      sequence: 1,
-      firstUnanswered: 1,
-      operation,
-    });
-
-  it('belongs to the client that used it first', () => {
-    expect(apply(commandOf(1))?.kind).toBe('result');
-    expect(apply(commandOf(1, 'jun'))?.kind).toBe('session-expired');
-  });
-
-  it('is not reopened by a duplicate after its eviction, even from a snapshot', () => {
-    for (let i = 0; i <= maxSessionsPerClient; i++) apply(commandOf(i + 1));
-    const restored = createStore();
-    restored.restore(store.snapshot());
-    for (const each of [store, restored]) expect(apply(commandOf(1), each)?.kind).toBe('session-expired');
   });
 });

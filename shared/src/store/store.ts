@@ -8,26 +8,17 @@ import {
   CommandError,
   type CommandResult,
   decodeOperation,
-  type EphemeralOwner,
   encodeCommandRejection,
   isReadCommand,
 } from './command.js';
-import { StoreContents } from './contents.js';
+import { type CommandOrigin, StoreContents } from './contents.js';
 import {
   type CommandEnvelope,
   decodeLogCommand,
   encodeAnswer,
-  isMessagePackArray,
   resultDiscardedAnswer,
   type StoreAnswer,
 } from './envelope.js';
-import {
-  decodeSessionExpiryClaim,
-  isSessionExpiryClaim,
-  isSessionRenewal,
-  type SessionExpiryClaim,
-} from './session-operations.js';
-import { type CommandOrigin, SessionResources, type SessionUpdate } from './session-resources.js';
 import { SessionTable } from './sessions.js';
 import { decodeSnapshot, encodeSnapshot, storeDigestLengthBytes } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
@@ -43,21 +34,13 @@ export interface Store {
    * `decodeAnswer`) for any input bytes. A null command is a no-op with an empty answer.
    */
   apply(index: Index, command: Uint8Array | null): Uint8Array;
-  /**
-   * Returns the clients that need a notification: their watches have fired since the last call, and no answer
-   * has carried the events to them yet.
-   */
-  takeClientsToNotify(): readonly NodeId[];
   /** Returns the last client that has exceeded its quota since the previous call, if any. */
   takeClientOverQuota(): NodeId | null;
   /**
    * Runs a read-only command without going through the log, and returns its encoded result (see
-   * `decodeResult`). If the command names a session, the reply also carries the session's pending watch
-   * events (see `decodeAnswer`).
+   * `decodeResult`).
    */
   query(operation: Uint8Array): Uint8Array;
-  /** Returns the sessions that expire when idle, each with the index of its last command. */
-  expirableSessions(): readonly (SessionExpiryClaim & EphemeralOwner)[];
   /**
    * Takes the latest chat message of each client and counts how many clients sent each value. Skips clients
    * for which `isExcluded` returns true.
@@ -77,12 +60,10 @@ export interface Store {
 }
 
 /**
- * Creates an empty store. A client session expires once `claimsToExpire` servers have reported that it timed
- * out. One report suffices if no server is Byzantine. Unless it `deduplicates`, the store executes a retried
- * command again.
+ * Creates an empty store. Unless it `deduplicates`, the store executes a retried command again.
  */
-export function createStore(claimsToExpire = 1, deduplicates = true): Store {
-  return new TreeStore(claimsToExpire, deduplicates);
+export function createStore(deduplicates = true): Store {
+  return new TreeStore(deduplicates);
 }
 
 const noAnswer = new Uint8Array(0);
@@ -92,15 +73,13 @@ const hasher = sha256.create();
 const hashOutput = new Uint8Array(sha256.outputLen);
 
 class TreeStore implements Store {
-  private readonly claimsToExpire: number;
   private readonly deduplicates: boolean;
   private contents = new StoreContents();
   private sessions = new SessionTable();
   private lastApplied: Index = 0;
   private historyDigest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
 
-  constructor(claimsToExpire: number, deduplicates: boolean) {
-    this.claimsToExpire = claimsToExpire;
+  constructor(deduplicates: boolean) {
     this.deduplicates = deduplicates;
   }
 
@@ -116,13 +95,8 @@ class TreeStore implements Store {
       return noAnswer;
     }
     const answer = this.answer(index, command);
-    for (const session of this.sessions.takeEnded()) this.contents.release(session, index);
     this.updateDigest(command, answer);
     return answer;
-  }
-
-  takeClientsToNotify(): readonly NodeId[] {
-    return this.contents.resources.takeClientsToNotify();
   }
 
   takeClientOverQuota(): NodeId | null {
@@ -132,12 +106,14 @@ class TreeStore implements Store {
   }
 
   query(operation: Uint8Array): Uint8Array {
-    const envelope = isMessagePackArray(operation) ? decodeLogCommand(operation) : null;
-    return envelope?.kind === 'command' ? this.lookUpFor(envelope) : this.lookUp(operation);
-  }
-
-  expirableSessions(): ReturnType<Store['expirableSessions']> {
-    return this.contents.resources.expirableSessions();
+    try {
+      const command = decodeOperation(operation);
+      if (!isReadCommand(command))
+        throw new CommandError(`${command.op} changes the store: it goes through the log`);
+      return this.contents.read(command);
+    } catch (error) {
+      return encodeCommandRejection(rejectionMessage(error));
+    }
   }
 
   tally(isExcluded: (client: NodeId) => boolean = () => false): ChatValueCounts {
@@ -151,28 +127,21 @@ class TreeStore implements Store {
   }
 
   snapshot(): Uint8Array {
-    const { tree, resources } = this.contents;
     return encodeSnapshot({
       appliedIndex: this.lastApplied,
       digest: this.historyDigest,
-      entries: tree.entries(),
+      entries: this.contents.tree.entries(),
       sessions: this.sessions.state(),
-      resources: resources.state(),
-      endedImplicitSessions: this.sessions.endedImplicitSessions,
+      evictedSessions: this.sessions.evictedIds,
     });
   }
 
   restore(snapshot: Uint8Array): void {
-    const { appliedIndex, digest, entries, sessions, resources, endedImplicitSessions } =
-      decodeSnapshot(snapshot);
+    const { appliedIndex, digest, entries, sessions, evictedSessions } = decodeSnapshot(snapshot);
     const tree = new KeyValueTree();
-    const owned: (readonly [path: string, session: number])[] = [];
-    for (const [path, entry] of entries) {
-      tree.restore(path, entry);
-      if (entry.owner !== undefined) owned.push([path, entry.owner]);
-    }
-    this.contents = new StoreContents(tree, SessionResources.from(resources, owned));
-    this.sessions = SessionTable.from(sessions, endedImplicitSessions);
+    for (const [path, entry] of entries) tree.restore(path, entry);
+    this.contents = new StoreContents(tree);
+    this.sessions = SessionTable.from(sessions, evictedSessions);
     this.lastApplied = appliedIndex;
     this.historyDigest = digest;
   }
@@ -195,20 +164,20 @@ class TreeStore implements Store {
     const command = decodeLogCommand(bytes);
     if (command === null)
       return encodeAnswer({ kind: 'bad-command', why: 'the entry is not a store command' });
-    if (command.kind === 'command') return this.executeOnce(index, command);
-    const session = this.sessions.open(index, command.client, command.nonce);
-    return encodeAnswer({ kind: 'opened', session });
+    return this.executeOnce(index, command);
   }
 
   /** Executes a command exactly once. A duplicate gets the original answer. */
   private executeOnce(index: Index, envelope: CommandEnvelope): Uint8Array {
-    const { session, sequence, lastEventSeen = 0 } = envelope;
+    const { client, session, sequence } = envelope;
     const known = this.sessions.lookUp(envelope);
-    if (known.kind !== 'unknown') this.contents.resources.renew(session, index, lastEventSeen);
     if (known.kind === 'duplicate' && !this.deduplicates) return encodeAnswer(this.execute(index, envelope));
     switch (known.kind) {
       case 'unknown':
-        return encodeAnswer({ kind: 'session-expired' });
+        return encodeAnswer({
+          kind: 'session-expired',
+          nextSession: this.sessions.replace(client, session, index),
+        });
       case 'duplicate':
         return repeatAnswer(known.answer, envelope);
       case 'new': {
@@ -219,29 +188,23 @@ class TreeStore implements Store {
     }
   }
 
-  private execute(index: Index, { client, session, operation }: CommandEnvelope): StoreAnswer {
+  private execute(index: Index, { client, operation }: CommandEnvelope): StoreAnswer {
     try {
-      const result = this.resultOf(operation, { client, session, index });
-      return withUpdate(result, this.contents.resources.takeUpdate(session));
+      return { kind: 'result', result: this.resultOf(operation, { client, index }) };
     } catch (error) {
       return { kind: 'bad-command', why: rejectionMessage(error) };
     }
   }
 
   private resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
-    if (isSessionRenewal(operation)) return noAnswer;
+    if (operation.length === 0) return noAnswer;
     const batch = splitBatch(operation);
     if (batch !== null)
       return encodeBatchResults(
         origin.index,
         batch.map((each) => this.executeInBatch(each, origin)),
       );
-    if (!isSessionExpiryClaim(operation)) return this.contents.execute(decodeOperation(operation), origin);
-    const claim = decodeSessionExpiryClaim(operation);
-    const { resources } = this.contents;
-    if (claim !== null && resources.claim(claim, origin.client, this.claimsToExpire))
-      this.sessions.end(claim.session);
-    return noAnswer;
+    return this.contents.execute(decodeOperation(operation), origin);
   }
 
   /** Returns null for a rejected command, which does not affect the rest of its batch. */
@@ -254,29 +217,6 @@ class TreeStore implements Store {
       throw error;
     }
   }
-
-  /**
-   * Runs a read for a session's client, and attaches the session's timeout and pending watch events to the
-   * answer.
-   */
-  private lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
-    // A read can overtake the command that opens an implicit session.
-    if (this.sessions.clientOf(session) !== client && !this.sessions.canOpenImplicitly(session))
-      return encodeAnswer({ kind: 'session-expired' });
-    const result = isSessionRenewal(operation) ? noAnswer : this.lookUp(operation);
-    return encodeAnswer(withUpdate(result, this.contents.resources.pendingUpdate(session, lastEventSeen)));
-  }
-
-  private lookUp(operation: Uint8Array): Uint8Array {
-    try {
-      const command = decodeOperation(operation);
-      if (!isReadCommand(command))
-        throw new CommandError(`${command.op} changes the store: it goes through the log`);
-      return this.contents.read(command);
-    } catch (error) {
-      return encodeCommandRejection(rejectionMessage(error));
-    }
-  }
 }
 
 /** Returns the cached answer, unless it was discarded or is too large to belong to this command. */
@@ -284,10 +224,6 @@ function repeatAnswer(cached: Uint8Array | null, { operation }: CommandEnvelope)
   return cached && cached.length <= getMaxAnswerBytes(operation)
     ? cached
     : encodeAnswer(resultDiscardedAnswer);
-}
-
-function withUpdate(result: Uint8Array, update: SessionUpdate | null): StoreAnswer {
-  return update === null ? { kind: 'result', result } : { kind: 'result', result, update };
 }
 
 /**

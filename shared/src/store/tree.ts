@@ -4,16 +4,8 @@ import { type CommandResult, type Json, type PathPage, storeLimits } from './com
 import { isReservedPath } from './reserved-paths.js';
 import { type SpaceRefusal, StoreUsage } from './usage.js';
 
-/**
- * A value with its version. It counts towards the quota of `writer`, the client that wrote it last. `owner` is the
- * session that owns an ephemeral entry.
- */
-export type KeyValueEntry = {
-  readonly value: Json;
-  readonly version: number;
-  readonly writer: NodeId;
-  readonly owner?: number;
-};
+/** A value with its version. It counts towards the quota of `writer`, the client that wrote it last. */
+export type KeyValueEntry = { readonly value: Json; readonly version: number; readonly writer: NodeId };
 type TreeNode = {
   entry: KeyValueEntry | null;
   /** How much the entry counts towards the size limits. */
@@ -48,10 +40,13 @@ function segmentsOf(path: string): string[] {
 const entryOverheadBytes = 32;
 
 /** Returns an upper bound on the bytes that an entry takes in a snapshot. Every write calls it, so it adds up the parts. */
-function bytesOf(path: string, { value, writer, owner }: KeyValueEntry): number {
-  let bytes = entryOverheadBytes;
-  if (owner !== undefined) bytes += computeEncodedLength('owner') + computeEncodedLength(owner);
-  return bytes + computeEncodedLength(path) + computeEncodedLength(value) + computeEncodedLength(writer);
+function bytesOf(path: string, { value, writer }: KeyValueEntry): number {
+  return (
+    entryOverheadBytes +
+    computeEncodedLength(path) +
+    computeEncodedLength(value) +
+    computeEncodedLength(writer)
+  );
 }
 
 /**
@@ -98,27 +93,11 @@ export class KeyValueTree {
     return first + paths.length < names.length ? { paths, hasMore: true } : { paths };
   }
 
-  /** Returns the number of leading segments of `path` that exist in the tree. */
-  depth(path: string): number {
-    let at: TreeNode | undefined = this.root;
-    let depth = 0;
-    for (const segment of segmentsOf(path)) {
-      at = at.children.get(segment);
-      if (at === undefined) break;
-      depth += 1;
-    }
-    return depth;
-  }
-
-  /**
-   * Sets a value and returns its new version, or why it does not fit. An existing entry keeps its owner.
-   */
-  put(path: string, value: Json, writer: NodeId, newOwner?: number): number | SpaceRefusal {
+  /** Sets a value and returns its new version, or why it does not fit. */
+  put(path: string, value: Json, writer: NodeId): number | SpaceRefusal {
     const at = this.find(path);
     const version = (at?.entry ?? emptyEntry).version + 1;
-    const owner = at?.entry?.owner ?? newOwner;
-    const entry: KeyValueEntry =
-      owner === undefined ? { value, version, writer } : { value, version, writer, owner };
+    const entry = { value, version, writer };
     const bytes = bytesOf(path, entry);
     const growth = { entries: version === 1 ? 1 : 0, bytes: bytes - (at?.bytes ?? 0) };
     const charge = at?.entry?.writer === writer ? growth : { entries: 1, bytes };
@@ -129,7 +108,7 @@ export class KeyValueTree {
     return version;
   }
 
-  /** Inserts an entry from a snapshot, keeping its version and owner. */
+  /** Inserts an entry from a snapshot, keeping its version. */
   restore(path: string, entry: KeyValueEntry): void {
     this.set(this.findOrCreate(path), entry, bytesOf(path, entry));
   }
@@ -202,11 +181,6 @@ export class KeyValueTree {
     }
     return at;
   }
-}
-
-/** Returns the path made of the first `depth` segments of `path`. */
-export function getPathPrefix(path: string, depth: number): string {
-  return `/${segmentsOf(path).slice(0, depth).join('/')}`;
 }
 
 /** Builds the result of a command whose condition failed. */

@@ -4,11 +4,11 @@ import { maxCachedAnswerBytesPerSession } from './bounds.js';
 import { storeLimits } from './command.js';
 import {
   type Command,
+  chooseSessionId,
   createStore,
   decodeAnswer,
   decodeResult,
   encodeEnvelope,
-  encodeOpenSession,
   encodeOperation,
   type Store,
 } from './index.js';
@@ -20,10 +20,9 @@ const value = 'x'.repeat(16_000);
 
 /** Executes a command in a new session, and returns `ok` or why it failed. */
 function submit(store: Store, client: string, command: Command): string {
-  const session = store.appliedIndex + 1;
-  store.apply(session, encodeOpenSession(client, `${session}`));
+  const session = chooseSessionId(1, store.appliedIndex);
   const envelope = { client, session, sequence: 1, firstUnanswered: 1, operation: encodeOperation(command) };
-  const answer = decodeAnswer(store.apply(session + 1, encodeEnvelope(envelope)));
+  const answer = decodeAnswer(store.apply(store.appliedIndex + 1, encodeEnvelope(envelope)));
   if (answer.kind !== 'result') return answer.kind;
   const result = decodeResult(answer.result);
   return result.ok ? 'ok' : result.reason;
@@ -94,6 +93,6 @@ test('a client cannot cache more answers by opening more sessions', () => {
   const sessions = new SessionTable();
   const answer = new Uint8Array(0.6 * maxCachedAnswerBytesPerSession);
   for (const [i, client] of ['ada', 'eve', 'eve'].entries())
-    sessions.cacheAnswer(sessions.open(i + 1, client, `${i}`), 1, answer);
-  expect(sessions.takeEnded()).toEqual([2]);
+    sessions.cacheAnswer(sessions.replace(client, 100 + i, i + 1), 1, answer);
+  expect(sessions.state().map(([id]) => id)).toEqual([1, 3]);
 });

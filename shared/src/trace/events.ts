@@ -52,7 +52,7 @@ export const maxChatValueCounts = 6;
 export const maxLogEntriesPerEvent = 16;
 
 /** The kinds of log entry that hold no user command, but that the trace identifies. */
-export const internalEntryKinds = ['no-op', 'session', 'configuration', 'corrupt'] as const;
+export const internalEntryKinds = ['no-op', 'configuration', 'corrupt'] as const;
 export type InternalLogEntryKind = (typeof internalEntryKinds)[number];
 
 /** Maximum number of commands in one `proposed` event. */

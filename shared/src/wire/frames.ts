@@ -14,8 +14,9 @@ import { WireError } from './wire-error.js';
  * - 7: message fields, the path of the lock queue and the store's error texts, which its digest covers, were renamed.
  * - 8: a log entry may hold a batch of commands.
  * - 9: `/here` and `/mutex` are ordinary paths.
+ * - 10: every log entry is a command, and the store has no watches, ephemeral entries or sequential entries.
  */
-export const frameVersion = 9;
+export const frameVersion = 10;
 /**
  * Maximum size of a frame. It fits the largest protocol message (1 MiB of entries) and is within what a link
  * between tabs accepts.

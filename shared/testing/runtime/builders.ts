@@ -1,19 +1,33 @@
 import type { NodeId, Scheduler, Signed } from '../../src/core/index.js';
 import type { Crypto } from '../../src/runtime/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../src/store/index.js';
+import { chooseSessionId, encodeEnvelope, encodeOperation } from '../../src/store/index.js';
 import { encodeFrame, type Frame } from '../../src/wire/index.js';
 import type { ToyEffect, ToyMessage, ToySignedStatement } from './toy-protocol.js';
 
 export const harnessRunId = 'run1';
+/** The session in which `encodePut` writes. */
+export const harnessSession = chooseSessionId(1, 1);
 
-/** The command that opens the client session that `encodePut` uses. It must be the first log entry. */
-export const openSession = encodeOpenSession('client', 'a client');
-
-/** Encodes the log command with which a client writes a value in session 1. */
+/** Encodes the log command with which a client writes a value. */
 export function encodePut(path: string, value: unknown, sequence = 1, client = 'client'): Uint8Array {
   const operation = encodeOperation({ op: 'put', path, value });
-  return encodeEnvelope({ client, session: 1, sequence, firstUnanswered: sequence, operation });
+  return encodeEnvelope({
+    client,
+    session: harnessSession,
+    sequence,
+    firstUnanswered: sequence,
+    operation,
+  });
 }
+
+/** A log command for tests that need one and do not look at its effect.  */
+export const anyCommand = encodeEnvelope({
+  client: 'other',
+  session: chooseSessionId(1, 2),
+  sequence: 1,
+  firstUnanswered: 1,
+  operation: encodeOperation({ op: 'get', path: '/any' }),
+});
 
 /** Returns an effect that commits a no-op at each index. */
 export function commitNoOps(...indexes: readonly number[]): ToyEffect {

@@ -1,4 +1,4 @@
-import type { ClientNotification, Effect, NodeId, ProcessEvent, Scheduler } from '../../src/core/index.js';
+import type { Effect, NodeId, ProcessEvent, Scheduler } from '../../src/core/index.js';
 import { type FaultInput, parseFault } from '../../src/faults/index.js';
 import type {
   Clock,
@@ -50,7 +50,6 @@ export class HarnessNode {
   readonly failures: string[] = [];
   readonly violations: string[] = [];
   readonly indications: unknown[] = [];
-  readonly notices: ClientNotification[] = [];
   /**
    * The connections that this node's runtime has requested, each identified by its requester and the peer.
    */
@@ -121,7 +120,6 @@ export class HarnessNode {
       },
       onViolation: (from, error) => this.violations.push(`${from}: ${error.message}`),
       onIndicate: (_run, _instance, output) => this.indications.push(output),
-      onNotify: (_run, notice) => this.notices.push(notice),
       onStep: (_run, instance, _state, event, effects) => this.steps.push({ instance, event, effects }),
       ...options.runtime,
     };

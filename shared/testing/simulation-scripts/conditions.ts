@@ -116,8 +116,6 @@ export function describeRequestAnswer(answer: ScriptedAnswer): string {
       return result.existed ? 'deleted' : 'not found';
     case 'propose':
       return `${JSON.stringify(result.value)} is chosen, proposed by ${result.by}`;
-    case 'watch':
-      return 'watch set';
     default:
       return `version ${result.version}`;
   }

@@ -1,5 +1,5 @@
 import { unreachable } from '../../src/core/index.js';
-import type { BasicStoreCommand, Json } from '../../src/store/index.js';
+import type { Command, Json } from '../../src/store/index.js';
 import {
   defaultRunUntilTimeoutMs,
   type MessageSelector,
@@ -78,7 +78,7 @@ export function formatScriptStep(step: ScriptStep): string {
 }
 
 /** Formats a store command in script syntax. */
-export function formatStoreCommand(command: BasicStoreCommand): string {
+export function formatStoreCommand(command: Command): string {
   switch (command.op) {
     case 'put':
       return `put ${command.path} ${JSON.stringify(command.value)}${formatIfVersion(command)}`;

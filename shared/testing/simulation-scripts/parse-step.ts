@@ -1,4 +1,4 @@
-import { type BasicStoreCommand, CommandError, parseCommand } from '../../src/store/index.js';
+import { type Command, CommandError, parseCommand } from '../../src/store/index.js';
 import {
   parseDurationToken,
   parseIntegerToken,
@@ -152,7 +152,7 @@ function takeFailWrite(words: TokenReader): BasicScriptStep {
   return { type: 'failWrite', nodes: parseNodeSelector(words) };
 }
 
-function takePut(words: TokenReader): BasicStoreCommand {
+function takePut(words: TokenReader): Command {
   const path = parsePathToken(words);
   return { op: 'put', path, value: parseJsonToken(words, 'the value'), ...takeIfVersion(words) };
 }
@@ -163,7 +163,7 @@ function takeIfVersion(words: TokenReader): { readonly ifVersion?: number } {
   return { ifVersion: parseIntegerToken(words, 'a version', 0, Number.MAX_SAFE_INTEGER) };
 }
 
-function takeCas(words: TokenReader): BasicStoreCommand {
+function takeCas(words: TokenReader): Command {
   const path = parsePathToken(words);
   words.takeWord('from');
   const from = parseJsonToken(words, 'the value it must have');
@@ -171,7 +171,7 @@ function takeCas(words: TokenReader): BasicStoreCommand {
   return { op: 'cas', path, from, to: parseJsonToken(words, 'the new value') };
 }
 
-function takeRequest(takeCommand: (words: TokenReader) => BasicStoreCommand): Reader {
+function takeRequest(takeCommand: (words: TokenReader) => Command): Reader {
   return (words) => {
     const command = validateCommand(words, takeCommand(words));
     words.takeWord('at');
@@ -198,7 +198,7 @@ function takeValueCommand(type: 'broadcast' | 'propose'): Reader {
 }
 
 /** Applies the store's own validation, such as the value size limit. */
-function validateCommand(words: TokenReader, command: BasicStoreCommand): BasicStoreCommand {
+function validateCommand(words: TokenReader, command: Command): Command {
   try {
     return parseCommand(command);
   } catch (error) {

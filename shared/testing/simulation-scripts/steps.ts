@@ -1,4 +1,4 @@
-import type { BasicStoreCommand, Json } from '../../src/store/index.js';
+import type { Command, Json } from '../../src/store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
@@ -126,7 +126,7 @@ export type BasicScriptStep =
   | { readonly type: 'failWrite'; readonly nodes: NodeSelector }
   | {
       readonly type: 'request';
-      readonly command: BasicStoreCommand;
+      readonly command: Command;
       readonly at: NodeSelector;
       readonly name: string | null;
     }

@@ -69,8 +69,6 @@ test.each([getTextbookOptions('raft'), {}])(
     const leader = waitForLeader(sim, tabs);
     const [friend, ...others] = tabsExcept(tabs, leader);
     if (friend === undefined) throw new Error('expected five tabs');
-    // Open the session now, because the minority partition could not commit it.
-    await sim.waitFor(leader.quorate.openSession());
     sim.advance(traceDelayMs);
     const sides = [[leader, friend], others];
     await sim.waitFor(

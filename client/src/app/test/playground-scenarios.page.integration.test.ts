@@ -181,11 +181,11 @@ test.each(['raft', 'multi-paxos', 'zab'])(
 );
 
 test.each([
-  ['raft', ['no-op', 'session', 'pizza']],
-  ['multi-paxos', ['session', 'pizza']],
-  ['zab', ['session', 'pizza']],
-  ['pbft', ['⋯', 'pizza']],
-])('%s: the drawn log identifies session entries and no-ops', async (protocol, expected) => {
+  ['raft', ['no-op', 'pizza']],
+  ['multi-paxos', ['pizza']],
+  ['zab', ['pizza']],
+  ['pbft', ['pizza']],
+])('%s: the drawn log identifies no-ops', async (protocol, expected) => {
   const { stage, stores } = await openStage(protocol, {});
   await stage.setSpeed(1);
   await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
@@ -222,7 +222,7 @@ test('Multi-Paxos: the drawn log identifies the no-op that fills a gap', async (
   await stage.crash(leader);
   await stage.untilLeader(rest);
   await stage.sleep(1_000);
-  expect(readLog(stores, rest[0])).toEqual(['session', 'pizza', 'no-op', 'soup']);
+  expect(readLog(stores, rest[0])).toEqual(['pizza', 'no-op', 'soup']);
 });
 
 test('Paxos: the label of a proposer in phase 1 shows its value', async () => {

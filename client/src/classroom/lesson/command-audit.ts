@@ -30,7 +30,7 @@ export class CommandAudit {
 
   /** Counts the commands of `students` in a voter's event. */
   read(event: TraceEvent, students: readonly NodeId[]): void {
-    // A client's first request opens its session, which takes a log index long before its command appears.
+    // A request can reach a voter long before its command appears in the log.
     const client = findRequestSender(event);
     if (client !== null && students.includes(client) && !this.#scriptedCounts.has(client))
       this.unscriptedAuthor ??= client;

@@ -104,7 +104,6 @@ function getTarget(simulation: Simulation, node: NodeId, runId?: string): Reques
     node,
     run: cluster.options.run,
     protocolKind: cluster.options.protocol.kind,
-    watches: simulation.watchesOf(node),
     wallMs: () => simulation.nowMs,
     send: async ({ kind, operation }) => {
       const result = await simulation.request({ type: kind, node, operation });

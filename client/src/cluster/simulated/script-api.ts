@@ -32,8 +32,6 @@ export function createSimulationApi(cluster: SimulatedCluster): SimulationApi {
     broadcastAt: broadcast,
     proposeAt: propose,
     submit: (command) => client().submit(command),
-    openSession: () => client().openSession(),
-    watch: (path, onChange, options) => client().watch(path, onChange, options),
     broadcast: (value) => client().broadcast(value),
     propose: (value) => client().propose(value),
     history: () => client().history(),

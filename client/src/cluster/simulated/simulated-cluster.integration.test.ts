@@ -1,6 +1,5 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
-import type { WatchEvent } from '../../api/types.js';
 import { SimulatedCluster } from './simulated-cluster.js';
 
 const names = ['Ada', 'Minji', 'Jun', 'Sam', 'Noor'];
@@ -53,20 +52,6 @@ test('reports the committed commands and the counts of broadcast values in each 
   const { nodes, digest } = cluster.status.value;
   expect(nodes[leader()]).toMatchObject({ decided: ['tea', 'tea'], tally: [['tea', 2]] });
   expect(nodes[leader()]?.applied?.[1]).toBe(digest);
-});
-
-test('fires a watch when its path changes, and cancels it when its node crashes', async () => {
-  const { cluster, control, ids, clientAt } = await start();
-  const events: WatchEvent[] = [];
-  for (const path of [put.path, '/other'])
-    await cluster.waitFor(clientAt(3).watch(path, (event) => events.push(event)));
-  await cluster.waitFor(clientAt(4).submit(put));
-  cluster.advance(500);
-  await control.crash(ids[3]);
-  expect(events).toMatchObject([
-    { path: put.path, index: expect.any(Number) },
-    { path: '/other', index: null },
-  ]);
 });
 
 test('changes the voters and transfers leadership', async () => {

@@ -12,7 +12,6 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages } from '../../api/request-errors.js';
 import type { ClusterStatus, StartOptions } from '../../api/types.js';
-import { WatchRegistry } from '../../node/index.js';
 import { idleStatus } from '../../room/monitor/observed-run.js';
 import { RunObserver } from './run-observer.js';
 import { type SimulatedNodes, SimulatedRun, simulationStartMs } from './simulated-run.js';
@@ -47,7 +46,6 @@ export class Simulation {
   speed = 1;
   readonly #options: SimulationOptions;
   readonly #pending = new Map<SimulationAction, (result: RequestResult) => void>();
-  readonly #watches = new Map<NodeId, WatchRegistry>();
   #self: NodeId;
   #run: SimulatedRun | null = null;
   #observer: RunObserver | null = null;
@@ -123,12 +121,6 @@ export class Simulation {
     this.#report(true);
   }
 
-  watchesOf(node: NodeId): WatchRegistry {
-    const watches = this.#watches.get(node) ?? new WatchRegistry();
-    this.#watches.set(node, watches);
-    return watches;
-  }
-
   /** Returns an id that no earlier action on this branch has used. */
   createId(prefix: string): string {
     const { actions = [], nowMs = 0 } = this.#run?.history.branch ?? {};
@@ -180,7 +172,6 @@ export class Simulation {
     this.#idleMs = this.nowMs;
     this.#run = null;
     for (const resolve of this.#pending.values()) resolve({ ok: false, error: 'stopped' });
-    for (const watches of this.#watches.values()) watches.cancelAll();
   }
 
   #attach(run: SimulatedRun): void {
@@ -196,10 +187,6 @@ export class Simulation {
         this.#pending.delete(action);
         resolve?.(result);
       },
-      onNotice: (node, notice) => {
-        this.resultCount += 1;
-        this.watchesOf(node).handleNotice(history.cluster.options.run, notice);
-      },
     };
     const past = history.trace.all;
     this.active?.observer.addEvents(past);
@@ -212,7 +199,6 @@ export class Simulation {
     for (const event of events) {
       this.#events.push(event);
       this.#unreportedEvents.push(event);
-      if (event.type === 'crashed' || event.type === 'stopped') this.watchesOf(event.node).cancelAll();
     }
     // Discard in large batches; shifting once per event would take quadratic time.
     if (this.#events.length < 1.25 * maxTraceEvents) return;

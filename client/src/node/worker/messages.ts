@@ -1,11 +1,4 @@
-import type {
-  AdminAction,
-  ClientNotification,
-  InstanceName,
-  NodeId,
-  QuotaOverrun,
-  RunId,
-} from '@quorate/shared/core';
+import type { AdminAction, InstanceName, NodeId, QuotaOverrun, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type { CustomOptions } from '@quorate/shared/protocols/custom';
 import type {
@@ -143,11 +136,6 @@ export type FromWorkerMessage =
       readonly wanted: boolean;
     }
   | { readonly type: 'answers'; readonly answers: readonly WorkerResponse[] }
-  /**
-   * Notifies the page that a watched store entry or the client's session has changed. It is sent before any
-   * reply that reflects the same change.
-   */
-  | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
   /** The result of a `step` or `sync`. `error` is null on success. */
   | { readonly type: 'stepped'; readonly id: number; readonly error: ManualStepError | null }
   /** Reports that a breakpoint has paused the node or closed its runtime. */

@@ -216,7 +216,7 @@ describe('requests', () => {
       clock.advance(6_000);
       return entriesPerMessage().slice(before);
     };
-    // The first write waits for the election and opens the session.
+    // The first write waits for the election.
     submit(1);
     expect(submit(300)).toEqual([4, 4, 2]);
     expect(submit(1)).toEqual([1]);
@@ -231,19 +231,6 @@ describe('requests', () => {
       clock.run();
     }
     expect(messages('answers').map(({ answers }) => answers.map(({ id }) => id))).toEqual([[1, 2], [3]]);
-  });
-
-  test('posts the reply that sets a watch before the notice that it has fired', () => {
-    const { clock, submit, posted } = startAlone(raftAlone);
-    submit({ op: 'watch', path: '/lunch', of: 'value' });
-    submit({ op: 'put', path: '/lunch', value: 'pizza' });
-    clock.advance(1_000);
-    const order = posted.flatMap((message): readonly unknown[] => {
-      if (message.type === 'answers') return message.answers.map(({ id }) => id);
-      return message.type === 'notice' ? [message.notice.kind] : [];
-    });
-    expect(order).toEqual([1, 'fired', 2]);
-    expect(posted).not.toContainEqual({ type: 'answers', answers: [] });
   });
 
   test.each([
@@ -355,26 +342,6 @@ describe('runs', () => {
     ben.broadcast('bulgogi');
     clock.advance(1_500);
     expect(ada.delivered()).toEqual([expect.stringContaining('pizza')]);
-  });
-
-  test('expires the session of a removed client without waiting for the timeout that it requested', () => {
-    const { clock, startWorker, send, messages } = startAlone(raftAlone, linkToBen);
-    const ben = startWorker('ben');
-    ben.send(
-      { ...linkToBen, peer: adaId },
-      startRun('raft', { voters: [adaId], instances: [clientInstanceName] }),
-    );
-    ben.submit({ op: 'create', path: '/lock', value: 'Ben', ephemeral: true, sessionMs: 60_000 });
-    clock.advance(1_000);
-    const commitIndex = () =>
-      filterByType(messages('summary').at(-1)?.events ?? [], 'state')[0]?.observation.commitIndex ?? 0;
-    const before = commitIndex();
-    clock.advance(2_000);
-    expect(commitIndex()).toBe(before);
-    const membership = { servers: [adaId], retired: [], removed: [benId], participants: null };
-    send({ type: 'membership', run, membership });
-    clock.advance(2_000);
-    expect(commitIndex()).toBeGreaterThan(before);
   });
 
   test('traces a keyframe on request', () => {

@@ -1,4 +1,4 @@
-import { type AnyProtocol, type NodeId, serverInstanceName } from '@quorate/shared/core';
+import type { AnyProtocol, NodeId } from '@quorate/shared/core';
 import type { ByzantineSpec } from '@quorate/shared/faults';
 import { customManifest } from '@quorate/shared/protocols/custom';
 import {
@@ -235,11 +235,6 @@ export class NodeWorker {
       onTrace: (events) => trace.addEvents(events),
       shouldTrace: (run, instance, body) => trace.heartbeats.shouldTrace(run, instance, body),
       ...realTimeTraceOptions,
-      onNotify: (run, notice) => {
-        // Send earlier replies first, so that the notice does not overtake them.
-        this.#postAnswers();
-        post({ type: 'notice', run, notice });
-      },
       onBreakpoint: (run, hit) => {
         trace.flush();
         // The page may terminate this worker, so let the frames of the last step leave first.
@@ -347,7 +342,6 @@ export class NodeWorker {
         return;
       case 'membership':
         this.#membership = message;
-        runtime.run(message.run)?.instance(serverInstanceName)?.store.membershipChanged();
         return trace.refreshSummary();
       case 'breakpoints':
         return runtime.setBreakpoints(message.run, message.breakpoints);

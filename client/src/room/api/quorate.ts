@@ -109,16 +109,14 @@ export class Quorate implements QuorateApi {
   readonly step = this.#defer('cluster', 'step');
   /** The client for the screens, which explain a missing quorum themselves and keep waiting for the result. */
   readonly client: ClientApi = {
-    ...this.#deferAll('requests', ['submit', 'openSession', 'watch', 'broadcast', 'propose']),
+    ...this.#deferAll('requests', ['submit', 'broadcast', 'propose']),
     history: () => this.#commands?.requests.history() ?? [],
     status: () => this.status(),
   };
   readonly submit: QuorateApi['submit'] = this.#watched(this.client.submit);
-  readonly openSession: QuorateApi['openSession'] = this.#watched(this.client.openSession);
   readonly submitAt = this.#defer('requests', 'submitAt');
   readonly broadcastAt = this.#defer('requests', 'broadcastAt');
   readonly proposeAt = this.#defer('requests', 'proposeAt');
-  readonly watch: QuorateApi['watch'] = this.#watched(this.client.watch);
   readonly broadcast: QuorateApi['broadcast'] = this.#watched(this.client.broadcast);
   readonly propose: QuorateApi['propose'] = this.#watched(this.client.propose);
   readonly history: QuorateApi['history'] = this.client.history;

@@ -74,7 +74,6 @@ function getOwnTarget(room: Room, sender: LeaderFirstSender): RequestTarget {
     node: room.self,
     run: run.id,
     protocolKind: requireProtocol(run.protocol).kind,
-    watches: handle.watches,
     wallMs: () => room.page.wallMs(),
     send: ({ kind, operation }) =>
       new Promise((resolve) =>

@@ -1,5 +1,5 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
+import { chooseSessionId, encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
 import { createRunEntry } from '../../../testing/room/fixtures.js';
@@ -74,12 +74,13 @@ describe('a non-voting tab under Raft', () => {
     const leader = waitForLeader(sim, voters);
     const [prevLogTerm, prevLogIndex] = [termOf(leader), leader.quorate.status().lastIndex ?? 0];
     const [term, client] = [prevLogTerm + 1, sim.host.id];
-    const envelope = { client, session: prevLogIndex + 1, sequence: 1, firstUnanswered: 1 };
-    const entries = [
-      encodeOpenSession(client, 'nonce'),
-      encodeEnvelope({ ...envelope, operation: encodeOperation(put) }),
-    ].map((command) => ({ term, kind: 'command', command }));
-    const forged = { ...heartbeat, term, prevLogIndex, prevLogTerm, entries, leaderCommit: prevLogIndex + 2 };
+    const envelope = { client, session: chooseSessionId(1, 1), sequence: 1, firstUnanswered: 1 };
+    const entries = [encodeEnvelope({ ...envelope, operation: encodeOperation(put) })].map((command) => ({
+      term,
+      kind: 'command',
+      command,
+    }));
+    const forged = { ...heartbeat, term, prevLogIndex, prevLogTerm, entries, leaderCommit: prevLogIndex + 1 };
     for (const to of voters) sendForgedMessage(outsider, to, run, forged);
     sim.advance(1_000);
     const read = sim.host.quorate.submit({ op: 'get', path: put.path });
@@ -125,7 +126,10 @@ test("a voter in one group's cluster cannot disrupt another group's cluster", as
   const leader = waitForLeader(sim, ours);
   const { run, lastIndex } = leader.quorate.status();
   const [term, intruder] = [termOf(leader), getTabByIndex(theirs, 0)];
-  const requests = [{ request: 1, mode: 'write', body: encodeOpenSession(intruder.id, 'nonce') }];
+  const envelope = { client: intruder.id, session: chooseSessionId(1, 1), sequence: 1, firstUnanswered: 1 };
+  const requests = [
+    { request: 1, mode: 'write', body: encodeEnvelope({ ...envelope, operation: encodeOperation(put) }) },
+  ];
   const configuration = { term: 0, index: 0 };
   sendForgedMessage(intruder, leader, run ?? '', {
     type: 'clientRequests',

@@ -1,5 +1,5 @@
 import { maxCounter, maxCounterJump } from '@quorate/shared/core';
-import { encodeEnvelope, sessionRenewalOperation } from '@quorate/shared/store';
+import { encodeEnvelope, noOperation } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
 import {
   getTabByIndex,
@@ -80,17 +80,20 @@ test.each(Object.entries(raising))(
 test('a client opens a new session after a malicious server has used up the session’s sequence numbers', async () => {
   const { sim, run, leader, faulty, follower } = await start('raft');
   const { quorate, id: client } = follower;
-  const created = { op: 'create', path: '/mine', value: 1, ephemeral: true, sessionMs: 600_000 } as const;
-  await sim.waitFor(quorate.submit(created));
-  const found = await sim.waitFor(quorate.submit({ op: 'get', path: created.path }));
-  const session = ('owner' in found ? found.owner?.session : undefined) ?? 0;
+  // The first call starts the tracing that reveals the session.
+  quorate.trace();
+  sim.advance(500);
+  await sim.waitFor(quorate.submit(put));
+  sim.advance(1_000);
+  const [entry] = quorate.trace().flatMap((event) => (event.type === 'entryText' ? event.entries : []));
+  const session = Number(entry?.[4]?.split('/')[0]);
   const last = Number.MAX_SAFE_INTEGER;
   const body = encodeEnvelope({
     client,
     session,
     sequence: last,
     firstUnanswered: last,
-    operation: sessionRenewalOperation,
+    operation: noOperation,
   });
   const forwarded = { client, hops: 1, configuration: { term: 0, index: 0 } };
   sendForgedMessage(faulty, leader, run, {

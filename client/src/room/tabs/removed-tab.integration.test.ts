@@ -1,4 +1,3 @@
-import { storeLimits } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
 import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -37,25 +36,6 @@ test('the state that a voter has reported is discarded when it is removed from t
   sim.advance(1_000);
   expect(quorate.status().nodes).not.toHaveProperty(id);
 });
-
-test.each([
-  ['raft', 3],
-  ['pbft', 4],
-])(
-  '%s: a removed tab loses its locks without waiting for its session to time out',
-  async (protocol, count) => {
-    const sim = await start(protocol, count);
-    const { quorate } = sim.host;
-    const eve = sim.tab(count);
-    const entry = { value: 'Eve', ephemeral: true, sequential: true, sessionMs: storeLimits.sessionMs.max };
-    expect(await sim.waitFor(eve.quorate.submit({ op: 'create', path: '/lock/n-', ...entry }))).toMatchObject(
-      { ok: true },
-    );
-    await sim.waitFor(quorate.members.remove(eve.id));
-    sim.advance(2_000);
-    expect(await sim.waitFor(quorate.submit({ op: 'list', path: '/lock' }))).toMatchObject({ paths: [] });
-  },
-);
 
 test('the poll answers of a removed tab stop counting, before and after the result is revealed', async () => {
   const sim = createSimulatedRoom(4, 1);

@@ -9,9 +9,9 @@ import {
   type SafetyRule,
 } from '../../core/index.js';
 import {
+  type ClientOptions,
   checkClientOptions,
   clientOptionSpecs,
-  type LeaderClientOptions,
   sampleClientOptions,
 } from '../common/client/index.js';
 
@@ -22,7 +22,7 @@ export const maxValuesPerMessage = 4_096;
  * The options of Multi-Paxos. Durations are in milliseconds of cluster time, a clock that the user can slow
  * down or pause.
  */
-export type MultiPaxosOptions = LeaderClientOptions & {
+export type MultiPaxosOptions = ClientOptions & {
   /** Lower bound of the random time that a server waits for a leader's message before it starts a ballot. */
   readonly electionTimeoutMinMs: number;
   /** Upper bound of the random election timeout. */
@@ -77,7 +77,6 @@ export const optionSpecs = {
   snapshotTrailingSlots: { defaultValue: 512, min: 0, max: 1_000_000 },
   pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   ...clientOptionSpecs,
-  eagerSessions: false,
   unsafeDisabledRules: createDisabledRulesParser('deduplication'),
 } as const;
 

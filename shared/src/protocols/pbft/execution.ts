@@ -11,7 +11,7 @@ import {
 import { finishExecutedRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
 import type { PbftState, SequenceSlot } from './state.js';
-import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
+import type { PbftStepContext } from './step.js';
 
 type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
 /**
@@ -65,7 +65,7 @@ function submitToStore(state: PbftState, { proposal, batch }: CommittedBatch, en
   const view = Math.max(state.epochs.at(-1)?.[1] ?? 0, Math.min(proposal.view, state.view));
   const { isAnswered } = state.tentative ?? { isAnswered: false };
   state.tentative = null;
-  const made = entriesOf({ view, newest: state.newest, group: state.group }, batch, state.submittedIndex + 1);
+  const made = entriesOf({ view, newest: state.newest }, batch, state.submittedIndex + 1);
   entries.push(...made);
   state.lastSubmitted = sequence;
   state.submittedIndex += made.length;
@@ -81,7 +81,7 @@ function submitToStore(state: PbftState, { proposal, batch }: CommittedBatch, en
  * they are outdated (a newer request of their client was executed) or if their client may not submit them.
  */
 function entriesOf(
-  { view, newest, group }: Pick<PbftState, 'view' | 'newest' | 'group'>,
+  { view, newest }: Pick<PbftState, 'view' | 'newest'>,
   batch: Batch,
   first: number,
 ): readonly Entry[] {
@@ -89,11 +89,10 @@ function entriesOf(
   for (const request of batch) {
     const isPast = !recordRequestIfNotStale(newest, request);
     for (const operation of request.body.operations) {
-      const mayClaim = group.replicas.includes(request.signer);
       // A request already holds many operations. Batches inside it would multiply the size of its reply.
       const isBatch = listEntryOperations(operation).length > 1;
       const command =
-        isPast || isBatch || !mayClientSubmitCommand(request.signer, operation, mayClaim) ? null : operation;
+        isPast || isBatch || !mayClientSubmitCommand(request.signer, operation) ? null : operation;
       entries.push({ index: first + entries.length, epoch: view, command });
     }
   }
@@ -114,7 +113,7 @@ export function executeTentatively(step: PbftStepContext): void {
   if (slot === undefined || !isPrepared(state, slot) || !slot.isPreparedDurable) return;
   if (slot.prepared === null || slot.preparedBatch === null) return;
   const { view, sequence, digest } = slot.prepared.prePrepare.body;
-  const scratch = { view: state.view, newest: [...state.newest], group: state.group };
+  const scratch = { view: state.view, newest: [...state.newest] };
   const entries = entriesOf(scratch, slot.preparedBatch, state.submittedIndex + 1);
   state.tentative = {
     sequence,
@@ -161,7 +160,6 @@ export function onExecuted(
 ): void {
   if (isTentative) return onExecutedTentatively(step, outcomes);
   const { state } = step;
-  if (isPrimary(state)) notifyWatchers(step, outcomes);
   for (const { index, result } of outcomes) {
     const executing = state.executing[0];
     assert(
@@ -178,18 +176,6 @@ export function onExecuted(
     if (state.isActive) state.failedViews = 0;
   }
   takeCheckpointIfDue(step);
-}
-
-/**
- * Notifies each client whose watch on a key has fired, by sending it an empty reply. The client then fetches
- * the events itself, because it cannot trust a single replica. If the notification is lost, the client gets
- * the events at its next session renewal.
- */
-function notifyWatchers(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
-  const { view } = step.state;
-  for (const { clientsToNotify = [] } of outcomes)
-    for (const client of clientsToNotify)
-      sendToClient(step, client, { type: 'reply', view, number: 0, tentative: false, results: [] });
 }
 
 /** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
@@ -211,7 +197,7 @@ export function takeCheckpointIfDue(step: PbftStepContext): void {
  * Records a request as its client's latest and returns true. Returns false instead if a newer request from
  * that client has been executed (section 4.2).
  *
- * A stale request must not run. For example, a replayed `openSession` would end the client's current session.
+ * A stale request must not run. For example, replayed commands from earlier sessions could evict the client's current one.
  */
 export function recordRequestIfNotStale(
   newest: LatestExecutedRequest[],

@@ -100,7 +100,7 @@ export type CommitReportMessage = {
 };
 /**
  * A REPLY with results for some of a request's operations. Each result is identified by the operation's
- * zero-based position in the request. An empty reply notifies the client that a key it watches has changed.
+ * zero-based position in the request.
  */
 export type ReplyMessage = {
   readonly type: 'reply';

@@ -4,10 +4,10 @@ import {
   parseNamedOptions,
   type SafetyRule,
 } from '../../core/index.js';
-import { checkClientOptions, clientOptionSpecs, type LeaderClientOptions } from '../common/client/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
 
 /** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
-export type RaftOptions = LeaderClientOptions & {
+export type RaftOptions = ClientOptions & {
   /**
    * Lower bound of the randomised election timeout (section 5.2). Equal bounds turn the randomisation off.
    */
@@ -117,7 +117,6 @@ export const optionSpecs = {
   catchUpRoundsMax: { defaultValue: 10, min: 1, max: 1_000 },
   catchUpTimeoutMs: { defaultValue: 30_000, min: 10, max: 3_600_000 },
   ...clientOptionSpecs,
-  eagerSessions: false,
   unsafeDisabledRules: createDisabledRulesParser(
     'election-restriction',
     'commit-current-term-only',

@@ -3,7 +3,7 @@ import { OptionsError, type SafetyRule } from '../../core/index.js';
 import { protocols } from '../../registry.js';
 import { manualRaft, TextbookCluster } from './textbook-cluster.js';
 
-const options = { raft: manualRaft, zab: { implicitSessions: true }, paxos: { proposers: 2, askMs: 2_000 } };
+const options = { raft: manualRaft, zab: {}, paxos: { proposers: 2, askMs: 2_000 } };
 
 type Counterexample = {
   readonly protocol: keyof typeof options;

@@ -20,7 +20,7 @@ export function splitByClientOrder(
   let last = proposedSequences.find((each) => each.client === client);
   for (const request of requests) {
     const command = request.mode === 'read' ? null : decodeLogCommand(request.body);
-    if (command?.kind !== 'command') inOrder.push(request);
+    if (command === null) inOrder.push(request);
     else if (command.sequence > Math.max(command.firstUnanswered, getSequence(last, command.session) + 1))
       early.push(request);
     else {
@@ -34,7 +34,7 @@ export function splitByClientOrder(
 /** Records that the leader has proposed a write, so that it accepts the session's next one. */
 export function recordProposedSequence({ proposedSequences }: LeadingRole, body: Uint8Array): void {
   const command = decodeLogCommand(body);
-  if (command?.kind !== 'command') return;
+  if (command === null) return;
   const at = proposedSequences.findIndex(({ client }) => client === command.client);
   if (at >= 0) proposedSequences[at] = advance(proposedSequences[at], command);
   else proposedSequences.push(advance(undefined, command));

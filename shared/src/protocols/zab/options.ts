@@ -4,7 +4,7 @@ import {
   parseNamedOptions,
   type SafetyRule,
 } from '../../core/index.js';
-import { checkClientOptions, clientOptionSpecs, type LeaderClientOptions } from '../common/client/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
 
 /** Hard limit on the number of transactions in one message. */
 export const maxTransactionsPerMessage = 4_096;
@@ -13,7 +13,7 @@ export const maxTransactionsPerMessage = 4_096;
  * ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds on the cluster's
  * clock, which can be slowed or paused.
  */
-export type ZabOptions = LeaderClientOptions & {
+export type ZabOptions = ClientOptions & {
   /** The leader's ping interval, and the unit of `syncLimit` and `initLimit`. */
   readonly tickMs: number;
   /**
@@ -73,7 +73,6 @@ export const optionSpecs = {
   pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   outstandingMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
   ...clientOptionSpecs,
-  eagerSessions: false,
   unsafeDisabledRules: createDisabledRulesParser(
     'reject-older-epochs',
     'most-recent-history',

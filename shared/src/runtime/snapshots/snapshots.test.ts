@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
+  anyCommand,
   commitCommands,
   encodePut,
   encodeSnapshotChunk,
   type HarnessNode,
   type HarnessOptions,
-  openSession,
   RuntimeHarness,
   type SnapshotChunkFields,
   sendSnapshot,
@@ -33,7 +33,7 @@ function fill(node: HarnessNode, letter = 'x'): void {
   const value = letter.repeat(14_000);
   const puts = Array.from({ length: entries - 1 }, (_, i) => encodePut(`/a${i + 1}`, value, i + 1));
   node.performEffects([
-    commitCommands([openSession, ...puts]),
+    commitCommands([anyCommand, ...puts]),
     { type: 'takeSnapshot', index: entries, meta: { epoch: 1 }, ops: [] },
   ]);
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { RuntimeHarness } from '../../../testing/runtime/index.js';
 import { pickRandom, seedRandom } from '../../core/index.js';
 import { generateMalformedBytes } from '../../fuzz/index.js';
-import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { chooseSessionId, encodeChatCommand, encodeEnvelope, encodeOperation } from '../../store/index.js';
 
 const random = seedRandom(1, 'hostile entries');
 const operations = [
@@ -19,17 +19,19 @@ const operations = [
 const hostile = Array.from({ length: 3_000 }, (_, at) => {
   const sequence = Math.ceil((at + 1) / 2);
   const envelope = (bytes: Uint8Array): Uint8Array =>
-    encodeEnvelope({ client: 'client', session: 1, sequence, firstUnanswered: sequence, operation: bytes });
+    encodeEnvelope({
+      client: 'client',
+      session: chooseSessionId(1, 1),
+      sequence,
+      firstUnanswered: sequence,
+      operation: bytes,
+    });
   if (at % 4 === 0) return envelope(pickRandom(random, operations));
   return at % 4 === 1
     ? generateMalformedBytes(random, operations.map(envelope))
     : envelope(generateMalformedBytes(random, operations));
 });
-const entries = [
-  encodeOpenSession('client', 'client'),
-  Uint8Array.from('/chat', (letter) => letter.charCodeAt(0)),
-  ...hostile,
-];
+const entries = [Uint8Array.from('/chat', (letter) => letter.charCodeAt(0)), ...hostile];
 
 describe('malformed log entries from a client', () => {
   it('crash no node and leave all nodes with the same store contents', () => {

@@ -1,7 +1,6 @@
 import {
   type ApplyResult,
   assert,
-  byzantineFaultsTolerated,
   commandExecutedNote,
   type Effect,
   type Index,
@@ -24,8 +23,6 @@ import type { RunServices } from '../run-services.js';
 import { digestField } from '../snapshots/snapshot-digest.js';
 import type { LocalSnapshot } from '../snapshots/snapshot-exchange.js';
 import { toDeliveryEvent } from '../tracing/delivery-event.js';
-import type { UserRequests } from '../user-requests.js';
-import { SessionExpiry } from './session-expiry.js';
 import { StoreWithTentativeCopy } from './stores.js';
 
 type AnyEffect = Effect<unknown>;
@@ -34,7 +31,6 @@ type Commit = Extract<AnyEffect, { type: 'commit' }>;
 
 /** The replicated store of one protocol process. Performs its commit, query and snapshot effects. */
 export class InstanceStore {
-  readonly sessionExpiry: SessionExpiry;
   private readonly run: RunServices;
   private readonly loop: ProcessLoop;
   private readonly area: string;
@@ -48,18 +44,13 @@ export class InstanceStore {
    */
   private readonly installing = new Set<Store>();
 
-  constructor(run: RunServices, loop: ProcessLoop, area: string, requests: UserRequests) {
-    const { protocol, voters, options } = run.spec;
-    const trustsLeader = protocol.faultModel.maxByzantineNodes === undefined;
+  constructor(run: RunServices, loop: ProcessLoop, area: string) {
+    const { options } = run.spec;
     this.run = run;
     this.loop = loop;
     this.area = area;
     this.deduplicates = !listDisabledRules(options).includes('deduplication');
-    this.stores = new StoreWithTentativeCopy(
-      trustsLeader ? 1 : byzantineFaultsTolerated(voters.length) + 1,
-      this.deduplicates,
-    );
-    this.sessionExpiry = new SessionExpiry({ run, loop, stores: this.stores, requests, trustsLeader });
+    this.stores = new StoreWithTentativeCopy(this.deduplicates);
   }
 
   get digest(): string {
@@ -69,11 +60,6 @@ export class InstanceStore {
   /** Counts the clients by the chat message that each sent last, according to this node's store. */
   tally(): ChatValueCounts {
     return this.stores.committed.tally((node) => this.run.authorisation.isRemoved(node));
-  }
-
-  /** Call this when a node may have been removed, so that its client sessions expire promptly. */
-  membershipChanged(): void {
-    this.sessionExpiry.scheduleCheck();
   }
 
   /** Queries this node's store as of its applied index. The read is not linearizable. */
@@ -102,7 +88,6 @@ export class InstanceStore {
    * next entry.
    */
   traceRestored(index: number): void {
-    this.sessionExpiry.scheduleCheck();
     this.trace({
       type: 'applied',
       first: index,
@@ -130,7 +115,6 @@ export class InstanceStore {
       this.traceBroadcasts(entries, outcomes);
       if (!this.deduplicates) this.traceExecutions(entries, outcomes);
     }
-    this.sessionExpiry.scheduleCheck();
     this.loop.enqueueFollowUp({ type: 'executed', outcomes, digest });
     this.answerQueries();
   }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { createStore, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { chooseSessionId, createStore, encodeEnvelope, encodeOperation } from '../../store/index.js';
 import { StoreWithTentativeCopy } from './stores.js';
 
 const put = (sequence: number, value: number): Uint8Array =>
   encodeEnvelope({
     client: 'client',
-    session: 1,
+    session: chooseSessionId(1, 1),
     sequence,
     firstUnanswered: 1,
     operation: encodeOperation({ op: 'put', path: '/a', value }),
   });
-const open = { index: 1, command: encodeOpenSession('client', 'a') };
+const open = { index: 1, command: put(9, 0) };
 const one = { index: 2, command: put(1, 1) };
 const other = { index: 2, command: put(1, 2) };
 
@@ -75,26 +75,5 @@ describe('StoreWithTentativeCopy', () => {
     expect(stores.execute([{ index: 3, command: put(2, 4) }]).digest).toBe(
       digestAfter(open, one, { index: 3, command: put(2, 4) }),
     );
-  });
-
-  it('names the clients to notify with the entry that fires their watches', () => {
-    const operation = encodeOperation({ op: 'watch', path: '/a', of: 'value' });
-    const watch = encodeEnvelope({
-      client: 'watcher',
-      session: 2,
-      sequence: 1,
-      firstUnanswered: 1,
-      operation,
-    });
-    const commands = [open.command, encodeOpenSession('watcher', 'b'), watch, put(1, 1)];
-    const outcomes = new StoreWithTentativeCopy().commit(
-      commands.map((command, i) => ({ index: i + 1, command })),
-    );
-    expect(outcomes.map(({ clientsToNotify }) => clientsToNotify)).toEqual([
-      undefined,
-      undefined,
-      undefined,
-      ['watcher'],
-    ]);
   });
 });

@@ -15,8 +15,8 @@ export class StoreWithTentativeCopy {
   private committedStore: Store;
   private tentative: Store | null = null;
 
-  constructor(claimsToExpire = 1, deduplicates = true) {
-    this.create = () => createStore(claimsToExpire, deduplicates);
+  constructor(deduplicates = true) {
+    this.create = () => createStore(deduplicates);
     this.committedStore = this.create();
   }
 
@@ -67,9 +67,5 @@ export class StoreWithTentativeCopy {
 }
 
 function applyAll(store: Store, entries: readonly StoreLogEntry[]): ApplyResult[] {
-  return entries.map(({ index, command }) => {
-    const result = store.apply(index, command);
-    const clientsToNotify = store.takeClientsToNotify();
-    return clientsToNotify.length === 0 ? { index, result } : { index, result, clientsToNotify };
-  });
+  return entries.map(({ index, command }) => ({ index, result: store.apply(index, command) }));
 }

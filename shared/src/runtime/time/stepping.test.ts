@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { emptyLogObservation, type Observation, type ProtocolKind } from '../../core/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { encodeEnvelope, encodeOperation } from '../../store/index.js';
 import type { PauseTrigger } from '../breakpoints/breakpoint.js';
 import { messageStepDelayMs } from './message-steps.js';
 import { PauseTriggerDetector } from './stepping.js';
@@ -208,7 +208,7 @@ describe('a pause trigger in a replicated log', () => {
     expect(isReachedBy(6, put)).toBe(true);
     expect(isReachedBy(5, put)).toBe(false);
     expect(isReachedBy(6, put, { isTentative: true })).toBe(false);
-    expect([isReachedBy(6, null), isReachedBy(6, encodeOpenSession('z', ''))]).toEqual([false, false]);
+    expect(isReachedBy(6, null)).toBe(false);
   });
 
   it('counts neither a PreVote nor a candidacy that had already begun', () => {

@@ -100,7 +100,7 @@ export class PauseTriggerDetector {
 }
 
 /**
- * Returns whether the effect commits a user's command. Entries that open an epoch or a session do not count.
+ * Returns whether the effect commits a user's command. Entries that open an epoch do not count.
  */
 function commitsUserCommand(effect: Effect<unknown>, after: Index): boolean {
   if (effect.type !== 'commit' || effect.isTentative === true) return false;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { encodePut } from '../../../testing/runtime/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { encodePut, harnessSession } from '../../../testing/runtime/index.js';
+import { encodeEnvelope, noOperation } from '../../store/index.js';
 import { maxLogEntriesPerEvent } from '../../trace/index.js';
 import { CommandReporter } from './command-reporter.js';
 
@@ -13,7 +13,7 @@ describe('CommandReporter', () => {
     reporter.add([tea]);
     expect(reporter.takeEvent()).toEqual({
       type: 'entryText',
-      entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']],
+      entries: [[4, 2, 'n2', 'put /lunch tea', `${harnessSession}/1`]],
     });
     reporter.add([tea]);
     expect(reporter.takeEvent()).toBeNull();
@@ -21,23 +21,24 @@ describe('CommandReporter', () => {
     expect(reporter.takeEvent()?.entries).toHaveLength(1);
   });
 
-  it('labels no-op, session and configuration entries with their kind in the trace', () => {
+  it('labels no-op and configuration entries with their kind in the trace', () => {
     const reporter = new CommandReporter();
-    const commands = ['no-op', encodeOpenSession('n2', 'a'), 'configuration'] as const;
+    const session = { client: 'n2', session: 1, sequence: 1, firstUnanswered: 1 };
+    const commands = [
+      'no-op',
+      encodeEnvelope({ ...session, operation: noOperation }),
+      'configuration',
+    ] as const;
     reporter.add(commands.map((command, i) => ({ index: i + 1, epoch: 2, command })));
     expect(reporter.takeEvent()?.internal).toEqual([
       [1, 2, 'no-op'],
-      [2, 2, 'session'],
+      [2, 2, 'no-op'],
       [3, 2, 'configuration'],
     ]);
   });
 
   it('traces only the newest log entries when many arrive at once', () => {
     const reporter = new CommandReporter();
-    const watch = encodeOperation({ op: 'watch', path: '/lunch', of: 'value' });
-    const session = { client: 'n2', session: 1, sequence: 1, firstUnanswered: 1 };
-    reporter.add([{ index: 2, epoch: 1, command: encodeEnvelope({ ...session, operation: watch }) }]);
-    expect(reporter.takeEvent()).toBeNull();
     const many = Array.from({ length: 3 * maxLogEntriesPerEvent }, (_, i) => i + 1);
     reporter.add(many.map((index) => ({ index, epoch: 1, command: put(`${index}`) })));
     expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxLogEntriesPerEvent));

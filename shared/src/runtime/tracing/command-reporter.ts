@@ -81,7 +81,6 @@ export class CommandReporter {
 /** Returns the kind of an entry without a user's command, or null if the trace does not name it. */
 export function getInternalKind(command: WrittenEntry['command']): InternalLogEntryKind | null {
   if (typeof command === 'string') return command;
-  const kind = decodeLogCommand(command)?.kind;
-  if (kind === undefined || (kind === 'command' && formatLogEntryText(command) === null)) return 'corrupt';
-  return kind === 'openSession' ? 'session' : null;
+  if (decodeLogCommand(command)?.operation.length === 0) return 'no-op';
+  return formatLogEntryText(command) === null ? 'corrupt' : null;
 }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodePut } from '../../../testing/runtime/index.js';
-import { encodeOpenSession } from '../../store/index.js';
+import { encodePut, harnessSession } from '../../../testing/runtime/index.js';
 import { maxProposedCommandsPerEvent } from '../../trace/index.js';
 import { ProposalReporter } from './proposal-reporter.js';
 
@@ -17,8 +16,8 @@ test('reports each accepted proposal once and in order, including empty ones', (
   reporter.add([proposal(1, putCommand('tea'), putCommand('pizza', 'n3')), proposal(2)]);
   const [first, second] = reporter.takeEvents();
   expect(first?.entries).toEqual([
-    ['n2', 'put /lunch tea', '1/1'],
-    ['n3', 'put /lunch pizza', '1/1'],
+    ['n2', 'put /lunch tea', `${harnessSession}/1`],
+    ['n3', 'put /lunch pizza', `${harnessSession}/1`],
   ]);
   expect(second).toMatchObject({ sequence: 2, entries: [] });
   expect(reporter.takeEvents()).toEqual([]);
@@ -26,7 +25,7 @@ test('reports each accepted proposal once and in order, including empty ones', (
 
 test('limits how many proposals and commands are written to the trace', () => {
   const reporter = new ProposalReporter();
-  reporter.add([proposal(1, encodeOpenSession('n2', 'a'))]);
+  reporter.add([proposal(1, Uint8Array.of(0xc1))]);
   expect(reporter.takeEvents()).toEqual([]);
   reporter.add(
     Array.from({ length: 40 }, (_, i) => proposal(i, ...Array.from({ length: 9 }, () => putCommand('tea')))),

@@ -15,7 +15,7 @@ export class ProposalReporter {
 
   /**
    * Returns a `proposed` trace event for each proposal accepted since the last call. It skips proposals that
-   * consist only of internal commands, such as opening a session.
+   * consist only of internal commands, such as no-ops.
    */
   takeEvents(): readonly Extract<TraceEventBody, { type: 'proposed' }>[] {
     const waiting = this.waiting;

@@ -4,8 +4,8 @@ import { maxCommandTextLength, maxRecentCommands } from '../../trace/index.js';
 import { formatPayloadPreview } from '../../wire/index.js';
 
 /**
- * Maximum number of recent commands that are stored. It is more than the UI shows, because commands that open
- * or renew a session have no text to display.
+ * Maximum number of recent commands that are stored. It is more than the UI shows, because no-ops
+ * have no text to display.
  */
 const maxItems = 64;
 
@@ -62,7 +62,7 @@ export class RecentCommands {
 /** Identifies the client request in a log entry. Returns null for any other item. */
 function requestOf(item: CommittedItem): string | null {
   const command = 'command' in item && item.command !== null ? decodeLogCommand(item.command) : null;
-  return command?.kind === 'command' ? `${command.client}/${command.session}/${command.sequence}` : null;
+  return command && `${command.client}/${command.session}/${command.sequence}`;
 }
 
 function textOf(item: CommittedItem): string | null {

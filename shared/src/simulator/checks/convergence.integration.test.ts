@@ -7,11 +7,7 @@ import { perfectNetwork } from '../cluster/network.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
 import { simulatedProtocols } from '../simulated.js';
-import type { SimulatedProtocol } from '../verification.js';
-import { LogWorkload } from '../workloads/log-workload.js';
 import { StoreClients } from '../workloads/store-clients.js';
-import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
-import type { SeedOutcome } from '../workloads/workload-types.js';
 
 const idle = {
   clients: 0,
@@ -31,34 +27,6 @@ function withoutCommitInHeartbeat(event: ProcessEvent<unknown>): ProcessEvent<un
   return isHeartbeat ? { ...event, message: { ...message, leaderCommit: 0 } } : event;
 }
 
-/** Rounds the commit index down, so that a follower catches up only at intervals, as if by checkpoints. */
-function withRoundedCommit(event: ProcessEvent<unknown>): ProcessEvent<unknown> {
-  if (event.type !== 'deliver') return event;
-  const message = event.message as RaftMessage;
-  if (message.type !== 'appendEntries') return event;
-  return {
-    ...event,
-    message: { ...message, leaderCommit: message.leaderCommit - (message.leaderCommit % 16) },
-  };
-}
-
-/**
- * Runs clients whose sessions need renewing, and returns the outcome of the final checks. Unless `downMs` is
- * 0, `node4` is down for that long when the checks begin.
- */
-function checkAfterSessionClients(protocol: SimulatedProtocol, downMs: number): SeedOutcome {
-  const cluster = startSeedCluster(protocol, 4);
-  const owners = new WatchAndEphemeralClients(cluster, seedRandom(1), true);
-  const workload = new LogWorkload(cluster, idle, seedRandom(1), owners);
-  cluster.run(1_500, Number.POSITIVE_INFINITY);
-  workload.stop();
-  if (downMs > 0) {
-    cluster.crash(cluster.node('node4'));
-    cluster.scheduler.schedule(downMs, () => cluster.node('node4').start());
-  }
-  return workload.check({ tolerated: 1, gone: [], clockBound: null, respectsClockBound: true }, []);
-}
-
 describe('the convergence check', () => {
   test('detects followers that apply an entry only when another request arrives', () => {
     const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
@@ -67,26 +35,6 @@ describe('the convergence check', () => {
     const report = runSeedSimulation({ protocol, nodes: 3, seed: 2, steps: 300, faults: new Set() });
     expect(report).toMatchObject({ verdict: 'violated', invariant: 'convergence' });
   });
-
-  test('detects followers that catch up only because session renewals extend the log', () => {
-    const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
-      step: (state, event) => server.step(state, withRoundedCommit(event)),
-    }));
-    expect(checkAfterSessionClients(protocol, 0)).toMatchObject({
-      verdict: 'violated',
-      invariant: 'convergence',
-    });
-  });
-
-  test.each(['raft', 'pbft'] as const)(
-    'passes for %s if sessions time out while a server catches up',
-    (name) => {
-      expect(checkAfterSessionClients(simulatedProtocols[name], 3_000)).toMatchObject({
-        verdict: 'clean',
-        reason: '',
-      });
-    },
-  );
 
   test('passes for a PBFT seed in which a replica used to stay behind', () => {
     const faults = new Set(faultKinds);

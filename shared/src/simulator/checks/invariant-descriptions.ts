@@ -15,10 +15,6 @@ const builtInDescriptions: { readonly [invariant: string]: string } = {
   progress: 'Requests are answered while a majority is up and connected.',
   convergence: 'Every connected correct replica executes what was committed, even without further requests.',
   quiescence: 'An idle cluster sends little more than heartbeats.',
-  'watch-before-read': 'A watch fires before its client can observe the change.',
-  'watch-once': 'Watches fire once and in order.',
-  'ephemeral-retention': 'An ephemeral entry exists as long as its session.',
-  'session-liveness': 'A session does not expire while its client is connected.',
 };
 
 /**

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { forEachSeed, listSeeds } from '../../../testing/seeds.js';
 import { checkLinearizability, type HistoryLine } from '../../check/index.js';
-import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
+import { type Command, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { simulatedRunId } from '../seeds/seed-cluster.js';
 import { simulatedProtocols } from '../simulated.js';
@@ -21,12 +21,7 @@ function readWithSlowClock(seed: number, rate: number): 'stale' | 'fresh' {
   const protocolOptions = multiPaxos.parseOptions({ leaseReads: true, clockDriftPercent: 100 });
   const cluster = startSeedCluster(multiPaxos, 5, { seed, protocolOptions, respectsClockBound: false });
   const lines: HistoryLine[] = [];
-  const ask = (
-    node: VirtualNode,
-    command: BasicStoreCommand,
-    value: Json,
-    answered = (): void => undefined,
-  ): void => {
+  const ask = (node: VirtualNode, command: Command, value: Json, answered = (): void => undefined): void => {
     const op = lines.length + 1;
     const about = { op, process: node.id, f: command.op, key: path } as const;
     lines.push({ ...about, type: 'invoke', value, timeMs: cluster.scheduler.nowMs });

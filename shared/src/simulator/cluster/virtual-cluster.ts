@@ -1,5 +1,4 @@
 import {
-  type ClientNotification,
   getProcessNamesForNode,
   type NodeId,
   type Observation,
@@ -47,8 +46,6 @@ export type ClusterListeners = {
   /** Called when a node crashes for any reason other than a failed assertion, which is a violation. */
   readonly onCrash?: (node: NodeId) => void;
   readonly onEvidence?: (node: NodeId, proof: EquivocationProof) => void;
-  /** Called when a node's store client emits a notification, such as a watch event. */
-  readonly onNotice?: (node: NodeId, notice: ClientNotification) => void;
   /** Called with the first violation of each invariant. */
   readonly onViolation?: (violation: SimulationViolation) => void;
 };
@@ -292,7 +289,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   }
 
   private configureRuntime(defaults: RuntimeOptions): RuntimeOptions {
-    const { onTrace = null, onStep, onEvidence, onNotice, configureRuntime } = this.options;
+    const { onTrace = null, onStep, onEvidence, configureRuntime } = this.options;
     const node = defaults.self;
     const membership = { servers: this.servers, participants: null, removed: [] };
     const options: RuntimeOptions = {
@@ -308,7 +305,6 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
         onEvidence?.(node, proof);
         this.monitor.afterEvidence(node, proof);
       },
-      onNotify: (_run, notice) => onNotice?.(node, notice),
       onBreakpoint: (_run, hit) => this.onBreakpointHit(node, hit),
     };
     return configureRuntime?.(options) ?? options;

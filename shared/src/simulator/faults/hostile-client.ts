@@ -15,12 +15,7 @@ import {
   mutateValue,
   randomBytes,
 } from '../../fuzz/index.js';
-import {
-  decodeLogCommand,
-  encodeEnvelope,
-  encodeOpenSession,
-  encodeSessionExpiryClaim,
-} from '../../store/index.js';
+import { chooseSessionId, decodeLogCommand, encodeEnvelope } from '../../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../../wire/index.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
@@ -236,10 +231,6 @@ function hostileOperation(random: RandomState): Uint8Array {
     encodeValue({ op: 'list', path }),
     encodeValue({ op: 'cas', path, from: value, to: path }),
     encodeValue({ op: 'delete', path }),
-    encodeValue({ op: 'create', path, value, ephemeral: true, sequential: true }),
-    encodeValue({ op: 'watch', path: '/watched/1', of: 'value' }),
-    // Only a server may submit this.
-    encodeSessionExpiryClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
   ];
   const kind = nextInt(random, 0, 9);
   if (kind === 0) return new Uint8Array(nextInt(random, 0, maxCommandBytes));
@@ -268,7 +259,7 @@ function otherCommand(
   return pickRandom(random, [
     () => encodePlain(pickRandom(random, ['/chat/', '', '/'])),
     () => randomBytes(random, 40),
-    () => encodeOpenSession(guestId, 'guest'.repeat(nextInt(random, 0, 9))),
+    () => inAnotherSession(random, command, guestId, chooseSessionId(1, nextInt(random, 0, 9))),
     () => mutateBytes(random, command, hostileOperation(random)),
   ])();
 }
@@ -280,7 +271,7 @@ function inAnotherSession(
   session: number | null,
 ): Uint8Array {
   const read = decodeLogCommand(command);
-  if (read?.kind !== 'command' || session === null) return command;
+  if (read === null || session === null) return command;
   // The last value would use up all of the session's sequence numbers.
   const sequence = pickRandom(random, [1, 2, 2 ** 50]);
   return encodeEnvelope({ ...read, client, session, sequence, firstUnanswered: sequence });

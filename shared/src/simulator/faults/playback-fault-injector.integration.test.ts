@@ -3,7 +3,7 @@ import { startSeedCluster } from '../../../testing/seed-cluster.js';
 import { assert, serverInstanceName } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
 import { Runtime } from '../../runtime/index.js';
-import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
+import { type Command, decodeResult, encodeOperation, type Json } from '../../store/index.js';
 import { Checkpoint } from '../checkpoint.js';
 import type { VirtualNode } from '../cluster/node.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
@@ -66,7 +66,7 @@ class Cluster {
     }
   }
 
-  submit(node: VirtualNode, command: BasicStoreCommand): Request {
+  submit(node: VirtualNode, command: Command): Request {
     const request: Request = { value: undefined, isDone: false };
     node.request(
       command.op === 'get' ? 'read' : 'propose',

@@ -66,10 +66,9 @@ export type SimulationAction = Readonly<v.InferOutput<typeof simulationActionSch
 
 /**
  * Returns whether an action is one that users would not think of undoing: it pauses or resumes the cluster,
- * changes its speed or breakpoints, reveals a Byzantine node, or opens a client session (an empty proposal).
+ * changes its speed or breakpoints, or reveals a Byzantine node.
  */
 export function isPassiveAction(action: SimulationAction): boolean {
-  if (action.type === 'propose' || action.type === 'read') return action.operation.length === 0;
   return ['pause', 'resume', 'runUntil', 'setSpeed', 'addBreakpoint', 'removeBreakpoints', 'reveal'].includes(
     action.type,
   );

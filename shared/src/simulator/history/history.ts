@@ -29,7 +29,7 @@ export type Branch = { readonly actions: readonly TimedAction[]; readonly nowMs:
 type SavedPoint = Branch & { readonly checkpoint: Checkpoint; readonly trace: TraceBuffer };
 
 /** Listeners for what happens in the present. They are not called while the past is replayed. */
-export type HistoryListeners = Pick<ClusterListeners, 'onTrace' | 'onViolation' | 'onNotice'> & {
+export type HistoryListeners = Pick<ClusterListeners, 'onTrace' | 'onViolation'> & {
   /** Called with the result of a request, such as a `propose`, once in each branch that reaches it. */
   readonly onResult?: (action: SimulationAction, result: RequestResult) => void;
 };
@@ -62,7 +62,6 @@ export class ClusterHistory {
         this.activeListeners.onTrace?.(events);
       },
       onViolation: (violation) => this.activeListeners.onViolation?.(violation),
-      onNotice: (node, notice) => this.activeListeners.onNotice?.(node, notice),
     });
     // Such a protocol can be saved only before its processes start.
     if (hasExternalState) this.save();

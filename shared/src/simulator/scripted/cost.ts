@@ -85,7 +85,7 @@ function openCluster(
   const at = ids[client === 'leader' ? 0 : 1];
   assert(at !== undefined, 'a cluster has more than one node');
   if (simulatedProtocols[protocol].kind === 'decision') return { run: () => costOf(cluster, at, 'propose') };
-  // The first command opens a session.
+  // Leave out the first command, for which the client may have to find the leader.
   costOf(cluster, at, 'put');
   return { run: () => costOf(cluster, at, 'put') };
 }

@@ -18,7 +18,7 @@ export function measureCommandCostUnderLoad(
   concurrency: number,
 ): Pick<CommandCost, 'messages' | 'bytes' | 'writes'> {
   const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, 1);
-  // A client's first command opens a session.
+  // Leave out each client's first command, for which it may have to find the leader.
   submitCommands(cluster, ids, nodes, nodes);
   takeMessageAndWriteCounts(cluster);
   submitCommands(cluster, ids, commands, concurrency);

@@ -302,11 +302,13 @@ test('restores a checkpoint that was taken during a backlog of commands', () => 
   expect(report.invariant).toBeNull();
 });
 
-test.each([
-  ['Raft makes progress after a transfer to a node that cannot reach a majority', raft, 5, 704_896_198],
-  ['a client keeps a watch that a session renewal has overtaken', raft, 5, 794_628_501],
-  ['a PBFT replica catches up while session renewals keep creating checkpoints', pbft, 4, 229_255_607],
-])('%s', (_name, protocol: SimulatedProtocol, nodes, seed) => {
-  const report = runSeedSimulation({ protocol, nodes, seed, steps: 4_000, faults: swarm });
+test('Raft makes progress after a transfer to a node that cannot reach a majority', () => {
+  const report = runSeedSimulation({
+    protocol: raft,
+    nodes: 5,
+    seed: 704_896_198,
+    steps: 4_000,
+    faults: swarm,
+  });
   expect(report).toMatchObject({ verdict: 'clean', reason: '' });
 });

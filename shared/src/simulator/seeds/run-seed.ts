@@ -33,7 +33,6 @@ import type { SimulatedProtocol } from '../verification.js';
 import { BroadcastOrProposeWorkload } from '../workloads/broadcast-or-propose-workload.js';
 import { LogWorkload } from '../workloads/log-workload.js';
 import { PipeliningClients } from '../workloads/pipelining-clients.js';
-import { WatchAndEphemeralClients } from '../workloads/watch-and-ephemeral-clients.js';
 import {
   createViolationOutcome,
   type SeedOutcome,
@@ -65,11 +64,6 @@ const disagreementInvariants: ReadonlySet<string> = new Set([
   'one-value-chosen',
 ]);
 
-/**
- * Fraction of runs whose clients also use watches and ephemeral entries. The other runs omit them, because
- * their keep-alive traffic could hide a stalled server.
- */
-const sessionClientsChance = 0.3;
 /** Fraction of runs that check FIFO client order, if the protocol guarantees it. */
 const pipeliningChance = 0.4;
 
@@ -321,26 +315,14 @@ function startPipeliningClients(
 }
 
 function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
-  const { cluster, load, sampled, protocolOptions, membership } = run;
+  const { cluster, load, sampled } = run;
   if (isStandaloneDetector(options.protocol)) return createDetectorWorkload(cluster);
   const { kind, faultModel } = options.protocol;
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {
-    const owners = seedRandom(options.seed, 'owners');
     // PBFT's client does not form batches of commands.
     const clients = faultModel.maxByzantineNodes === undefined ? load : { ...load, hasBacklogs: false };
-    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(cluster, clients, users);
-    // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
-    // after another.
-    const expectsExpiry =
-      membership.changeEveryMs === 0 ||
-      faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
-    return new LogWorkload(
-      cluster,
-      clients,
-      users,
-      new WatchAndEphemeralClients(cluster, owners, expectsExpiry),
-    );
+    return new LogWorkload(cluster, clients, users);
   }
   if (kind === 'custom') throw new RangeError('users’ programs are tested by their assignments');
   return new BroadcastOrProposeWorkload(cluster, load, users, {

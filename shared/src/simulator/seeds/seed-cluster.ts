@@ -1,5 +1,4 @@
 import {
-  type ClientNotification,
   type Index,
   type NodeId,
   nextFloat,
@@ -83,14 +82,10 @@ export function createSimulatedNodeIds(count: number): NodeId[] {
 export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   readonly hash = new TraceHash();
   readonly transcript: TranscriptLog | null;
-  /** Called when a node's store client emits a notification, such as a watch event. */
-  onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from guests. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
   /** Called whenever a server commits a log entry. */
   onCommit: ((index: Index, entry: Uint8Array | null) => void) | null = null;
-  /** While true, every message that a client process sends is lost, even to the server on its own node. */
-  areClientsMuted = false;
   private readonly seedOptions: SeedClusterOptions;
   private readonly convergence = new ConvergenceChecker();
   private readonly guests = new Set<NodeId>();
@@ -99,7 +94,7 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     const { protocol, protocolOptions, nodes, voters, seed, diskLatencyMaxMs, transcript, onTrace } = options;
     super({
       run: simulatedRunId,
-      protocol: withClientMuting(protocol, () => this.areClientsMuted),
+      protocol,
       protocolOptions,
       nodes,
       voters,
@@ -113,7 +108,6 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
       onStep: (step) => this.noteStep(step),
       onCrash: (node) => this.noteCrash(node),
       onEvidence: (node, proof) => this.noteEvidence(node, proof),
-      onNotice: (node, notice) => this.onNotice?.(this.node(node), notice),
       onViolation: (violation) => this.noteViolation(violation),
     });
     this.seedOptions = options;
@@ -289,18 +283,6 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
   private log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
-}
-
-/** Returns a copy of the protocol whose client sends no messages while `isMuted` returns true. */
-function withClientMuting(protocol: SimulatedProtocol, isMuted: () => boolean): SimulatedProtocol {
-  const { client } = protocol.instances;
-  if (client === undefined) return protocol;
-  const step: typeof client.process.step = (state, event) => {
-    const effects = client.process.step(state, event);
-    return isMuted() ? effects.filter(({ type }) => type !== 'send') : effects;
-  };
-  const process = { ...client.process, step };
-  return { ...protocol, instances: { ...protocol.instances, client: { ...client, process } } };
 }
 
 function createNetwork(

@@ -6,7 +6,6 @@ import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } fr
 import { exceedsClockBound } from '../faults/clocks.js';
 import type { SeedCluster } from '../seeds/seed-cluster.js';
 import { type ClientLoad, StoreClients } from './store-clients.js';
-import type { WatchAndEphemeralClients } from './watch-and-ephemeral-clients.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
 
 /** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
@@ -27,21 +26,10 @@ const convergencePollMs = 50;
 export class LogWorkload implements Workload {
   private readonly cluster: SeedCluster;
   private readonly clients: StoreClients;
-  private readonly owners: WatchAndEphemeralClients | null;
 
-  /**
-   * Creates the workload. If `owners` is set, it also simulates ZooKeeper-style clients that watch paths and
-   * own ephemeral entries.
-   */
-  constructor(
-    cluster: SeedCluster,
-    load: ClientLoad,
-    random: RandomState,
-    owners: WatchAndEphemeralClients | null = null,
-  ) {
+  constructor(cluster: SeedCluster, load: ClientLoad, random: RandomState) {
     this.cluster = cluster;
     this.clients = new StoreClients(cluster, load, random);
-    this.owners = owners;
   }
 
   get operations(): number {
@@ -62,7 +50,6 @@ export class LogWorkload implements Workload {
 
   stop(): void {
     this.clients.stop();
-    this.owners?.stop();
   }
 
   /**
@@ -77,13 +64,12 @@ export class LogWorkload implements Workload {
     const lagging = expected === 'progress' ? this.awaitConvergence() : null;
     const { answered, readBack } = this.probeAfterHealing(expected);
     const open = expected === 'progress' && readBack ? (lagging ?? this.awaitLiveness()) : null;
-    if (readBack) this.owners?.checkSessionsSurvive();
     if (cluster.violationOutcome !== null) return cluster.violationOutcome;
     if (expected === 'progress' && !readBack) {
       const who = `${answered} of ${cluster.remaining.length} nodes`;
       return createViolationOutcome(
         'progress',
-        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
+        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered`,
       );
     }
     if (expected === 'too-few-nodes' && answered > 0) {
@@ -124,13 +110,10 @@ export class LogWorkload implements Workload {
     const cluster = this.cluster;
     const untilMs = cluster.scheduler.nowMs + convergenceMs;
     let lagging = cluster.findLaggingServer();
-    // Session renewals and expiry claims are writes, which could make a stalled server catch up.
-    cluster.areClientsMuted = this.owners !== null;
     for (let atMs = cluster.scheduler.nowMs; lagging !== null && atMs < untilMs; atMs += convergencePollMs) {
       cluster.run(atMs + convergencePollMs, Number.POSITIVE_INFINITY);
       lagging = cluster.findLaggingServer();
     }
-    cluster.areClientsMuted = false;
     return lagging;
   }
 
@@ -172,18 +155,7 @@ export class LogWorkload implements Workload {
         answered += 1;
         if (answered < remaining.length) return;
         this.clients.readBack(remaining, () => {
-          const [node] = remaining;
-          const owners = this.owners;
-          if (owners === null || node === undefined) readBack = true;
-          else
-            this.clients.listUntil(
-              node,
-              '/owned',
-              (paths) => owners.isSettled(paths),
-              () => {
-                readBack = true;
-              },
-            );
+          readBack = true;
         });
       });
     }

@@ -2,7 +2,7 @@ import type { HistoryLine } from '../../check/index.js';
 import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../core/index.js';
 import type { RequestHints, RequestResult } from '../../runtime/index.js';
 import {
-  type BasicStoreCommand,
+  type Command,
   CommandError,
   type CommandResult,
   decodeResult,
@@ -103,24 +103,10 @@ export class StoreClients {
     });
   }
 
-  /** Lists a path repeatedly until the result satisfies `predicate`. */
-  listUntil(
-    node: VirtualNode,
-    path: string,
-    predicate: (paths: readonly string[]) => boolean,
-    done: () => void,
-  ): void {
-    node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
-      const result = answer.ok ? decodeResultOrNull(answer.result) : null;
-      if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
-      this.cluster.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
-    });
-  }
-
   /** Retries a command until it has a result or `isWanted` returns false. */
   private submitUntilAnswered(
     node: VirtualNode,
-    command: BasicStoreCommand,
+    command: Command,
     done: () => void,
     isWanted = (): boolean => true,
   ): void {
@@ -135,7 +121,7 @@ export class StoreClients {
   }
 
   /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
-  private withFreshValue(command: BasicStoreCommand): BasicStoreCommand {
+  private withFreshValue(command: Command): Command {
     return command.op === 'put' ? { ...command, value: this.nextValue++ } : command;
   }
 
@@ -161,7 +147,7 @@ export class StoreClients {
       const node = this.nodeOf(0, false);
       if (node === null) return this.scheduleBacklog();
       const paths = Array.from({ length: nextInt(this.random, 3, 12) }, (_, i) => `/b${this.nextOp}/k${i}`);
-      const commands = paths.flatMap((path): BasicStoreCommand[] => {
+      const commands = paths.flatMap((path): Command[] => {
         const value = this.nextValue++;
         // A second execution would fail the first command's condition.
         return [
@@ -177,9 +163,6 @@ export class StoreClients {
         this.backlogs.delete(backlog);
         this.submit(node, { op: 'get', path: pickRandom(this.random, paths) }, () => this.scheduleBacklog());
       };
-      // `WatchAndEphemeralClients` checks the watches that this write fires.
-      const watched = encodeOperation({ op: 'put', path: '/watched/1', value: 0 });
-      node.request('propose', watched, simulatedRunId, () => undefined, { mayBatch: true, hasMore: true });
       for (const command of commands)
         this.submit(node, command, done, { mayBatch: true, hasMore: command !== commands.at(-1) });
     });
@@ -201,14 +184,14 @@ export class StoreClients {
     return isHome ? home : pickRandom(this.random, candidates);
   }
 
-  private sampleCommand(): BasicStoreCommand {
+  private sampleCommand(): Command {
     const path = this.samplePath();
     if (nextBoolean(this.random, listedChance)) return this.sampleListOperation();
     if (nextBoolean(this.random, this.plan.readChance)) return { op: 'get', path };
     return this.sampleWrite(path);
   }
 
-  private sampleWrite(path: string): BasicStoreCommand {
+  private sampleWrite(path: string): Command {
     const value = this.nextValue++;
     switch (nextInt(this.random, 0, 5)) {
       case 0:
@@ -222,7 +205,7 @@ export class StoreClients {
     }
   }
 
-  private sampleGet(): BasicStoreCommand {
+  private sampleGet(): Command {
     return { op: 'get', path: this.samplePath() };
   }
 
@@ -231,7 +214,7 @@ export class StoreClients {
     return `/e${era}/k${nextInt(this.random, 1, this.plan.keys)}`;
   }
 
-  private sampleListOperation(): BasicStoreCommand {
+  private sampleListOperation(): Command {
     const parent = `/l${Math.floor(this.nextOp / operationsPerList)}`;
     const path = `${parent}/k${nextInt(this.random, 1, 3)}`;
     switch (nextInt(this.random, 0, 3)) {
@@ -246,7 +229,7 @@ export class StoreClients {
 
   private submit(
     node: VirtualNode,
-    command: BasicStoreCommand,
+    command: Command,
     done: (ok: boolean) => void,
     hints?: RequestHints,
   ): void {

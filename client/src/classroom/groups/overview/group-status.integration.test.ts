@@ -56,7 +56,6 @@ function submit({ quorate }: VirtualTab, word: string): void {
 describe('a healthy group', () => {
   test('shows only submitted commands, in the agreed order, also after two tabs rejoin', async () => {
     const { sim, readAfter, ada, jun, kim } = await startGroup();
-    await sim.waitFor(jun.quorate.openSession());
     expect(readAfter(2_000)).toBe('working: Primary Ada, view 0 | No recent commands');
     await sim.waitFor(jun.quorate.broadcast('pizza'));
     await sim.waitFor(kim.quorate.broadcast('kimbap'));

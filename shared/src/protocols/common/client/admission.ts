@@ -5,7 +5,6 @@ import {
   type NodeId,
   type SafetyRule,
 } from '../../../core/index.js';
-import { encodeAnswer } from '../../../store/index.js';
 import {
   type ClientRequest,
   type ClientResponse,
@@ -117,32 +116,23 @@ type AdmissionOptions = Pick<ClientOptions, 'oneEntryPerCommand'> & {
   readonly unsafeDisabledRules: readonly SafetyRule[];
 };
 
-const notFromLeader = encodeAnswer({
-  kind: 'bad-command',
-  why: 'only the leader may expire a session',
-});
-
 /**
  * Returns the writes and reads that the leader accepts from a client, and responds `busy` to those that do
  * not fit. A retry of a write in `recentWrites` gets the original result.
- *
- * Only the leader's own node may ask to expire an idle session. Another node's request may date from an
- * earlier leadership, and the session may be in use again.
  */
 export function acceptClientRequests(
   step: ServerResponseContext & {
-    readonly state: { readonly self: NodeId; readonly options: AdmissionOptions };
+    readonly state: { readonly options: AdmissionOptions };
   },
   open: UnansweredRequests,
   client: NodeId,
   received: readonly ClientRequest[],
   capacity: LeaderCapacity,
 ): { readonly writes: readonly ClientRequest[]; readonly reads: readonly PendingRead[] } {
-  const isForeign = ({ mode }: ClientRequest): boolean => mode === 'claim' && client !== step.state.self;
   const requests: ClientRequest[] = [];
   const responses: ClientResponse[] = [];
   for (const each of received) {
-    const result = isForeign(each) ? notFromLeader : findRecentResult(open.recentWrites, client, each);
+    const result = findRecentResult(open.recentWrites, client, each);
     if (result === null) requests.push(each);
     else responses.push({ request: each.request, status: 'ok', result });
   }

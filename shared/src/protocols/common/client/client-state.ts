@@ -9,18 +9,17 @@ import type {
 } from '../../../core/index.js';
 import type { ClusterConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
-import type { LeaderClientOptions } from './options.js';
-import type { SessionResources } from './session-resources.js';
+import type { ClientOptions } from './options.js';
 
 /**
- * A request that a client has not yet had answered. Most come from the user. The client also makes its own,
- * for example to open or renew its session.
+ * A request that a client has not yet had answered. All come from the user, except the no-op
+ * that follows an abandoned write under FIFO client order.
  */
 export type PendingClientRequest = {
   /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
-  readonly mode: 'write' | 'read' | 'openSession' | 'control';
+  readonly mode: 'write' | 'read' | 'control';
   readonly operation: Uint8Array;
   /** Whether this command may share a log entry with others. */
   mayBatch: boolean;
@@ -74,7 +73,7 @@ export type ClientState = CounterJumpGuard & {
   readonly self: NodeId;
   /** A random number that changes on each restart of the client. */
   readonly seed: number;
-  readonly options: LeaderClientOptions;
+  readonly options: ClientOptions;
   /** The id of the latest cluster membership configuration that this client knows. */
   configuration: ClusterConfigurationId;
   servers: readonly NodeId[];
@@ -90,11 +89,8 @@ export type ClientState = CounterJumpGuard & {
    */
   incarnation: number;
   nextRequest: number;
-  session: number | null;
-  /** True while a session is being opened. Writes wait until it is open. */
-  opening: boolean;
+  session: number;
   nextSequence: number;
-  ownership: SessionResources;
   /**
    * The server that the client assumes to be the leader. While it is null, the client tries the servers in
    * turn.

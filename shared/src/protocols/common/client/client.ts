@@ -10,7 +10,7 @@ import {
   type ProcessInit,
   type RequestId,
 } from '../../../core/index.js';
-import { getImplicitSessionId, isSessionExpiryClaim, maxCommandsPerBatch } from '../../../store/index.js';
+import { chooseSessionId, maxCommandsPerBatch } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 import { initialClusterConfigurationId } from './configuration-id.js';
 import {
@@ -22,7 +22,7 @@ import {
   isUserCommand,
 } from './fifo-order.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
-import type { LeaderClientOptions } from './options.js';
+import type { ClientOptions } from './options.js';
 import {
   enqueueRequest,
   failRequest,
@@ -39,8 +39,7 @@ import {
   onClusterServers,
   restoreKnownServers,
 } from './servers.js';
-import { completeRequest, onWatchEventsAvailable, openSessionIfEager, renewSessionIfDue } from './session.js';
-import { createEmptySessionResources, rescaleSessionRenewal } from './session-resources.js';
+import { completeRequest } from './session.js';
 
 const incarnationKey = 'incarnation';
 /** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
@@ -49,7 +48,7 @@ const requestsPerIncarnation = 2 ** 32;
  * The client state machine for leader-based protocols such as Raft. It runs on every node, finds the leader
  * and retries requests. A session ensures that each request is executed at most once.
  */
-export const leaderBasedClientProcess: Process<ClientState, ClientMessage, LeaderClientOptions> = {
+export const leaderBasedClientProcess: Process<ClientState, ClientMessage, ClientOptions> = {
   create,
   step,
   observe,
@@ -62,7 +61,7 @@ export const fifoClientProcess: typeof leaderBasedClientProcess = {
   create: (init) => ({ ...create(init), fifo: createFifoOrderState() }),
 };
 
-function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions>): ClientState {
+function create({ self, options, voters, seed }: ProcessInit<ClientOptions>): ClientState {
   return {
     self,
     rejectedJumps: 0,
@@ -74,10 +73,8 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     lastWrite: 0,
     incarnation: 0,
     nextRequest: 1,
-    session: null,
-    opening: false,
+    session: 0,
     nextSequence: 1,
-    ownership: createEmptySessionResources(),
     leader: null,
     rotation: Math.max(0, voters.indexOf(self)),
     hasLocalServer: voters.includes(self),
@@ -97,8 +94,6 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
     case 'start':
       beginIncarnation(step, event.disk.values[incarnationKey]);
       restoreKnownServers(state, event.disk.values);
-      // A client with a local server waits until that server announces a leader.
-      if (!state.hasLocalServer) openSessionIfEager(step);
       break;
     case 'propose':
       add(step, event.request, 'write', event.operation, event.mayBatch);
@@ -116,9 +111,6 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
     case 'timeout':
       onRetryTimeout(step);
       break;
-    case 'timeoutsScaled':
-      rescaleSessionRenewal(step, event.scale);
-      break;
     case 'peerUp':
       onPeerUp(step, event.peer);
       break;
@@ -129,7 +121,6 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
       break;
   }
   if (state.fifo !== null) advanceInFifoOrder(step, state.fifo);
-  renewSessionIfDue(step);
   if (state.fifo !== null) alignWriteRetries(state);
   sendCommands(step);
   sendAdminRequests(step);
@@ -151,8 +142,6 @@ function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage
   // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
     scheduleImmediateResend(step, state.requests);
-  if (from === state.self && state.leader !== null) openSessionIfEager(step);
-  if (message.responses.length === 0) onWatchEventsAvailable(step);
   for (const response of message.responses) onResponse(step, response, message.applied);
 }
 
@@ -173,7 +162,7 @@ function beginIncarnation(step: ClientStepContext, stored: unknown): void {
   const { state } = step;
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
-  if (state.options.implicitSessions) state.session = getImplicitSessionId(state.incarnation, state.seed);
+  state.session = chooseSessionId(state.incarnation, state.seed);
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   state.lastWrite = incarnationWrite;
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });
@@ -189,11 +178,10 @@ function add(
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return reportRequestError(step, request, 'too-large');
-  if (isFull(state, quotaOf({ action: null, operation }))) return reportRequestError(step, request, 'busy');
+  if (isFull(state, 'command')) return reportRequestError(step, request, 'busy');
   const deadlineAt = step.now + options.requestTimeoutMs;
   const command = { request, isRead: mode === 'read', operation, mayBatch, deadlineAt };
-  if (state.fifo === null || operation.length === 0 || isSessionExpiryClaim(operation))
-    startCommand(step, command);
+  if (state.fifo === null) startCommand(step, command);
   else state.fifo.queued.push(command);
 }
 
@@ -205,26 +193,14 @@ function addControl(step: ClientStepContext, request: RequestId, action: AdminAc
 }
 
 /**
- * A category of request that has its own limit on pending requests: store commands (`command`),
- * administrative requests (`control`) or session expiries (`claim`). Separate limits keep a backlog of
- * commands from delaying the other two.
+ * Returns whether the user's pending requests of one kind have reached the limit. Each kind has its own, so that a backlog of
+ * commands cannot delay an administrator's request.
  */
-type Quota = 'command' | 'control' | 'claim';
-
-function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'operation'>): Quota {
-  if (action !== null) return 'control';
-  return isSessionExpiryClaim(operation) ? 'claim' : 'command';
-}
-
-/**
- * Returns whether the user's pending requests of this kind have reached the limit. The client's own requests,
- * such as renewals, are not counted.
- */
-function isFull({ requests, options, fifo }: ClientState, quota: Quota): boolean {
-  let count = quota === 'command' ? (fifo?.queued.length ?? 0) : 0;
+function isFull({ requests, options, fifo }: ClientState, kind: 'command' | 'control'): boolean {
+  let count = kind === 'command' ? (fifo?.queued.length ?? 0) : 0;
   if (count + requests.length * maxCommandsPerBatch < options.clientRequestsMax) return false;
-  for (const each of requests)
-    if (each.request !== null && quotaOf(each) === quota) count += each.batchedRequests?.length ?? 1;
+  for (const { request, action, batchedRequests } of requests)
+    if (request !== null && (action === null) === (kind === 'command')) count += batchedRequests?.length ?? 1;
   return count >= options.clientRequestsMax;
 }
 
@@ -233,12 +209,7 @@ function onResponse(step: ClientStepContext, response: ClientResponse, applied: 
   const request = state.requests.find(({ id }) => id === response.request);
   // The response is a duplicate, or its request has been abandoned.
   if (request === undefined) return;
-  if (response.status === 'refused') {
-    // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
-    // for the session.
-    if (request.request === null) return;
-    return failRequest(step, request, response.reason);
-  }
+  if (response.status === 'refused') return failRequest(step, request, response.reason);
   if (response.status === 'retry') return scheduleRetry(step, findRetryStart(state, request), 'retry');
   if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   expediteRetry(step);
@@ -292,12 +263,10 @@ function onRetryTimeout(step: ClientStepContext): void {
   const isSilent = (commands.length > 0 ? commands : state.requests).some(
     ({ messageId, resendAt, deadlineAt }) => messageId !== 0 && Math.min(resendAt, deadlineAt) <= now,
   );
-  // Iterate in reverse, so that commands expire before the request that opens their session.
-  for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
+  for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now)) {
     // A write's held result is delivered as soon as the commands before it have failed.
     const isAnswered = request.mode === 'write' && request.held !== null;
-    if (isAnswered || isSessionStillNeeded(state, request))
-      request.deadlineAt = now + state.options.requestTimeoutMs;
+    if (isAnswered) request.deadlineAt = now + state.options.requestTimeoutMs;
     else failRequest(step, request, 'timeout');
   }
   const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);
@@ -308,14 +277,6 @@ function onRetryTimeout(step: ClientStepContext): void {
     removeFromInFlightMessage(state, request);
   }
   scheduleNextWake(step);
-}
-
-/**
- * Returns whether `request` opens a session that queued writes are waiting for. Such a request is kept past
- * its deadline, because on a slow network every new attempt could time out too.
- */
-function isSessionStillNeeded(state: ClientState, request: PendingClientRequest): boolean {
-  return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
 /**

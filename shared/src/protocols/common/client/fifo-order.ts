@@ -1,10 +1,5 @@
 import type { Index } from '../../../core/index.js';
-import {
-  isReadCommand,
-  isSessionExpiryClaim,
-  sessionRenewalOperation,
-  tryDecodeOperation,
-} from '../../../store/index.js';
+import { isReadCommand, noOperation, tryDecodeOperation } from '../../../store/index.js';
 import type { ClientState, ClientStepContext, FifoOrderState, PendingClientRequest } from './client-state.js';
 import {
   enqueueRequest,
@@ -35,9 +30,9 @@ export function advanceInFifoOrder(step: ClientStepContext, fifo: FifoOrderState
   startQueuedCommands(step, fifo);
 }
 
-/** Returns whether a request is a user's read or write. Session upkeep does not wait for those. */
-export function isUserCommand({ request, action, operation }: PendingClientRequest): boolean {
-  return request !== null && action === null && !isSessionExpiryClaim(operation);
+/** Returns whether a request is a user's read or write.  */
+export function isUserCommand({ request, action }: PendingClientRequest): boolean {
+  return request !== null && action === null;
 }
 
 /** Stops retrying a request, and keeps its result until all earlier commands have finished. */
@@ -68,16 +63,13 @@ function deliverHeldResults(step: ClientStepContext, fifo: FifoOrderState): void
   // A reissued read moves to the end of the queue, but the user's ids are in submission order.
   const commands = state.requests.filter(isUserCommand).sort((a, b) => Number(a.request) - Number(b.request));
   for (const command of commands) {
-    const { held, mode, request } = command;
+    const { held, mode } = command;
     // An earlier result may have expired the session, which removes requests.
     if (held === null || isStaleRead(fifo, command) || !state.requests.includes(command)) break;
     command.held = null;
     command.resendAt = step.now;
     completeRequest(step, command, held.result);
-    if (mode !== 'read') continue;
-    const isRepeated = state.requests.some((each) => each.request === request);
-    if (isRepeated) break;
-    fifo.lastRead = { applied: held.applied, nextRequest: state.nextRequest };
+    if (mode === 'read') fifo.lastRead = { applied: held.applied, nextRequest: state.nextRequest };
   }
   for (const read of state.requests.filter((each) => isStaleRead(fifo, each))) reissueRead(state, read);
 }
@@ -119,7 +111,7 @@ function shouldReadThroughLog(state: ClientState, fifo: FifoOrderState, operatio
 /** Ensures that a write follows the abandoned one. Once it has executed, the abandoned write no longer can. */
 function fenceAbandonedWrite(step: ClientStepContext, { abandonedSequence }: FifoOrderState): void {
   if (abandonedSequence > 0 && !step.state.requests.some(isUnansweredWrite))
-    enqueueRequest(step, null, 'write', sessionRenewalOperation);
+    enqueueRequest(step, null, 'write', noOperation);
 }
 
 /** Schedules all writes after one that must be resent to be sent together with it (go-back-N). */

@@ -7,4 +7,3 @@ export * from './describe.js';
 export * from './messages.js';
 export * from './options.js';
 export * from './responses.js';
-export * from './session-resources.js';

@@ -12,14 +12,11 @@ import { listEntryOperations, mayClientSubmitCommand } from '../../../store/inde
 import { type ClusterConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
- * One request from a client. Its `mode` is one of:
- * - `write`: a command, with its session id and sequence number.
- * - `read`: a query. It also names the session if the client is watching for changes.
- * - `claim`: a command by which the leader expires an idle session.
+ * One request from a client. The body of a `write` is a command in its envelope, and that of a `read` is the bare command.
  */
 export type ClientRequest = {
   readonly request: number;
-  readonly mode: 'write' | 'read' | 'claim';
+  readonly mode: 'write' | 'read';
   readonly body: Uint8Array;
 };
 /**
@@ -119,7 +116,7 @@ export function isAuthorizedRequest(
   if (hops === 0 ? from !== client : !servers.includes(from)) return false;
   return (
     message.type === 'controlRequest' ||
-    message.requests.every(({ mode, body }) => mayClientSubmitCommand(client, body, mode !== 'write'))
+    message.requests.every(({ body }) => mayClientSubmitCommand(client, body))
   );
 }
 
@@ -175,7 +172,7 @@ export const clientMessageSchemas = {
       v.array(
         v.strictObject({
           request: nonNegativeInt,
-          mode: v.picklist(['write', 'read', 'claim']),
+          mode: v.picklist(['write', 'read']),
           body: commandSchema,
         }),
       ),

@@ -20,7 +20,7 @@ export const maxRecentWrites = 256;
 
 function identifyCommand(body: Uint8Array): string | null {
   const command = decodeLogCommand(body);
-  return command?.kind === 'command' ? `${command.session}/${command.sequence}` : null;
+  return command && `${command.session}/${command.sequence}`;
 }
 
 export function recordRecentWrites(

@@ -8,7 +8,7 @@ const retryTimer = 'retry';
 
 /**
  * Queues a request, which is sent once the current event has been handled. `request` is the user's id for it,
- * or null for an internal request such as a session renewal.
+ * or null for the client's own no-op.
  */
 export function enqueueRequest(
   step: ClientStepContext,
@@ -46,9 +46,7 @@ export function reportRequestError(step: ClientStepContext, request: RequestId, 
   step.effects.push({ type: 'refuse', request, error });
 }
 
-/**
- * Returns a request's result to the user. It does nothing for internal requests, such as session renewals.
- */
+/** Returns a request's result to the user, if a user submitted it. */
 export function replyToUser(
   step: ClientStepContext,
   { request, batchedRequests, operation }: PendingClientRequest,
@@ -118,8 +116,7 @@ export function failRequest(
   if (fifo !== null && request.request !== null)
     fifo.abandonedSequence = Math.max(fifo.abandonedSequence, request.sequence);
   removeRequest(step.state, request);
-  if (request.mode === 'openSession') step.state.opening = false;
-  else failUserCommands(step, request, error);
+  failUserCommands(step, request, error);
 }
 
 /** Ensures that the retry timer fires no later than the time `at`. All requests share this one timer. */

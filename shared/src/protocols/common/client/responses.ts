@@ -128,10 +128,7 @@ export function respondWithRetry(
   );
 }
 
-/**
- * Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3), and notifies
- * clients whose watches fired.
- */
+/** Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3). */
 export function respondToAppliedWrites(
   step: ServerResponseContext,
   open: UnansweredRequests,
@@ -140,8 +137,6 @@ export function respondToAppliedWrites(
   const { writes } = open;
   const answers: ResponseWithRecipient[] = [];
   let done = 0;
-  for (const { clientsToNotify = [] } of outcomes)
-    for (const client of clientsToNotify) sendResponses(step, client, []);
   for (const { index, result } of outcomes) {
     const write = writes[done];
     if (write?.index !== index) continue;

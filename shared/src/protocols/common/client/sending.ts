@@ -1,5 +1,5 @@
 import { type AdminAction, type NodeId, serverInstanceName, type WriteId } from '../../../core/index.js';
-import { isBatchable, isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
+import { isBatchable, maxCachedAnswersPerSession } from '../../../store/index.js';
 import { batchWaitingCommands } from './batching.js';
 import type {
   ClientState,
@@ -15,8 +15,7 @@ import {
 } from './messages.js';
 import { enqueueRequest, scheduleRetryTimerNoLaterThan } from './requests.js';
 import { getServersToTry } from './servers.js';
-import { encodeRequestBody, getFirstUnansweredSequence, openSession } from './session.js';
-import { updateSessionRenewalForCommand } from './session-resources.js';
+import { encodeRequestBody, getFirstUnansweredSequence } from './session.js';
 
 export const incarnationWrite: WriteId = 1;
 /**
@@ -29,21 +28,13 @@ function isDue({ now }: ClientStepContext, { messageId, resendAt, held }: Pendin
   return messageId === 0 && resendAt <= now && held === null;
 }
 
-/** Creates the request for a user's command, and opens a session if the command needs one. */
+/** Creates the request for a user's command. */
 export function startCommand(
   step: ClientStepContext,
   { request, isRead, operation, mayBatch, deadlineAt }: SubmittedCommand,
 ): void {
   const { state } = step;
-  const mode = isRead ? 'read' : 'write';
-  if (mode === 'write' && state.session === null && !state.opening) openSession(step);
-  // An empty operation only opens a session.
-  if (operation.length === 0) {
-    step.effects.push({ type: 'reply', request, result: operation });
-    return;
-  }
-  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
-  const added = enqueueRequest(step, request, mode, operation);
+  const added = enqueueRequest(step, request, isRead ? 'read' : 'write', operation);
   added.mayBatch = mayBatch && !state.options.oneEntryPerCommand && isBatchable(operation);
   added.deadlineAt = deadlineAt;
   scheduleRetryTimerNoLaterThan(step, deadlineAt);
@@ -53,13 +44,10 @@ export function startCommand(
 export function sendCommands(step: ClientStepContext): void {
   const { state } = step;
   if (state.messagesInFlight.length >= maxMessagesInFlight) return;
-  if (state.session !== null) batchWaitingCommands(state);
+  batchWaitingCommands(state);
   // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
   // session that needs more.
-  let sequencesLeft =
-    state.session === null
-      ? 0
-      : getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
+  let sequencesLeft = getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
       isDue(step, request) &&
@@ -117,10 +105,9 @@ function toMessage(step: ClientStepContext, request: PendingClientRequest, messa
   const { state } = step;
   if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
   markSent(step, request, messageId);
-  const asked = request.mode === 'read' ? 'read' : 'write';
   return {
     request: request.id,
-    mode: request.mode === 'write' && isSessionExpiryClaim(request.operation) ? 'claim' : asked,
+    mode: request.mode === 'read' ? 'read' : 'write',
     body: encodeRequestBody(state, request),
   };
 }

@@ -1,18 +1,14 @@
 import type { Effect, Epoch, NodeId, ProcessInit, RequestId, WriteId } from '../../../core/index.js';
-import { createEmptySessionResources, type SessionResources } from '../../common/client/index.js';
 import type { PbftMessage, Request } from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import { createReplicaGroup, type ReplicaGroup } from '../replica-group.js';
 
-/**
- * An operation that awaits its result. It comes from the local user, or from the client itself when it opens
- * or renews a session.
- */
+/** A user's operation that awaits its result. */
 export type PendingOperation = {
   /** The operation's id, which increases with each operation of this client. */
   readonly id: number;
-  readonly request: RequestId | null;
-  readonly mode: 'write' | 'read' | 'openSession';
+  readonly request: RequestId;
+  readonly mode: 'write' | 'read';
   readonly operation: Uint8Array;
   deadlineAt: number;
   /**
@@ -67,10 +63,8 @@ export type ClientState = {
   nextNumber: number;
   nextRead: number;
   nextId: number;
-  session: number | null;
-  isOpening: boolean;
+  session: number;
   nextSequence: number;
-  ownership: SessionResources;
   /**
    * The highest view that each replica has reported in a reply. The client uses these views to find the
    * primary.
@@ -103,10 +97,8 @@ export function createClient({ self, voters, options, seed }: ProcessInit<PbftOp
     nextNumber: 1,
     nextRead: 1,
     nextId: 1,
-    session: null,
-    isOpening: false,
+    session: 0,
     nextSequence: 1,
-    ownership: createEmptySessionResources(),
     views: {},
     connectedPeers: [],
     waiting: [],

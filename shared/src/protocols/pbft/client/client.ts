@@ -6,8 +6,7 @@ import {
   type ProcessEvent,
   type RequestId,
 } from '../../../core/index.js';
-import { getImplicitSessionId, isSessionExpiryClaim } from '../../../store/index.js';
-import { rescaleSessionRenewal, updateSessionRenewalForCommand } from '../../common/client/index.js';
+import { chooseSessionId } from '../../../store/index.js';
 import type { PbftMessage } from '../messages.js';
 import type { PbftOptions } from '../options.js';
 import { getPrimaryForView } from '../replica-group.js';
@@ -17,11 +16,10 @@ import {
   incarnationWriteId,
   type PbftClientStepContext,
 } from './client-state.js';
-import { enqueue, pendingOperations, refuse, unassignedSequence } from './queue.js';
+import { enqueue, pendingOperations, refuse } from './queue.js';
 import { onDeliver } from './replies.js';
 import { multicastNewRequests, onPeerDown, onRetryTimeout } from './retries.js';
 import { multicastTimer, sendQueuedOperations } from './sending.js';
-import { openSession, renewIfDue } from './session.js';
 import { findHighestConfirmedView } from './votes.js';
 
 const incarnationKey = 'incarnation';
@@ -63,9 +61,6 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
       if (event.timer === multicastTimer) multicastNewRequests(step);
       else onRetryTimeout(step);
       break;
-    case 'timeoutsScaled':
-      rescaleSessionRenewal(step, event.scale);
-      break;
     case 'peerUp':
       if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
       break;
@@ -75,7 +70,6 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
     default:
       break;
   }
-  renewIfDue(step);
   sendQueuedOperations(step);
   return step.effects;
 }
@@ -85,7 +79,7 @@ function startIncarnation(step: PbftClientStepContext, stored: unknown): void {
   state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
   state.nextNumber = state.incarnation * requestsPerIncarnation + 1;
   state.nextRead = state.nextNumber;
-  if (state.options.implicitSessions) state.session = getImplicitSessionId(state.incarnation, state.seed);
+  state.session = chooseSessionId(state.incarnation, state.seed);
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   step.effects.push({ type: 'persist', write: incarnationWriteId, ops });
 }
@@ -99,26 +93,8 @@ function submitOperation(
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
-  // The client's own requests are not counted. Expiry claims are counted separately, so that a backlog of commands cannot block them.
-  const open = pendingOperations(state).filter(
-    (asked) =>
-      asked.request !== null && isSessionExpiryClaim(asked.operation) === isSessionExpiryClaim(operation),
-  );
-  if (open.length >= options.clientRequestsMax) return refuse(step, request, 'busy');
-  // An empty operation only asks the client to open a session.
-  if (operation.length === 0) {
-    if (state.session === null && !state.isOpening) openSession(step);
-    step.effects.push({ type: 'reply', request, result: operation });
-    return;
-  }
-  updateSessionRenewalForCommand(step, operation);
-  // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
-  // ordered.
-  const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
-  enqueue(step, request, mode, operation, isOrdered ? unassignedSequence : 0);
-  // A read-only request needs no session, but an ordered read needs one like any other command.
-  const needsSession = mode === 'write' || isOrdered || !options.readOnlyOptimisation;
-  if (needsSession && state.session === null && !state.isOpening) openSession(step);
+  if (pendingOperations(state).length >= options.clientRequestsMax) return refuse(step, request, 'busy');
+  enqueue(step, request, mode, operation);
 }
 
 function observe(state: ClientState): Observation {

@@ -9,20 +9,15 @@ export function pendingOperations({ waiting, inFlight }: ClientState): readonly 
 
 export function enqueue(
   step: PbftClientStepContext,
-  request: RequestId | null,
+  request: RequestId,
   mode: PendingOperation['mode'],
   operation: Uint8Array,
-  sequence = 0,
 ): void {
   const { state, now } = step;
   const deadlineAt = now + state.options.requestTimeoutMs;
-  state.waiting.push({ id: state.nextId, request, mode, operation, deadlineAt, sequence });
+  state.waiting.push({ id: state.nextId, request, mode, operation, deadlineAt, sequence: 0 });
   state.nextId += 1;
   scheduleRetry(step, deadlineAt);
-}
-
-export function isRenewal({ request, mode }: PendingOperation): boolean {
-  return request === null && mode === 'write';
 }
 
 export function refuse(step: PbftClientStepContext, request: RequestId, error: RequestError): void {
@@ -35,7 +30,7 @@ export function refuse(step: PbftClientStepContext, request: RequestId, error: R
  */
 export const unassignedSequence = -1;
 export function reply(step: PbftClientStepContext, { request }: PendingOperation, result: Uint8Array): void {
-  if (request !== null) step.effects.push({ type: 'reply', request, result });
+  step.effects.push({ type: 'reply', request, result });
 }
 
 export function removeCompletedRequests(state: ClientState): void {

@@ -1,8 +1,13 @@
 import type { NodeId } from '../../../core/index.js';
+import { tryDecodeAnswer } from '../../../store/index.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from '../messages.js';
-import type { InFlightRequest, PbftClientStepContext, ReplicaReply } from './client-state.js';
-import { removeCompletedRequests, reply, unassignedSequence } from './queue.js';
-import { onOpenSessionResult, onResult, openSession } from './session.js';
+import type {
+  InFlightRequest,
+  PbftClientStepContext,
+  PendingOperation,
+  ReplicaReply,
+} from './client-state.js';
+import { refuse, removeCompletedRequests, reply, unassignedSequence } from './queue.js';
 import { findAgreedResult } from './votes.js';
 
 export function onDeliver(step: PbftClientStepContext, from: NodeId, message: PbftMessage): void {
@@ -10,8 +15,6 @@ export function onDeliver(step: PbftClientStepContext, from: NodeId, message: Pb
   const { state } = step;
   state.views[from] = Math.max(state.views[from] ?? 0, message.view);
   const isOrdered = message.type === 'reply';
-  // An empty reply announces pending watch events. A false announcement only causes an early session renewal.
-  if (isOrdered && message.results.length === 0) state.ownership.hasPendingEvents = true;
   const sent = state.inFlight.find(
     (each) => each.number === message.number && (each.request !== null) === isOrdered,
   );
@@ -46,15 +49,11 @@ function countReply(
   const votes = sent.votes[place];
   if (asked === undefined || asked === null || votes === undefined) return;
   votes[from] = given;
-  // Read-only requests cannot observe sessions, so opening a session does not need a full quorum of replies.
-  const needsQuorum = state.options.readOnlyOptimisation && asked.mode !== 'openSession';
+  const needsQuorum = state.options.readOnlyOptimisation;
   const result = findAgreedResult(state.group, votes, needsQuorum);
   if (result === null) return;
-  // The result could reveal a change before its watch event is delivered, so the read must be ordered.
-  if (sent.request === null && state.ownership.sessionMs > 0) return retryReadThroughConsensus(step, sent);
   sent.operations[place] = null;
-  if (asked.mode === 'openSession') onOpenSessionResult(step, result);
-  else if (sent.request === null) reply(step, asked, result);
+  if (sent.request === null) reply(step, asked, result);
   else onResult(step, asked, result);
 }
 
@@ -68,5 +67,27 @@ export function retryReadThroughConsensus(step: PbftClientStepContext, sent: InF
   for (const asked of sent.operations) {
     if (asked !== null) state.waiting.push({ ...asked, sequence: unassignedSequence });
   }
-  if (state.session === null && !state.isOpening) openSession(step);
+}
+
+function onResult(step: PbftClientStepContext, asked: PendingOperation, result: Uint8Array): void {
+  const answer = tryDecodeAnswer(result);
+  if (answer?.kind === 'result') return reply(step, asked, answer.result);
+  if (answer?.kind !== 'session-expired') return refuse(step, asked.request, 'bad-command');
+  refuse(step, asked.request, 'session-expired');
+  replaceSession(step, answer.nextSession);
+}
+
+/**
+ * Continues in another session. Commands that were already sent fail, because they may or may not have been executed.
+ * Unsent ones move to the new session.
+ */
+function replaceSession(step: PbftClientStepContext, session: number): void {
+  const { state } = step;
+  for (const { request, operations } of state.inFlight) {
+    if (request === null) continue;
+    for (const asked of operations) if (asked !== null) refuse(step, asked.request, 'session-expired');
+    operations.fill(null);
+  }
+  state.session = session;
+  state.nextSequence = 1;
 }

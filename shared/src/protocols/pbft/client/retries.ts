@@ -1,11 +1,6 @@
 import type { NodeId } from '../../../core/index.js';
 import { getPrimaryForView } from '../replica-group.js';
-import type {
-  ClientState,
-  InFlightRequest,
-  PbftClientStepContext,
-  PendingOperation,
-} from './client-state.js';
+import type { ClientState, InFlightRequest, PbftClientStepContext } from './client-state.js';
 import { refuse, removeCompletedRequests, scheduleRetry } from './queue.js';
 import { retryReadThroughConsensus } from './replies.js';
 import { attemptsBeforeReissue, createRequest, transmit } from './sending.js';
@@ -71,33 +66,18 @@ function expireOperations(step: PbftClientStepContext): void {
   const { state, now } = step;
   for (let at = state.waiting.length - 1; at >= 0; at--) {
     const asked = state.waiting[at];
-    if (asked === undefined || asked.deadlineAt > now || extendSessionDeadline(step, asked)) continue;
+    if (asked === undefined || asked.deadlineAt > now) continue;
     state.waiting.splice(at, 1);
-    timeOut(step, asked);
+    refuse(step, asked.request, 'timeout');
   }
   for (const sent of state.inFlight) {
     sent.operations.forEach((asked, place) => {
-      if (asked === null || asked.deadlineAt > now || extendSessionDeadline(step, asked)) return;
+      if (asked === null || asked.deadlineAt > now) return;
       sent.operations[place] = null;
-      timeOut(step, asked);
+      refuse(step, asked.request, 'timeout');
     });
   }
   removeCompletedRequests(state);
-}
-
-/**
- * Extends the deadline of an `openSession` operation while user commands still wait for the session. Returns
- * whether the deadline was extended.
- */
-function extendSessionDeadline({ state, now }: PbftClientStepContext, asked: PendingOperation): boolean {
-  const isWanted = asked.mode === 'openSession' && state.waiting.some(({ request }) => request !== null);
-  if (isWanted) asked.deadlineAt = now + state.options.requestTimeoutMs;
-  return isWanted;
-}
-
-function timeOut(step: PbftClientStepContext, { request, mode }: PendingOperation): void {
-  if (request !== null) refuse(step, request, 'timeout');
-  else if (mode === 'openSession') step.state.isOpening = false;
 }
 
 /**

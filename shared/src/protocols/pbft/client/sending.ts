@@ -39,18 +39,17 @@ export function sendQueuedOperations(step: PbftClientStepContext): void {
 }
 
 /**
- * Removes and returns as many queued operations as fit into one request. Operations that need a session stay
- * queued until one is open.
+ * Removes and returns as many queued operations as fit into one request.
  */
 function takeNextOperations(state: ClientState): PendingOperation[] {
-  const { waiting, session, options } = state;
+  const { waiting, options } = state;
   const taken: PendingOperation[] = [];
   const maxOperations = options.oneEntryPerCommand ? 1 : maxOperationsPerRequest;
   let bytes = 0;
   for (let at = 0; at < waiting.length && taken.length < maxOperations; ) {
     const next = waiting[at];
     const isRead = next?.mode === 'read' && options.readOnlyOptimisation && next.sequence === 0;
-    if (next === undefined || isRead || (next.mode !== 'openSession' && session === null)) {
+    if (next === undefined || isRead) {
       at += 1;
       continue;
     }
@@ -65,7 +64,6 @@ function takeNextOperations(state: ClientState): PendingOperation[] {
 function sendRequest(step: PbftClientStepContext, asked: readonly PendingOperation[]): void {
   const { state } = step;
   for (const each of asked) {
-    if (each.mode === 'openSession') continue;
     each.sequence = state.nextSequence;
     state.nextSequence += 1;
   }
@@ -85,8 +83,11 @@ function sendRequest(step: PbftClientStepContext, asked: readonly PendingOperati
 
 /** Builds a request from these operations and records it as in flight. The caller transmits it. */
 export function createRequest(state: ClientState, asked: readonly PendingOperation[]): InFlightRequest {
+  const { self: client, session } = state;
   const first = firstUnanswered(state, asked);
-  const operations = asked.map((each) => encodeOperation(state, each, first));
+  const operations = asked.map(({ sequence, operation }) =>
+    encodeEnvelope({ client, session, sequence, firstUnanswered: first, operation }),
+  );
   const number = state.nextNumber++;
   const request: Request = {
     signer: state.self,
@@ -114,22 +115,6 @@ function createInFlight(
     attempts: 0,
     reissueAfterAttempts: attemptsBeforeReissue,
   };
-}
-
-function encodeOperation(
-  { self: client, session, ownership: { lastEventSeen: received } }: ClientState,
-  { mode, sequence, operation }: PendingOperation,
-  first: number,
-): Uint8Array {
-  if (mode === 'openSession' || session === null) return operation;
-  return encodeEnvelope({
-    client,
-    session,
-    sequence,
-    firstUnanswered: first,
-    lastEventSeen: received,
-    operation,
-  });
 }
 
 /**

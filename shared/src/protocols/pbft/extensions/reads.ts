@@ -19,7 +19,7 @@ export function onReadOnlyRequest(
   { number, operation }: ReadMessage,
 ): void {
   const { state } = step;
-  if (!mayClientSubmitCommand(client, operation, false)) return;
+  if (!mayClientSubmitCommand(client, operation)) return;
   // After a restart or a rollback, the store may lack a write that was already acknowledged. The client can
   // still have the read ordered.
   const isBehind = state.installing !== null || state.lastSubmitted < state.readsFrom;

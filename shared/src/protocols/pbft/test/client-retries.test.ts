@@ -6,9 +6,7 @@ import {
   getRequestOutcomes,
   getSentRequests,
   getSentSequenceNumbers,
-  getSessionSequenceNumbers,
   requestNumber,
-  sessionOpenedResult,
   TestClient,
   testReplicaIds,
 } from './index.js';
@@ -33,7 +31,7 @@ describe('a client that receives no replies', () => {
     const effects = client.advanceTime(1);
     expect(getRequestOutcomes(effects)).toEqual([[2, 'timeout']]);
     // The second command is sent now.
-    expect(getSentSequenceNumbers(effects)).toEqual([[1, 3, 3]]);
+    expect(getSentSequenceNumbers(effects)).toEqual([[3, 3]]);
     expect(getRequestOutcomes(client.advanceTime(999))).toEqual([]);
     expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[3, 'timeout']]);
     expect(client.advanceTime(60_000)).toEqual([]);
@@ -43,34 +41,12 @@ describe('a client that receives no replies', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
     client.write();
     client.write();
-    client.receiveReply('r0', 3, 1);
+    client.receiveReply('r0', 2, 1);
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([
       [3, 'timeout'],
       [2, 'timeout'],
     ]);
   });
-
-  it('stops trying to open a session when the last waiting command times out', () => {
-    const client = new TestClient({ requestTimeoutMs: 5_000 });
-    const [first] = getSentRequests(client.write());
-    expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([[1, 'timeout']]);
-    expect(client.advanceTime(60_000)).toEqual([]);
-    const [second] = getSentRequests(client.write());
-    expect(second?.request.body.number).toBe(requestNumber(2));
-    expect(getSessionSequenceNumbers(second?.request)).toEqual(['openSession']);
-    expect(second?.request.body.operations).not.toEqual(first?.request.body.operations);
-  });
-});
-
-it('keeps trying to open a session while any waiting command has not timed out', () => {
-  const client = new TestClient({ requestTimeoutMs: 5_000 });
-  client.write();
-  client.advanceTime(4_000);
-  client.write();
-  expect(getRequestOutcomes(client.advanceTime(1_000))).toEqual([[1, 'timeout']]);
-  expect(getRequestOutcomes(client.advanceTime(3_999))).toEqual([]);
-  expect(client.state.isOpening).toBe(true);
-  expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[2, 'timeout']]);
 });
 
 describe('a PBFT client whose connections change', () => {
@@ -80,19 +56,19 @@ describe('a PBFT client whose connections change', () => {
     expect(peerDown(client, 'r2')).toEqual([]);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
     expect(peerDown(client, 'r0')).toEqual([]);
-    client.receiveReply(['r1', 'r2'], 3, 1);
+    client.receiveReply(['r1', 'r2'], 2, 1);
     client.peerUp('r0');
     client.peerUp('r0');
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r0']);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
-    client.receiveReply(['r1', 'r2'], 4, 1);
+    client.receiveReply(['r1', 'r2'], 3, 1);
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
   it('ignores a repeated disconnect from the same peer', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 2; i++) peerDown(client, 'r2');
-    client.receiveReply(['r0', 'r1'], 2, 0, { view: 3 });
+    client.receiveReply(['r0', 'r1'], 1, 0, { view: 3 });
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r3']);
   });
 
@@ -115,7 +91,7 @@ describe('a PBFT client that builds requests', () => {
    */
   const following = (client: TestClient): readonly (readonly unknown[])[] => {
     const sizes: number[][] = [];
-    for (let number = 3; number < 10; number++) {
+    for (let number = 2; number < 10; number++) {
       client.receiveReply('r0', number, 1);
       const effects = client.receiveReply('r1', number, 1);
       const { request } = getSentRequests(effects)[0] ?? {};
@@ -144,9 +120,9 @@ describe('a PBFT client that builds requests', () => {
   it('accepts partial replies and keeps a request in flight until every command has a result', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 3; i++) client.write();
-    client.receiveReply(['r0', 'r1'], 3, 1);
+    client.receiveReply(['r0', 'r1'], 2, 1);
     const receive = (at: number): unknown =>
-      getRequestOutcomes(client.receiveReply(['r0', 'r1'], 4, at, { at }));
+      getRequestOutcomes(client.receiveReply(['r0', 'r1'], 3, at, { at }));
     expect(receive(1)).toEqual([[4, [1]]]);
     expect(receive(1)).toEqual([]);
     expect(receive(2)).toEqual([]);
@@ -158,40 +134,27 @@ describe('a PBFT client that builds requests', () => {
   it('fails a command with a `bad-command` error when the agreed result is a rejection or cannot be decoded', () => {
     const client = createClientWithSession();
     for (const [number, answer] of [
-      [3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
-      [4, Uint8Array.of(255)],
+      [2, encodeAnswer({ kind: 'bad-command', why: 'so' })],
+      [3, Uint8Array.of(255)],
     ] as const) {
       client.write();
       client.receiveReply('r0', number, answer);
       expect(getRequestOutcomes(client.receiveReply('r1', number, answer))).toEqual([
-        [number - 1, 'bad-command'],
+        [number, 'bad-command'],
       ]);
     }
   });
 });
 
 describe('a PBFT client that manages its session', () => {
-  it('tries again to open a session if the replicas’ result contains no session', () => {
-    const client = new TestClient();
-    client.write();
-    client.receiveReply('r0', 1, 1);
-    const [again] = getSentRequests(client.receiveReply('r1', 1, 1));
-    expect(getSessionSequenceNumbers(again?.request)).toEqual(['openSession']);
-    expect(again?.request.body.number).toBe(requestNumber(2));
-    client.receiveReply('r0', 2, sessionOpenedResult);
-    expect(getSentSequenceNumbers(client.receiveReply('r1', 2, sessionOpenedResult))).toEqual([[1, 1, 1]]);
-  });
-
-  it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
+  it('uses the next session after an expiry, and restarts sequence numbers at 1', () => {
     const client = createClientWithSession();
     client.write();
-    const expired = encodeAnswer({ kind: 'session-expired' });
-    client.receiveReply('r0', 3, expired);
-    const effects = client.receiveReply('r1', 3, expired);
+    const expired = encodeAnswer({ kind: 'session-expired', nextSession: 9 });
+    client.receiveReply('r0', 2, expired);
+    const effects = client.receiveReply('r1', 2, expired);
     expect([getRequestOutcomes(effects), getSentRequests(effects)]).toEqual([[[2, 'session-expired']], []]);
-    expect(getSentSequenceNumbers(client.write())).toEqual(['openSession']);
-    client.receiveReply('r0', 4, sessionOpenedResult);
-    expect(getSentSequenceNumbers(client.receiveReply('r1', 4, sessionOpenedResult))).toEqual([[1, 1, 1]]);
+    expect(getSentSequenceNumbers(client.write())).toEqual([[1, 1]]);
   });
 });
 
@@ -204,10 +167,10 @@ describe('a PBFT client with read-only requests', () => {
         : [],
     );
 
-  it('sends a read-only request without opening a session or waiting for earlier commands', () => {
+  it('sends a read-only request without  waiting for earlier commands', () => {
     const client = new TestClient({ readOnlyOptimisation: true });
     expect(readsIn(client.read())).toEqual([requestNumber(1)]);
-    expect(client.state).toMatchObject({ waiting: [], isOpening: false });
+    expect(client.state).toMatchObject({ waiting: [] });
     client.write();
     expect(readsIn(client.read())).toEqual([requestNumber(2)]);
   });
@@ -218,8 +181,8 @@ describe('a PBFT client with read-only requests', () => {
     const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
     expect(numbers).toHaveLength(64);
     // The remaining reads stay queued, and none of them is ordered yet.
-    client.receiveReply(['r0', 'r1'], 3, 1);
-    expect(getSentRequests(client.receiveReply('r2', 3, 1))).toEqual([]);
+    client.receiveReply(['r0', 'r1'], 2, 1);
+    expect(getSentRequests(client.receiveReply('r2', 2, 1))).toEqual([]);
     client.receiveReadReply(['r0', 'r1'], 5, 1);
     expect(readsIn(client.receiveReadReply('r2', 5, 1))).toEqual([requestNumber(65)]);
   });
@@ -227,7 +190,7 @@ describe('a PBFT client with read-only requests', () => {
   it('acknowledges earlier command results even while a read-only request is pending', () => {
     const client = reader();
     client.read();
-    expect(getSentSequenceNumbers(client.write())).toEqual([[1, 2, 2]]);
+    expect(getSentSequenceNumbers(client.write())).toEqual([[2, 2]]);
   });
 
   it('does not confuse replies to a command with replies to a read that has the same number', () => {
@@ -235,27 +198,17 @@ describe('a PBFT client with read-only requests', () => {
     for (let i = 0; i < 3; i++) client.read();
     client.write();
     const replicas = ['r0', 'r1', 'r2'];
-    expect(getRequestOutcomes(client.receiveReply(replicas, 3, 7))).toEqual([[5, [7]]]);
-    expect(getRequestOutcomes(client.receiveReply(replicas, 3, 7))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReadReply(replicas, 3, 8))).toEqual([
-      [4, [...encodeTestResult(8)]],
+    expect(getRequestOutcomes(client.receiveReply(replicas, 2, 7))).toEqual([[5, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply(replicas, 2, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReadReply(replicas, 2, 8))).toEqual([
+      [3, [...encodeTestResult(8)]],
     ]);
-  });
-
-  it('opens a session when a read-only request has to fall back to consensus', () => {
-    const client = new TestClient({ readOnlyOptimisation: true, retryMinMs: 100 });
-    client.read();
-    expect(getSentSequenceNumbers(client.advanceTime(100))).toEqual(['openSession']);
-    client.receiveReply('r0', 1, sessionOpenedResult);
-    const effects = client.receiveReply('r1', 1, sessionOpenedResult);
-    expect(readsIn(effects)).toEqual([]);
-    expect(getSentSequenceNumbers(effects)).toEqual([[1, 1, 1]]);
   });
 
   it('sends reads through consensus, like writes, when the read-only optimisation is off', () => {
     const client = createClientWithSession();
-    expect(getSentSequenceNumbers(client.read())).toEqual([[1, 2, 2]]);
-    expect(getSentSequenceNumbers(new TestClient().read())).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(client.read())).toEqual([[2, 2]]);
+    expect(getSentSequenceNumbers(new TestClient().read())).toEqual([[1, 1]]);
   });
 });
 
@@ -263,12 +216,12 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
   it('resends a request under a new number only after f + 1 replicas have answered it', () => {
     const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
     for (let i = 0; i < 3; i++) client.write();
-    client.receiveReply(['r0', 'r1', 'r2'], 3, 1);
-    client.receiveReply(['r0', 'r1'], 4, 1, { at: 1 });
+    client.receiveReply(['r0', 'r1', 'r2'], 2, 1);
+    client.receiveReply(['r0', 'r1'], 3, 1, { at: 1 });
     const number = (): unknown => getSentRequests(client.advanceTime(100))[0]?.request.body.number;
-    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(requestNumber(4)));
-    client.receiveReply(['r0', 'r1'], 4, 1);
-    expect(number()).toBe(requestNumber(5));
+    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(requestNumber(3)));
+    client.receiveReply(['r0', 'r1'], 3, 1);
+    expect(number()).toBe(requestNumber(4));
   });
 
   const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
@@ -278,8 +231,8 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
       { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
       { replicaIds: seven },
     );
-    for (let i = 0; i < 3; i++) client.write();
-    client.receiveReply(seven, 1, sessionOpenedResult);
+    for (let i = 0; i < 4; i++) client.write();
+    client.receiveReply(seven, 1, 0);
     client.receiveReply(seven, 2, 9, { at: 1 });
     for (const from of ['r0', 'r1', 'r2']) for (const at of [0, 2]) client.receiveReply(from, 2, at, { at });
     client.receiveReply('r3', 2, 0, { tentative: true });
@@ -297,31 +250,15 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
       [requestNumber(4), 2],
     ]);
     expect(getRequestOutcomes(client.receiveReply('r5', 4, 0))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r6', 4, 0))).toEqual([[1, [0]]]);
+    expect(getRequestOutcomes(client.receiveReply('r6', 4, 0))).toEqual([[2, [0]]]);
     client.receiveReply('r5', 4, 2, { at: 1 });
-    expect(getRequestOutcomes(client.receiveReply('r6', 4, 2, { at: 1 }))).toEqual([[3, [2]]]);
-  });
-});
-
-describe('a PBFT client that is opening its session', () => {
-  const countOpenings = (client: TestClient): number =>
-    [...client.state.waiting, ...client.state.inFlight.flatMap(({ operations }) => operations)].filter(
-      (operation) => operation?.mode === 'openSession',
-    ).length;
-
-  it('opens only one session, however many requests need it', () => {
-    const client = new TestClient({ readOnlyOptimisation: true });
-    client.read();
-    client.write();
-    client.write(new Uint8Array());
-    client.advanceTime(client.state.options.retryMinMs);
-    expect(countOpenings(client)).toBe(1);
+    expect(getRequestOutcomes(client.receiveReply('r6', 4, 2, { at: 1 }))).toEqual([[4, [2]]]);
   });
 });
 
 it('a PBFT client does not lower a replica’s view when an old reply arrives late', () => {
   const client = createClientWithSession();
-  for (const view of [1, 0]) client.receiveReply(['r2', 'r3'], 2, 0, { view });
+  for (const view of [1, 0]) client.receiveReply(['r2', 'r3'], 1, 0, { view });
   expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r1']);
 });
 

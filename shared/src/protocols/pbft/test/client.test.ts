@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeAnswer, encodeSessionExpiryClaim } from '../../../store/index.js';
+import { encodeAnswer } from '../../../store/index.js';
 import {
   createClientWithSession,
   encodeTestResult,
@@ -8,7 +8,6 @@ import {
   getSentSequenceNumbers,
   getSessionSequenceNumbers,
   requestNumber,
-  sessionOpenedResult,
   TestClient,
   testReplicaIds,
 } from './index.js';
@@ -27,30 +26,6 @@ describe('PBFT client (section 4.1)', () => {
         },
       },
     ]);
-    expect(client.receiveReply('r0', 1, sessionOpenedResult).filter(({ type }) => type === 'send')).toEqual(
-      [],
-    );
-    expect(getSentSequenceNumbers(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
-  });
-
-  it('opens a session when given an empty operation', () => {
-    const client = new TestClient();
-    const effects = client.write(new Uint8Array());
-    expect(getSentSequenceNumbers(effects)).toEqual(['openSession']);
-    expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
-    client.receiveReply(['r0', 'r1'], 1, sessionOpenedResult);
-    expect(getSentRequests(client.write(new Uint8Array()))).toEqual([]);
-    expect(getSentSequenceNumbers(client.write())).toEqual([[1, 1, 1]]);
-  });
-
-  it('keeps opening a session for a later command after the first command times out', () => {
-    const client = new TestClient({ requestTimeoutMs: 5_000 });
-    client.write();
-    client.fire('retry', 4_000);
-    client.write();
-    expect(getRequestOutcomes(client.fire('retry', 1_000))).toEqual([[1, 'timeout']]);
-    client.receiveReply('r0', 1, sessionOpenedResult);
-    expect(getSentSequenceNumbers(client.receiveReply('r1', 1, sessionOpenedResult))).toEqual([[1, 1, 1]]);
   });
 
   it('uses a new range of request numbers after each restart', () => {
@@ -63,28 +38,28 @@ describe('PBFT client (section 4.1)', () => {
   it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
     const client = createClientWithSession();
     client.write();
-    for (let i = 0; i < 5; i++) expect(getRequestOutcomes(client.receiveReply('r3', 3, 9))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('stranger', 3, 9))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r0', 3, 7))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
-    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7))).toEqual([]);
+    for (let i = 0; i < 5; i++) expect(getRequestOutcomes(client.receiveReply('r3', 2, 9))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('stranger', 2, 9))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r0', 2, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r1', 2, 7))).toEqual([]);
   });
 
   it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
     const client = createClientWithSession();
     client.write();
-    expect(getRequestOutcomes(client.receiveReply('r0', 3, 7, { tentative: true }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7, { tentative: true }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r0', 2, 7, { tentative: true }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r1', 2, 7, { tentative: true }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
   });
 
   it('counts tentative replies together only if they come from the same view', () => {
     const client = createClientWithSession();
     client.write();
-    client.receiveReply('r0', 3, 7, { tentative: true, view: 0 });
-    client.receiveReply('r1', 3, 7, { tentative: true, view: 1 });
-    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7, { tentative: true, view: 1 }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r3', 3, 7, { tentative: true, view: 1 }))).toEqual([
+    client.receiveReply('r0', 2, 7, { tentative: true, view: 0 });
+    client.receiveReply('r1', 2, 7, { tentative: true, view: 1 });
+    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7, { tentative: true, view: 1 }))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r3', 2, 7, { tentative: true, view: 1 }))).toEqual([
       [2, [7]],
     ]);
   });
@@ -104,7 +79,7 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession();
     client.receiveReply('r3', 99, 0, { view: 7 });
     expect(getSentRequests(client.write())[0]?.to).toBe('r0');
-    client.receiveReply(['r0', 'r1'], 3, 1);
+    client.receiveReply(['r0', 'r1'], 2, 1);
     client.receiveReply('r2', 99, 0, { view: 2 });
     expect(getSentRequests(client.write())[0]?.to).toBe('r2');
   });
@@ -113,7 +88,7 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession();
     client.write();
     expect(getSentRequests(client.peerDown('r0')).map(({ to }) => to)).toEqual(testReplicaIds);
-    client.receiveReply(['r1', 'r2'], 3, 1);
+    client.receiveReply(['r1', 'r2'], 2, 1);
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
@@ -121,14 +96,14 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession();
     expect(getSentRequests(client.write())).toHaveLength(1);
     for (let i = 0; i < 3; i++) expect(getSentRequests(client.write())).toEqual([]);
-    client.receiveReply('r0', 3, 1);
-    const [next, ...more] = getSentRequests(client.receiveReply('r1', 3, 1));
+    client.receiveReply('r0', 2, 1);
+    const [next, ...more] = getSentRequests(client.receiveReply('r1', 2, 1));
     // Each command carries the first unanswered sequence number, so that the store can discard earlier
     // results.
     expect(getSessionSequenceNumbers(next?.request)).toEqual([
-      [1, 3, 3],
-      [1, 4, 3],
-      [1, 5, 3],
+      [3, 3],
+      [4, 3],
+      [5, 3],
     ]);
     expect(more).toEqual([]);
   });
@@ -140,40 +115,29 @@ describe('PBFT client (section 4.1)', () => {
     expect(client.state.inFlight).toEqual([]);
   });
 
-  it('fails the commands already sent when the session expires, and opens a new session', () => {
+  it('fails the commands already sent when the session expires, and continues in the next session', () => {
     const client = createClientWithSession();
     for (let i = 0; i < 3; i++) client.write();
-    client.receiveReply(['r0', 'r1'], 3, 1);
+    client.receiveReply(['r0', 'r1'], 2, 1);
     client.write();
-    const expired = encodeAnswer({ kind: 'session-expired' });
-    client.receiveReply('r0', 4, expired);
-    const effects = client.receiveReply('r1', 4, expired);
+    const expired = encodeAnswer({ kind: 'session-expired', nextSession: 9 });
+    client.receiveReply('r0', 3, expired);
+    const effects = client.receiveReply('r1', 3, expired);
     // The fifth command was never sent, so it moves to the new session.
     expect(getRequestOutcomes(effects)).toEqual([
       [3, 'session-expired'],
       [4, 'session-expired'],
     ]);
-    expect(getSentSequenceNumbers(effects)).toEqual(['openSession']);
+    expect(getSentSequenceNumbers(effects)).toEqual([[1, 1]]);
+    expect(client.state.session).toBe(9);
   });
 
   it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
-    const client = new TestClient({ clientRequestsMax: 2 });
-    client.write();
-    client.write();
-    client.receiveReply(['r0', 'r1'], 1, sessionOpenedResult);
-    client.receiveReply(['r0', 'r1'], 2, 0);
-    expect(getRequestOutcomes(client.write())).toEqual([]);
-    expect(getRequestOutcomes(client.write())).toEqual([[4, 'busy']]);
-  });
-
-  it('applies its pending limit separately to ordinary commands and to session expiry commands', () => {
-    const client = createClientWithSession({ clientRequestsMax: 1 });
-    const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
-    const effects = [client.write(), client.write(claim), client.write(claim), client.write()];
-    expect(getRequestOutcomes(effects.flat())).toEqual([
-      [4, 'busy'],
-      [5, 'busy'],
-    ]);
+    const client = new TestClient({ clientRequestsMax: 3 });
+    for (let i = 0; i < 3; i++) client.write();
+    for (const nth of [1, 2]) client.receiveReply(['r0', 'r1'], nth, 0);
+    expect(getRequestOutcomes([...client.write(), ...client.write()])).toEqual([]);
+    expect(getRequestOutcomes(client.write())).toEqual([[6, 'busy']]);
   });
 
   it('rejects oversized commands, commands beyond its queue limit, and administrative requests', () => {
@@ -218,8 +182,8 @@ describe('a client with the read-only optimisation (section 5.1)', () => {
     const client = reader();
     client.write();
     client.read();
-    const expired = encodeAnswer({ kind: 'session-expired' });
-    client.receiveReply(['r0', 'r1', 'r2'], 3, expired);
+    const expired = encodeAnswer({ kind: 'session-expired', nextSession: 9 });
+    client.receiveReply(['r0', 'r1', 'r2'], 2, expired);
     client.receiveReadReply(['r0', 'r1'], 1, 5);
     expect(getRequestOutcomes(client.receiveReadReply('r2', 1, 5))).toEqual([[3, [...encodeTestResult(5)]]]);
   });
@@ -228,43 +192,43 @@ describe('a client with the read-only optimisation (section 5.1)', () => {
     const client = reader();
     client.read();
     const [ordered] = getSentRequests(client.fire('retry', 100));
-    expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[1, 2, 2]]);
+    expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[2, 2]]);
   });
 
   it('requires a quorum of replies for writes as well', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', 3, 7);
-    expect(getRequestOutcomes(client.receiveReply('r1', 3, 7))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r2', 3, 7))).toEqual([[2, [7]]]);
+    client.receiveReply('r0', 2, 7);
+    expect(getRequestOutcomes(client.receiveReply('r1', 2, 7))).toEqual([]);
+    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
   });
 
   it('resends a write under a new request number when only f + 1 replicas have answered', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', 3, 7);
+    client.receiveReply('r0', 2, 7);
     const again = getSentRequests(client.fire('retry', 100));
-    client.receiveReply('r1', 3, 7);
+    client.receiveReply('r1', 2, 7);
     expect(getSentRequests(client.fire('retry', 200))[0]?.request).toBe(again[0]?.request);
     const renewed = getSentRequests(client.fire('retry', 400));
     expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
-      testReplicaIds.map((to) => [to, requestNumber(4)]),
+      testReplicaIds.map((to) => [to, requestNumber(3)]),
     );
     expect(getSessionSequenceNumbers(renewed[0]?.request)).toEqual(
       getSessionSequenceNumbers(again[0]?.request),
     );
-    expect(getRequestOutcomes(client.receiveReply('r3', 4, 7))).toEqual([[2, [7]]]);
+    expect(getRequestOutcomes(client.receiveReply('r3', 3, 7))).toEqual([[2, [7]]]);
     expect(client.state.inFlight).toEqual([]);
   });
 
   it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
     const client = reader();
     client.write();
-    client.receiveReply('r0', 3, 7);
-    client.receiveReply('r1', 3, 8);
+    client.receiveReply('r0', 2, 7);
+    client.receiveReply('r1', 2, 8);
     const numbers = [100, 200, 400, 800].map(
       (ms) => getSentRequests(client.fire('retry', ms))[0]?.request.body.number,
     );
-    expect(numbers).toEqual([requestNumber(3), requestNumber(3), requestNumber(3), requestNumber(3)]);
+    expect(numbers).toEqual([requestNumber(2), requestNumber(2), requestNumber(2), requestNumber(2)]);
   });
 });

@@ -1,6 +1,6 @@
 import { ProcessHarness } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
-import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../store/index.js';
+import { decodeLogCommand, encodeAnswer } from '../../../store/index.js';
 import { pbftClient } from '../client/client.js';
 import type { ClientState } from '../client/client-state.js';
 import type { PbftMessage, Request } from '../messages.js';
@@ -10,7 +10,6 @@ export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
 /** Returns the number of a client's `nth` request in the given incarnation. */
 export const requestNumber = (nth: number, incarnation = 1): number => incarnation * 2 ** 32 + nth;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
-export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const encodeTestResult = (byte: number): Uint8Array =>
   encodeAnswer({ kind: 'result', result: Uint8Array.of(byte) });
 
@@ -87,20 +86,17 @@ export const getRequestOutcomes = (effects: readonly Effect<PbftMessage>[]): unk
 export const getSessionSequenceNumbers = (request: Request | undefined): unknown[] =>
   (request?.body.operations ?? []).map((bytes) => {
     const command = decodeLogCommand(bytes);
-    return command?.kind === 'command'
-      ? [command.session, command.sequence, command.firstUnanswered]
-      : command?.kind;
+    return command && [command.sequence, command.firstUnanswered];
   });
 
 /** Returns the session sequence numbers of the first request that the effects send. */
 export const getSentSequenceNumbers = (effects: readonly Effect<PbftMessage>[]): unknown[] =>
   getSessionSequenceNumbers(getSentRequests(effects)[0]?.request);
 
-/** Creates a test client that has opened its session and completed one command. */
+/** Creates a test client that has  completed one command. */
 export function createClientWithSession(options: Partial<PbftOptions> = {}): TestClient {
   const client = new TestClient(options);
   client.write();
-  client.receiveReply(['r0', 'r1', 'r2'], 1, sessionOpenedResult);
-  client.receiveReply(['r0', 'r1', 'r2'], 2, 0);
+  client.receiveReply(['r0', 'r1', 'r2'], 1, 0);
   return client;
 }

@@ -33,7 +33,7 @@ it('a client’s state summary includes its presumed primary and its pending ope
     epoch: 5,
     leader: 'r1',
     logEpochs: [],
-    detail: { session: 1, waiting: 2, messages: 2 },
+    detail: { session: client.state.session, waiting: 2, messages: 2 },
   });
 });
 

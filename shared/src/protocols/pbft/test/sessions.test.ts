@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
+  chooseSessionId,
   createStore,
   decodeAnswer,
   encodeEnvelope,
-  encodeOpenSession,
   encodeOperation,
 } from '../../../store/index.js';
 import type { Request } from '../messages.js';
@@ -13,7 +13,7 @@ const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
   encodeEnvelope({
     client,
-    session,
+    session: chooseSessionId(1, session),
     sequence,
     firstUnanswered: 1,
     operation: encodeOperation({ op: 'put', path: '/a', value }),
@@ -37,15 +37,15 @@ function submit(group: PbftCluster, request: Request): void {
 describe('sessions under PBFT', () => {
   it('a client cannot use another client’s session', () => {
     const group = new PbftCluster();
-    submit(group, asked('a', 1, encodeOpenSession('a', 'a')));
-    expect(lastAnswers(group)).toEqual(['opened']);
+    submit(group, asked('a', 1, put('a', 1, 3, 0)));
+    expect(lastAnswers(group)).toEqual(['result']);
     submit(group, asked('b', 1, put('b', 1, 1, 666)));
     expect(lastAnswers(group)).toEqual(['session-expired']);
     submit(group, asked('b', 2, put('a', 1, 1, 666)));
     submit(group, asked('a', 2, put('a', 1, 1, 1), put('a', 1, 2, 2)));
     expect(lastAnswers(group)).toEqual(['result', 'result']);
     const other = createStore();
-    other.apply(1, encodeOpenSession('a', 'a'));
+    other.apply(1, put('a', 1, 3, 0));
     other.apply(2, put('b', 1, 1, 666));
     other.apply(3, null);
     other.apply(4, put('a', 1, 1, 1));
@@ -55,7 +55,7 @@ describe('sessions under PBFT', () => {
 
   it('a request that the primary orders twice takes effect only once', () => {
     const group = new PbftCluster();
-    const open = asked('a', 1, encodeOpenSession('a', 'a'));
+    const open = asked('a', 1, put('a', 1, 2, 0));
     const write = asked('a', 2, put('a', 1, 1, 1));
     const answers = (number: number) =>
       group.replies
@@ -74,7 +74,7 @@ describe('sessions under PBFT', () => {
   it('a state transfer includes the client sessions', () => {
     const group = new PbftCluster();
     const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
-    group.sendFrom('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
+    group.sendFrom('a', { type: 'request', request: asked('a', 1, put('a', 1, 3, 0)) }, 'r0');
     group.settle(reaches);
     group.orderRequests(4, 'r0', reaches);
     group.advanceTime(5_000);
@@ -85,18 +85,18 @@ describe('sessions under PBFT', () => {
 
   it('a client that opens too many sessions evicts only its own', () => {
     const group = new PbftCluster();
-    submit(group, asked('correct', 1, encodeOpenSession('correct', 'a')));
-    const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
-    for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
+    submit(group, asked('correct', 1, put('correct', 1, 2, 0)));
+    for (let number = 1; number <= 5; number++) {
+      const opening = Array.from({ length: 256 }, (_, i) => put('greedy', 256 * number + i, 1, 0));
+      submit(group, asked('greedy', number, ...opening));
+    }
     submit(group, asked('correct', 2, put('correct', 1, 1, 1)));
     expect(lastAnswers(group)).toEqual(['result']);
   });
 
   it('a session survives when a Byzantine primary replays the client’s old requests', () => {
     const group = new PbftCluster();
-    const openings = [1, 2, 3, 4, 5, 6].map((number) =>
-      asked('a', number, encodeOpenSession('a', `${number}`)),
-    );
+    const openings = [1, 2, 3, 4, 5, 6].map((number) => asked('a', number, put('a', number, 3, 0)));
     for (const each of openings) submit(group, each);
     submit(group, asked('a', 7, put('a', 6, 1, 1)));
     group.markByzantine('r0');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeAnswer, encodeOpenSession } from '../../../store/index.js';
+import { decodeAnswer, encodeEnvelope } from '../../../store/index.js';
 import { computeBatchDigest } from '../digests.js';
 import { type InFlightPbftMessage, makePrePrepare, makeRequest, PbftCluster } from './index.js';
 
@@ -27,7 +27,9 @@ describe('tentative execution (executing a request before it commits, section 5.
       pipelineMax: 1,
     });
     for (const client of ['first', 'a', 'b', 'c']) {
-      const operations = [encodeOpenSession(client, client)];
+      const operations = [
+        encodeEnvelope({ client, session: 99, sequence: 1, firstUnanswered: 1, operation: Uint8Array.of(1) }),
+      ];
       const asked = { ...makeRequest(client, 1), body: { number: 1, operations } };
       group.sendFrom(client, { type: 'request', request: asked }, 'r0');
     }
@@ -38,7 +40,7 @@ describe('tentative execution (executing a request before it commits, section 5.
         : [],
     );
     expect(sessions).toEqual(
-      ['first', 'a', 'b', 'c'].map((client, i) => [client, { kind: 'opened', session: i + 1 }]),
+      ['first', 'a', 'b', 'c'].map((client, i) => [client, { kind: 'session-expired', nextSession: i + 1 }]),
     );
   });
 

@@ -116,7 +116,7 @@ function conflictingBatch(message: PrePrepareMessage, context: MutationContext<P
   const rival = findRivalRequest(message, context);
   if (rival !== undefined) return [rival];
   // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
-  // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
+  // replace a batch with the null request, and skip invalid operations so that the first conflict is about a
   // user's command.
   if (isColluding === true) return hasWrite(batch) ? nullRequestBatch : batch;
   if (context.isUnbatched === true) return nullRequestBatch;

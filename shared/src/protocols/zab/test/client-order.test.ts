@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { withPatchedProtocolRole } from '../../../../testing/runtime/index.js';
 import { startSeedCluster } from '../../../../testing/seed-cluster.js';
 import { seedRandom } from '../../../core/index.js';
 import { perfectNetwork } from '../../../simulator/cluster/network.js';
@@ -18,8 +19,8 @@ const countTo = (length: number): number[] => Array.from({ length }, (_, i) => i
 const writesInOrder = (count: number): string[] => countTo(count).map((n) => `${n}: version ${n}`);
 
 /** Starts three servers. n2 leads, and the client on n1 has a session. `answers` lists its answers as they arrive. */
-function start(options: Json = {}) {
-  const cluster = new ScriptedCluster(zab, { nodes: 3, seed: 1, options });
+function start(options: Json = {}, protocol = zab) {
+  const cluster = new ScriptedCluster(protocol, { nodes: 3, seed: 1, options });
   const answers: string[] = [];
   let submitted = 0;
   const run = (ms: number): void => {
@@ -146,16 +147,19 @@ describe('FIFO client order', () => {
   });
 
   test('continues in a new session after the old one has expired', () => {
-    const { network, answers, run, submit } = start();
-    submit({ op: 'create', path: '/mine', value: 0, ephemeral: true, sessionMs: 500 });
-    network.hold(requests);
+    // The store treats an id that it never issued like that of an evicted session.
+    const expiring = withPatchedProtocolRole(zab, 'client', (client) => ({
+      step: (state, event) => {
+        if (event.type === 'propose' && event.request === 2) Object.assign(Object(state), { session: 999 });
+        return client.step(state, event);
+      },
+    }));
+    const { answers, run, submit } = start({}, expiring);
     submit(put(1), get);
-    run(1_000);
-    network.release(requests);
     run(100);
     submit(put(2), put(3));
     run(3_000);
-    expect(answers.slice(1)).toEqual(['2: session-expired', '3: version 0', '4: version 1', '5: version 2']);
+    expect(answers).toEqual(['1: session-expired', '2: version 0', '3: version 1', '4: version 2']);
   });
 
   test('holds under loss, duplication and reordering', () => {

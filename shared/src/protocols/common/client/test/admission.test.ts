@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../../../core/index.js';
-import { decodeAnswer, encodeBatch, encodeEnvelope } from '../../../../store/index.js';
+import { encodeBatch, encodeEnvelope } from '../../../../store/index.js';
 import { acceptClientRequests, type LeaderCapacity, selectRequestsWithinCapacity } from '../admission.js';
 import type { ClientResponses } from '../messages.js';
 import { recordPendingWrites, type UnansweredRequests } from '../responses.js';
@@ -120,35 +120,26 @@ test('a leader does not count committed writes against a client’s limit of unc
   expect([-1, 0, 2].map(count)).toEqual([0, 1, 2]);
 });
 
-/** Submits three requests from `client` to leader `s1`: a request to expire a session, a write and a read. */
+/** Submits three requests from `client` to leader `s1`: two writes and a read. */
 function take(client: string, limits = capacity) {
   const effects: Effect<ClientResponses>[] = [];
   const step = {
     state: {
-      self: 's1',
       options: { oneEntryPerCommand: false, unsafeDisabledRules: [] },
       leader: 's1',
       appliedIndex: 0,
     },
     effects,
   };
-  const requests = (['claim', 'write', 'read'] as const).map((mode, request) => ({ request, mode, body }));
+  const requests = (['write', 'write', 'read'] as const).map((mode, request) => ({ request, mode, body }));
   const { writes, reads } = acceptClientRequests(step, none, client, requests, limits);
   const responses = effects.flatMap((effect) => (effect.type === 'send' ? effect.message.responses : []));
   return { writes: writes.map(({ mode }) => mode), reads, responses };
 }
 
-test('a leader accepts a request to expire a session from the client on its own node', () => {
+test('a leader accepts the reads and writes that fit', () => {
   const reads = [{ client: 's1', request: 2, operation: body }];
-  expect(take('s1')).toEqual({ writes: ['claim', 'write'], reads, responses: [] });
-});
-
-test('a leader rejects another node’s request to expire a session, but accepts that node’s reads and writes', () => {
-  const { writes, reads, responses } = take('s2');
-  expect([writes, reads.length]).toEqual([['write'], 1]);
-  expect(responses.map((each) => each.status === 'ok' && decodeAnswer(each.result).kind)).toEqual([
-    'bad-command',
-  ]);
+  expect(take('s1')).toEqual({ writes: ['write', 'write'], reads, responses: [] });
 });
 
 test('a leader responds `busy` to the requests that exceed its capacity', () => {

@@ -9,7 +9,7 @@ import {
 } from '../../../../store/index.js';
 import { encodeValue } from '../../../../wire/index.js';
 import type { ClientMessage, ClientRequest } from '../messages.js';
-import type { LeaderClientOptions } from '../options.js';
+import type { ClientOptions } from '../options.js';
 import { encodeTextResult, sessionExpiredResult, startClient } from './client.js';
 
 type Effects = readonly Effect<ClientMessage>[];
@@ -24,8 +24,8 @@ const sizesOf = (effects: Effects): number[] =>
 const errorsOf = (effects: Effects): string[] =>
   effects.flatMap((each) => (each.type === 'refuse' ? each.error : []));
 
-function start(options: Partial<LeaderClientOptions> = {}, encode = encodeOperation) {
-  const client = startClient({ implicitSessions: true, ...options }, ['s1']);
+function start(options: Partial<ClientOptions> = {}, encode = encodeOperation) {
+  const client = startClient(options, ['s1']);
   const store = createStore();
   let request = 0;
   const submit = (commands: readonly Command[], mayBatch = true): Effects =>
@@ -66,11 +66,8 @@ test('commands that wait for the window form a batch when it opens', () => {
   expect(sizesOf(respond(sent))).toEqual([10]);
 });
 
-test.each<Command>([
-  { op: 'watch', of: 'value', path: '/a' },
-  { op: 'create', path: '/n', value: 1, sequential: true },
-  { op: 'put', path: '/chat/z', value: 'hi' },
-])('$op $path keeps its own entry and its place in the order', (command) => {
+test('a chat message keeps its own entry and its place in the order', () => {
+  const command: Command = { op: 'put', path: '/chat/z', value: 'hi' };
   expect(sizesOf(start().submit([...puts(5), command, ...puts(4)]))).toEqual([5, 1, 4]);
 });
 

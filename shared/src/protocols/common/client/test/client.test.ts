@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { ProcessHarness } from '../../../../../testing/index.js';
 import type { Effect, Process } from '../../../../core/index.js';
 import {
+  chooseSessionId,
   createStore,
   decodeLogCommand,
   decodeResult,
-  encodeOpenSession,
+  encodeEnvelope,
   encodeOperation,
 } from '../../../../store/index.js';
 import { encodeValue, maxFrameBytes } from '../../../../wire/index.js';
@@ -51,9 +52,6 @@ class Client extends ProcessHarness<ClientState, RaftMessage> {
   }
 }
 
-const store = createStore();
-/** The result of opening a session, produced by the real store implementation for use in fake responses. */
-const opened = store.apply(1, encodeOpenSession('client', 'z'));
 const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
   getSentMessages(effects).flatMap(({ to, message }) =>
     message.type === 'clientRequests' ? message.requests.map((request) => ({ to, ...request })) : [],
@@ -61,19 +59,18 @@ const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
 const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
   requestsIn(effects).map(({ body }) => {
     const command = decodeLogCommand(body);
-    return command?.kind === 'command' ? [command.sequence, command.firstUnanswered] : null;
+    return command && [command.sequence, command.firstUnanswered];
   });
 const ok = (request: number, result: Uint8Array): ClientResponse => ({ request, status: 'ok', result });
 /** Returns the encoded store response for a successful command whose result is the single byte `byte`. */
 const answered = (byte: number) => Uint8Array.of(0x92, 1, 0xc4, 1, byte);
-const expired = Uint8Array.of(0x91, 2);
+const expired = Uint8Array.of(0x92, 2, 9);
 
-/** Creates a client that has opened its session and completed one write. */
+/** Creates a client that has  completed one write. */
 const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   const client = new Client(self, options);
   client.write();
-  client.receive('s1', ok(firstIncarnationBase + 1, opened));
-  client.receive('s1', ok(firstIncarnationBase + 2, answered(0)));
+  client.receive('s1', ok(firstIncarnationBase + 1, answered(0)));
   return client;
 };
 
@@ -95,31 +92,32 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
             {
               request: firstIncarnationBase + 1,
               mode: 'write',
-              body: encodeOpenSession('z', `1/${firstIncarnationBase + 1}`),
+              body: encodeEnvelope({
+                client: 'z',
+                session: chooseSessionId(1, 1),
+                sequence: 1,
+                firstUnanswered: 1,
+                operation,
+              }),
             },
           ],
         },
         after: 1,
       },
     ]);
-    expect(client.write().filter(({ type }) => type === 'send')).toEqual([]);
-    expect(sequencesIn(client.receive('s2', ok(firstIncarnationBase + 1, opened)))).toEqual([
-      [1, 1],
-      [2, 1],
-    ]);
   });
 
   it('ignores responses to requests from before a restart, because it uses new request ids', () => {
     const client = new Client('z', {}, 6);
     expect(requestsIn(client.write())[0]?.request).toBe(7 * firstIncarnationBase + 1);
-    expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, answered(0)))).toEqual([]);
   });
 
   it('numbers its writes consecutively and includes the lowest unanswered number in each', () => {
     const client = ready();
     expect(sequencesIn(client.write())).toEqual([[2, 2]]);
     expect(sequencesIn(client.write())).toEqual([[3, 2]]);
-    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 2, answered(7)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(7) },
     ]);
     expect(sequencesIn(client.write())).toEqual([[4, 3]]);
@@ -163,7 +161,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     const client = ready();
     expect(requestsIn(client.write())[0]?.to).toBe('s1');
     const again = client.fire('retry', 250);
-    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 3 });
+    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 2 });
     expect(sequencesIn(again)).toEqual([[2, 2]]);
     expect(getSentMessages(client.fire('retry', 250))).toEqual([]);
     expect(requestsIn(client.fire('retry', 250))[0]?.to).toBe('s3');
@@ -196,21 +194,21 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     const client = ready();
     client.write();
     const effects = client.peerDown('s1');
-    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: firstIncarnationBase + 3 }]);
+    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: firstIncarnationBase + 2 }]);
   });
 
   it('ignores a duplicate response', () => {
     const client = ready();
     client.write();
-    client.receive('s1', ok(firstIncarnationBase + 3, answered(7)));
-    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([]);
+    client.receive('s1', ok(firstIncarnationBase + 2, answered(7)));
+    expect(client.receive('s1', ok(firstIncarnationBase + 2, answered(7)))).toEqual([]);
   });
 
   it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
     client.write();
     expect(
-      client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type),
+      client.receive('s1', { request: firstIncarnationBase + 2, status: 'busy' }).map(({ type }) => type),
     ).toEqual(['setTimer']);
     expect(sequencesIn(client.fire('retry', 250))).toEqual([[2, 2]]);
   });
@@ -219,9 +217,9 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     const client = ready();
     for (let i = 0; i < 3; i++) client.write();
     const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
-    expect(getSentMessages(client.receive('s1', busy(4), busy(5)))).toEqual([]);
-    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[3, 3]]);
-    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 4, answered(0))))).toEqual([[4, 4]]);
+    expect(getSentMessages(client.receive('s1', busy(3), busy(4)))).toEqual([]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 2, answered(0))))).toEqual([[3, 3]]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[4, 4]]);
   });
 
   it('fails requests beyond its pending request limit with a `busy` error', () => {
@@ -259,7 +257,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.write()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
-    const effects = client.receive('s1', ok(firstIncarnationBase + 3, answered(1)));
+    const effects = client.receive('s1', ok(firstIncarnationBase + 2, answered(1)));
     expect(getSentMessages(effects)).toHaveLength(1);
     expect(requestsIn(effects)).toHaveLength(6);
   });
@@ -267,14 +265,11 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
   it('fails the commands that it has already sent when its session expires', () => {
     const client = ready();
     for (let i = 0; i < 6; i++) client.write();
-    const effects = client.receive('s1', ok(firstIncarnationBase + 3, expired));
+    const effects = client.receive('s1', ok(firstIncarnationBase + 2, expired));
     expect(effects.filter(({ type }) => type === 'refuse')).toEqual(
-      [2, 5, 4, 3].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
+      [2, 3, 4, 5].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
     );
-    const [opening] = requestsIn(effects);
-    if (opening === undefined) throw new Error('the client did not open a new session');
-    expect(decodeLogCommand(opening.body)).toMatchObject({ kind: 'openSession' });
-    expect(sequencesIn(client.receive('s1', ok(opening.request, opened)))).toEqual([
+    expect(sequencesIn(effects)).toEqual([
       [1, 1],
       [2, 1],
     ]);
@@ -283,11 +278,11 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
   it('ignores a response from a non-voter', () => {
     const client = ready();
     client.write();
-    const responses = [ok(firstIncarnationBase + 3, answered(7))];
+    const responses = [ok(firstIncarnationBase + 2, answered(7))];
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader: 's3', responses };
     expect(client.step({ type: 'deliver', from: 'y', message })).toEqual([]);
     expect(client.state.leader).toBe('s1');
-    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(8)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 2, answered(8)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(8) },
     ]);
   });
@@ -309,7 +304,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
   it('fails a request with a `bad-command` error when its result is malformed', () => {
     const client = ready();
     client.write();
-    expect(client.receive('s1', ok(firstIncarnationBase + 3, Uint8Array.of(0xc1)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 2, Uint8Array.of(0xc1)))).toEqual([
       { type: 'refuse', request: 2, error: 'bad-command' },
     ]);
   });
@@ -454,7 +449,7 @@ describe('exactly-once execution', () => {
     expect(results).toMatchObject([{ ok: true, op: 'put', version: 2 }]);
     const duplicates = cluster.node('s2').committed.filter((command) => {
       const logged = command === null ? null : decodeLogCommand(command);
-      return logged?.kind === 'command' && logged.sequence === 2;
+      return logged?.sequence === 2;
     });
     expect(duplicates).toHaveLength(2);
     const found = cluster.node('s2').store.query(encodeOperation({ op: 'get', path: '/a' }));

@@ -5,21 +5,21 @@ import {
   type TestEvent,
 } from '../../../../../testing/index.js';
 import { type Effect, parseNamedOptions } from '../../../../core/index.js';
-import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../../store/index.js';
+import { decodeLogCommand, encodeAnswer } from '../../../../store/index.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
-import { clientOptionSpecs, type LeaderClientOptions } from '../options.js';
+import { type ClientOptions, clientOptionSpecs } from '../options.js';
 
 const firstIncarnationBase = 2 ** 32;
-export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const encodeTextResult = (text: string): Uint8Array =>
   encodeAnswer({ kind: 'result', result: encodeTestPayload(text) });
-export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
+export const nextSession = 9;
+export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired', nextSession });
 
 /** Starts a client at time 0, with the default options except for those given. */
 export function startClient(
-  given: Partial<LeaderClientOptions>,
+  given: Partial<ClientOptions>,
   voters: readonly string[],
   self = 'z',
 ): ProcessHarness<ClientState, ClientMessage> {
@@ -41,7 +41,7 @@ export function startClient(
 export class TestClient {
   readonly harness: ProcessHarness<ClientState, ClientMessage>;
 
-  constructor(given: Partial<LeaderClientOptions> = {}, self = 'z') {
+  constructor(given: Partial<ClientOptions> = {}, self = 'z') {
     this.harness = startClient({ retryMinMs: 100, retryMaxMs: 400, ...given }, ['s1', 's2', 's3'], self);
   }
 
@@ -96,9 +96,7 @@ function formatRequest({ request, mode, body }: ClientRequest): string {
   const command = mode === 'read' ? null : decodeLogCommand(body);
   if (command === null)
     return `${request - firstIncarnationBase} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
-  return command.kind === 'command'
-    ? `${request - firstIncarnationBase} write ${command.sequence} from ${command.firstUnanswered}`
-    : `${request - firstIncarnationBase} ${command.kind}`;
+  return `${request - firstIncarnationBase} write ${command.sequence} from ${command.firstUnanswered}`;
 }
 
 export const okResponse = (request: number, answer: Uint8Array): ClientResponse => ({
@@ -110,11 +108,10 @@ export const retryResponse = (request: number): ClientResponse => ({ request, st
 export const busyResponse = (request: number): ClientResponse => ({ request, status: 'busy' });
 export const peerUpAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
 export const peerDownAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
-export function createClientWithSession(given: Partial<LeaderClientOptions> = {}): TestClient {
+export function createClientWithSession(given: Partial<ClientOptions> = {}): TestClient {
   const z = new TestClient(given);
   z.write(1);
-  z.receive('s1', 's1', okResponse(1, sessionOpenedResult));
-  z.receive('s1', 's1', okResponse(2, encodeTextResult('x')));
+  z.receive('s1', 's1', okResponse(1, encodeTextResult('x')));
   return z;
 }
 

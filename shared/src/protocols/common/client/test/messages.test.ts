@@ -5,12 +5,7 @@ import {
   parseNamedOptions,
   seedRandom,
 } from '../../../../core/index.js';
-import {
-  encodeEnvelope,
-  encodeOpenSession,
-  encodeOperation,
-  encodeSessionExpiryClaim,
-} from '../../../../store/index.js';
+import { encodeEnvelope, encodeOperation } from '../../../../store/index.js';
 import { maxVoters } from '../configuration-id.js';
 import {
   type ClientMessage,
@@ -132,10 +127,9 @@ test('the client’s retry options are rejected if they are inconsistent with ea
 });
 
 test.each<[string, boolean, readonly Uint8Array[]]>([
-  ['its own commands', true, [encodeOpenSession('z', ''), commandOf('z')]],
+  ['its own commands', true, [commandOf('z')]],
   ['bytes that are not a session command', true, [Uint8Array.of(0xc1), operation]],
   ['a command in another client’s session', false, [commandOf('z'), commandOf('y')]],
-  ['a session opened for another client', false, [encodeOpenSession('y', '')]],
 ])('checks authorisation when a client submits %s (authorised: %s)', (_what, isTaken, bodies) => {
   const asked = bodies.map((body, number) => ({ request: number, mode: 'write' as const, body }));
   const message = { type: 'clientRequests', client: 'z', hops: 0, configuration, requests: asked } as const;
@@ -152,16 +146,4 @@ test.each<[string, string, number, boolean]>([
 ])('checks whether a client request is authorised when its sender is %s', (_what, from, hops, isTaken) => {
   for (const message of [requests, control])
     expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
-});
-
-test('rejects a command that expires a session if it is submitted as an ordinary write', () => {
-  const operation = encodeSessionExpiryClaim({ session: 1, lastUse: 1 });
-  const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
-  const asking = (mode: 'write' | 'read' | 'claim') =>
-    isAuthorizedRequest(
-      'z',
-      { ...requests, client: 'z', hops: 0, requests: [{ request: 1, mode, body }] },
-      voters,
-    );
-  expect([asking('write'), asking('read'), asking('claim')]).toEqual([false, true, true]);
 });

@@ -118,16 +118,12 @@ test('a leader records a batch of pending writes at consecutive log indexes', ()
   ]);
 });
 
-test('a server sends an empty response to notify a client of a new leader or of watch events', () => {
+test('a server sends an empty response to notify a client of a new leader ', () => {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's2', appliedIndex: 4 }, effects };
   notifyLocalClientOfLeader(step);
-  respondToAppliedWrites(step, open(), [
-    { index: 4, result, clientsToNotify: ['a'] },
-    { index: 6, result },
-  ]);
   const message = { type: 'clientResponses', leader: 's2', applied: 4, responses: [] };
-  expect(effects).toEqual(['s1', 'a'].map((to) => ({ type: 'send', to, instance: 'client', message })));
+  expect(effects).toEqual([{ type: 'send', to: 's1', instance: 'client', message }]);
 });
 
 test('a server fills each response message up to the byte limit', () => {

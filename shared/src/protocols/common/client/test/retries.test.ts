@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeTestPayload } from '../../../../../testing/index.js';
 import { emptyDisk } from '../../../../core/index.js';
-import {
-  encodeAnswer,
-  encodeSessionExpiryClaim,
-  maxCachedAnswersPerSession,
-} from '../../../../store/index.js';
+import { encodeAnswer, maxCachedAnswersPerSession } from '../../../../store/index.js';
 import {
   busyResponse,
   createClientWithSession,
@@ -16,26 +12,13 @@ import {
   peerUpAction,
   retryResponse,
   sessionExpiredResult,
-  sessionOpenedResult,
   TestClient,
 } from './client.js';
-
-test('a client has separate limits for pending commands and for requests to expire sessions', () => {
-  const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
-  const z = createClientWithSession({ clientRequestsMax: 1 });
-  expect(z.write(2)).toEqual(['s1 <- 3 write 2 from 2']);
-  expect(z.write(3, claim)).toEqual(['s1 <- 4 write 3 from 2']);
-  expect(z.write(4, claim)).toEqual(['refuse, request 4, error busy']);
-  expect(z.receive('s1', 's1', okResponse(3, encodeTextResult('x')))).toEqual([
-    'reply, request 2, result "x"',
-  ]);
-  expect(z.write(5)).toEqual(['s1 <- 5 write 4 from 3']);
-});
 
 test('a client sends an administrative request even when the maximum number of commands is in flight', () => {
   const z = createClientWithSession();
   for (const request of [2, 3, 4, 5, 6]) z.read(request);
-  expect(z.step(createLeadershipTransferEvent(7))).toEqual(['s1 <- 8 transferLeadership']);
+  expect(z.step(createLeadershipTransferEvent(7))).toEqual(['s1 <- 7 transferLeadership']);
 });
 
 test('a client sends the administrative request that has waited longest first', () => {
@@ -44,10 +27,10 @@ test('a client sends the administrative request that has waited longest first', 
   const cancel = { kind: 'reconfigure', voters: ['s1', 's2', 's3'] } as const;
   expect(z.step({ type: 'control', request: 7, action: cancel })).toEqual([]);
   expect(z.wake(100).filter((line) => line.includes('<-'))).toEqual([
-    's2 <- 7 reconfigure',
+    's2 <- 6 reconfigure',
+    's2 <- 2 transferLeadership',
     's2 <- 3 transferLeadership',
     's2 <- 4 transferLeadership',
-    's2 <- 5 transferLeadership',
   ]);
 });
 
@@ -57,14 +40,14 @@ test("a client stops sending commands when an unanswered one is about to leave t
   // Skip ahead, as if all but one of the commands that fit had been sent and answered.
   const last = maxCachedAnswersPerSession + 1;
   z.state.nextSequence = last;
-  expect(z.write(3)).toEqual([`s1 <- 4 write ${last} from 2`]);
-  z.receive('s1', 's1', okResponse(4, encodeTextResult('x')));
+  expect(z.write(3)).toEqual([`s1 <- 3 write ${last} from 2`]);
+  z.receive('s1', 's1', okResponse(3, encodeTextResult('x')));
   expect(z.write(4)).toEqual([]);
-  expect(z.read(5)).toEqual(['s1 <- 6 read']);
-  z.receive('s1', 's1', busyResponse(3));
-  expect(z.wake(20).at(-1)).toBe('s1 <- 3 write 2 from 2');
-  expect(z.receive('s1', 's1', okResponse(3, encodeTextResult('x'))).at(-1)).toBe(
-    `s1 <- 5 write ${last + 1} from ${last + 1}`,
+  expect(z.read(5)).toEqual(['s1 <- 5 read']);
+  z.receive('s1', 's1', busyResponse(2));
+  expect(z.wake(20).at(-1)).toBe('s1 <- 2 write 2 from 2');
+  expect(z.receive('s1', 's1', okResponse(2, encodeTextResult('x'))).at(-1)).toBe(
+    `s1 <- 4 write ${last + 1} from ${last + 1}`,
   );
 });
 
@@ -73,10 +56,10 @@ test.each([busyResponse, retryResponse])(
   (response) => {
     const z = createClientWithSession();
     z.write(2);
-    z.receive('s1', null, response(3));
-    expect(z.write(3)).toEqual(['s1 <- 4 write 3 from 2']);
-    expect(z.receive('s1', 's1', okResponse(4, encodeTextResult('x'))).at(-1)).toBe('s1 <- 3 write 2 from 2');
-    expect(z.write(4)).toEqual(['s1 <- 5 write 4 from 2']);
+    z.receive('s1', null, response(2));
+    expect(z.write(3)).toEqual(['s1 <- 3 write 3 from 2']);
+    expect(z.receive('s1', 's1', okResponse(3, encodeTextResult('x'))).at(-1)).toBe('s1 <- 2 write 2 from 2');
+    expect(z.write(4)).toEqual(['s1 <- 4 write 4 from 2']);
   },
 );
 
@@ -85,8 +68,8 @@ test('a client stops reporting a command as unanswered once it has timed out', (
   z.read(2);
   z.write(3);
   z.harness.nowMs += 50;
-  expect(z.write(4)).toEqual(['s1 <- 5 write 3 from 2']);
-  expect(z.wake(4_950).at(-1)).toBe('s2 <- 5 write 3 from 3');
+  expect(z.write(4)).toEqual(['s1 <- 4 write 3 from 2']);
+  expect(z.wake(4_950).at(-1)).toBe('s2 <- 4 write 3 from 3');
 });
 
 test('a client keeps a command’s sequence number when the link to the leader is lost', () => {
@@ -94,7 +77,7 @@ test('a client keeps a command’s sequence number when the link to the leader i
   for (const peer of ['s1', 's2']) peerUpAction(peer)(z);
   z.write(2);
   z.write(3);
-  expect(peerDownAction('s1')(z)).toEqual(['s2 <- 3 write 2 from 2, 4 write 3 from 2']);
+  expect(peerDownAction('s1')(z)).toEqual(['s2 <- 2 write 2 from 2, 3 write 3 from 2']);
 });
 
 test('a client that could reach no server resends a timed-out command to the first server that connects', () => {
@@ -102,7 +85,7 @@ test('a client that could reach no server resends a timed-out command to the fir
   z.write(2);
   z.wake(100);
   expect(peerUpAction('another client')(z)).toEqual([]);
-  expect(peerUpAction('s3')(z)).toEqual(['s3 <- 3 write 2 from 2']);
+  expect(peerUpAction('s3')(z)).toEqual(['s3 <- 2 write 2 from 2']);
   expect(peerUpAction('s1')(z)).toEqual([]);
 });
 
@@ -110,8 +93,8 @@ test('a client never resends a command in a new session, even if the command was
   const z = createClientWithSession();
   z.write(2);
   z.write(3);
-  z.receive('s1', 's1', busyResponse(3));
-  expect(z.receive('s1', 's1', okResponse(4, sessionExpiredResult))).toEqual([
+  z.receive('s1', 's1', busyResponse(2));
+  expect(z.receive('s1', 's1', okResponse(3, sessionExpiredResult))).toEqual([
     'refuse, request 3, error session-expired',
     'refuse, request 2, error session-expired',
   ]);
@@ -122,8 +105,8 @@ test('a client keeps its session when the store rejects one command', () => {
   const z = createClientWithSession();
   z.write(2);
   const rejected = encodeAnswer({ kind: 'bad-command', why: 'no such operation' });
-  expect(z.receive('s1', 's1', okResponse(3, rejected))).toEqual(['refuse, request 2, error bad-command']);
-  expect(z.write(3)).toEqual(['s1 <- 4 write 3 from 3']);
+  expect(z.receive('s1', 's1', okResponse(2, rejected))).toEqual(['refuse, request 2, error bad-command']);
+  expect(z.write(3)).toEqual(['s1 <- 3 write 3 from 3']);
 });
 
 test('a client ignores a response to a request that it sent before restarting', () => {
@@ -138,48 +121,42 @@ test('a client with a command in flight does not switch servers when an administ
   z.step(createLeadershipTransferEvent(2));
   z.harness.nowMs += 50;
   z.read(3);
-  expect(z.wake(50).at(-1)).toBe('s1 <- 3 transferLeadership');
+  expect(z.wake(50).at(-1)).toBe('s1 <- 2 transferLeadership');
 });
 
 test('a client switches servers when its only pending request is administrative and times out', () => {
   const z = createClientWithSession();
   z.step(createLeadershipTransferEvent(2));
-  expect(z.wake(100).at(-1)).toBe('s2 <- 3 transferLeadership');
+  expect(z.wake(100).at(-1)).toBe('s2 <- 2 transferLeadership');
 });
 
 test('a client waits before retrying an administrative request that got a `busy` response', () => {
   const z = createClientWithSession();
   z.step(createLeadershipTransferEvent(2));
-  expect(z.receive('s1', 's1', busyResponse(3))).toEqual(['retry in 20 ms']);
+  expect(z.receive('s1', 's1', busyResponse(2))).toEqual(['retry in 20 ms']);
 });
 
 test('a client tries a different server after a request to the leader times out', () => {
   const z = createClientWithSession();
   z.receive('s1', 's2');
   z.read(2);
-  expect(z.wake(100).at(-1)).toBe('s3 <- 3 read');
-});
-
-test('a client does not count the request that opens its session against its request limit', () => {
-  const z = new TestClient({ clientRequestsMax: 1 });
-  z.write(1);
-  expect(z.write(2, encodeSessionExpiryClaim({ session: 7, lastUse: 9 }))).toEqual([]);
+  expect(z.wake(100).at(-1)).toBe('s3 <- 2 read');
 });
 
 test('a client resends all requests when the server on its own node announces a new leader', () => {
   const z = createClientWithSession();
   z.read(2);
   z.read(3);
-  expect(z.receive('z', 's2', okResponse(3, encodeTestPayload('x')))).toEqual([
+  expect(z.receive('z', 's2', okResponse(2, encodeTestPayload('x')))).toEqual([
     'reply, request 2, result "x"',
   ]);
-  expect(z.receive('z', 's3')).toEqual(['s3 <- 4 read']);
+  expect(z.receive('z', 's3')).toEqual(['s3 <- 3 read']);
 });
 
 test('a client does not retry an administrative request that the leader refused', () => {
   const z = createClientWithSession();
   z.step(createLeadershipTransferEvent(2));
-  z.receive('s1', 's1', { request: 3, status: 'refused', reason: 'not-transferred' });
+  z.receive('s1', 's1', { request: 2, status: 'refused', reason: 'not-transferred' });
   expect(z.wake(100)).toEqual([]);
 });
 
@@ -191,19 +168,7 @@ test('a client keeps trying the servers in turn when each of them names an unrea
     z.receive('s2', 's1');
     return line;
   });
-  expect(asked).toEqual(['s2 <- 3 read', 's3 <- 3 read', 'z <- 3 read']);
-});
-
-test('with eager sessions, a client on a server opens one session when that server announces a leader', () => {
-  const z = new TestClient({ eagerSessions: true }, 's2');
-  const openings = () => z.state.requests.filter(({ mode }) => mode === 'openSession').length;
-  z.receive('s1', 's1');
-  expect(openings()).toBe(0);
-  for (let i = 0; i < 2; i++) z.receive('s2', 's1');
-  expect(openings()).toBe(1);
-  z.receive('s1', 's1', okResponse(1, sessionOpenedResult));
-  z.receive('s2', 's1');
-  expect(openings()).toBe(0);
+  expect(asked).toEqual(['s2 <- 2 read', 's3 <- 2 read', 'z <- 2 read']);
 });
 
 test('a client holds back a write until the last one of its burst, and sends them together', () => {
@@ -211,7 +176,7 @@ test('a client holds back a write until the last one of its burst, and sends the
   expect(z.step({ type: 'propose', request: 2, operation: encodeTestPayload('w'), hasMore: true })).toEqual(
     [],
   );
-  expect(z.write(3)[0]).toBe('s1 <- 3 write 2 from 2, 4 write 3 from 2');
+  expect(z.write(3)[0]).toBe('s1 <- 2 write 2 from 2, 3 write 3 from 2');
 });
 
 test('a client keeps its leader when its first link comes up and no request has timed out', () => {
@@ -224,5 +189,5 @@ test('a client keeps its leader when its first link comes up and no request has 
 test('a client resends a command as soon as the link to the server that it was sent to comes up', () => {
   const z = createClientWithSession();
   z.write(2);
-  expect(peerUpAction('s1')(z)).toEqual(['s1 <- 3 write 2 from 2']);
+  expect(peerUpAction('s1')(z)).toEqual(['s1 <- 2 write 2 from 2']);
 });
