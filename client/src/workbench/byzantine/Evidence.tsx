@@ -15,7 +15,7 @@ import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/
 import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { describeDigest } from './sent-messages.js';
 import { behaviourText, evidenceText } from './text.js';
-import './byzantine.css';
+import './evidence.css';
 
 /** Matches a value that contains a digest, which would mean nothing to a reader. */
 const digestPattern = /[0-9a-f]{8}/;

@@ -2,6 +2,7 @@ import { isLoopback } from '../../../net/loopback.js';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { QrCode } from '../../../ui/QrCode.js';
+import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../lobby/invite/invite.js';
 import { lobbyText } from '../../lobby/text.js';
@@ -16,7 +17,6 @@ import {
   summariseChecks,
 } from '../verdict.js';
 import { CheckSummary, describeOutcome, formatAddress, StatusIcon } from './outcomes.js';
-import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { PrintableReport } from './PrintableReport.js';
 import { networkCheckText } from './text.js';
 import './network-check.css';
