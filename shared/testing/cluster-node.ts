@@ -145,14 +145,11 @@ export class ClusterNode<State, Message, NodeStore extends TestStore> extends Pr
     this.#environment.inFlight.push(...ready.map(({ flight }) => flight));
   }
 
-  /** Applies entries to the store. Tentative entries go to a copy, so a rollback has nothing to undo. */
-  #apply({ entries, isTentative }: EffectOfType<Message, 'commit'>): void {
-    const store = isTentative
-      ? this.#restoreStore(this.store.appliedIndex > 0 ? this.store.snapshot() : null)
-      : this.store;
-    if (!isTentative) this.committed.push(...entries.map(({ command }) => command));
+  #apply({ entries }: EffectOfType<Message, 'commit'>): void {
+    const { store } = this;
+    this.committed.push(...entries.map(({ command }) => command));
     const outcomes = entries.map(({ index, command }) => ({ index, result: store.apply(index, command) }));
-    this.step({ type: 'executed', outcomes, digest: store.digest(), ...(isTentative && { isTentative }) });
+    this.step({ type: 'executed', outcomes, digest: store.digest() });
   }
 
   #restoreStore(snapshot: Uint8Array | null): NodeStore {

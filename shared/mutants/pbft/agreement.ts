@@ -154,32 +154,4 @@ export const agreementMutants: readonly Mutant[] = [
     maxSeeds: 60,
     foundBy: ['progress', 'convergence'],
   },
-  {
-    name: 'execute-tentatively-before-durable',
-    description: 'A batch is executed tentatively only with a durable certificate (5.1).',
-    edits: [
-      {
-        file: execution,
-        find: 'if (slot === undefined || !isPrepared(state, slot) || !slot.isPreparedDurable) return;',
-        replace: 'if (slot === undefined || !isPrepared(state, slot)) return;',
-      },
-    ],
-    nodes: 4,
-    maxSeeds: 30,
-    foundBy: ['tentative-needs-certificate'],
-  },
-  {
-    name: 'skip-tentative-rollback',
-    description: 'A view change rolls back tentative execution (5.1).',
-    edits: [
-      {
-        file: execution,
-        find: "step.effects.push({ type: 'rollback' });",
-        replace: '',
-      },
-    ],
-    nodes: 4,
-    maxSeeds: 60,
-    foundBy: ['node-assertion'],
-  },
 ];

@@ -135,9 +135,9 @@ export const byzantineMutants: readonly Mutant[] = [
       'A client waits for f + 1 matching replies, at least one of which is from a correct replica (4.1).',
     edits: [
       {
-        file: 'protocols/pbft/client/votes',
-        find: 'if (!needsQuorum && finalVotes.length > group.maxFaulty) return result;',
-        replace: 'if (!needsQuorum && finalVotes.length > 0) return result;',
+        file: 'protocols/pbft/client',
+        find: 'if (matching.length <= group.maxFaulty) continue;',
+        replace: '',
       },
     ],
     nodes: 4,

@@ -65,7 +65,7 @@ export const catchUpMutants: readonly Mutant[] = [
   },
   {
     name: 'execute-learned-before-durable',
-    description: 'A learned batch is executed only once it is on disk, so that reads never go back (5.1).',
+    description: 'A learned batch is executed only once it is on disk.',
     edits: [
       {
         file: 'protocols/pbft/execution',

@@ -57,7 +57,7 @@ export const runtimeMutants: readonly Mutant[] = [
     name: 'runtime-skips-snapshot-restore',
     description: 'After a restart, the store is restored from the snapshot on disk.',
     edits: [
-      { file: 'runtime/store/instance-store', find: 'this.stores.committed.restore(data);', replace: '' },
+      { file: 'runtime/store/instance-store', find: 'this.store.restore(data);', replace: '' },
     ],
     nodes: 3,
     maxSeeds: 30,

@@ -121,7 +121,6 @@ export const sequenceNumberPhases = [
   'pre-prepared',
   'prepared',
   'committed',
-  'tentative',
   'executed',
 ] as const;
 export type SequenceNumberPhase = (typeof sequenceNumberPhases)[number];

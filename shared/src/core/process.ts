@@ -77,7 +77,6 @@ export type ProcessEvent<Message> =
       readonly now: number;
       readonly outcomes: readonly ApplyResult[];
       readonly digest: string;
-      readonly isTentative?: true;
     }
   /** The result of a `query` effect, read when the store had applied entries up to `index`. */
   | {
@@ -183,8 +182,7 @@ export type Effect<Message> =
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /**
    * Applies log entries to the store, in order. An entry with a null `command`, such as a no-op, leaves the
-   * store unchanged. Entries may be applied tentatively, and must then later be committed or undone by
-   * `rollback`.
+   * store unchanged.
    */
   | {
       readonly type: 'commit';
@@ -193,10 +191,7 @@ export type Effect<Message> =
         readonly epoch: Epoch;
         readonly command: Uint8Array | null;
       }[];
-      readonly isTentative?: true;
     }
-  /** Undoes all tentatively executed entries that have not been committed. */
-  | { readonly type: 'rollback' }
   /**
    * Reads the store's committed state once it has applied the entry at `atIndex`. The result arrives in a
    * `queried` event.

@@ -1,40 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import {
-  anyCommand,
-  layeredToyProtocol,
-  RuntimeHarness,
-  sendText,
-  type ToyEffect,
-} from '../../testing/runtime/index.js';
+import { layeredToyProtocol, RuntimeHarness, sendText, type ToyEffect } from '../../testing/runtime/index.js';
 import { chooseSessionId, encodeChatCommand, encodeEnvelope, encodeOperation } from '../store/index.js';
 import { maxEventsBeforeStart, maxMessagesAwaitingDiskWrite } from './limits.js';
 
-const commit = (index: number, command: Uint8Array | null = null, isTentative = false): ToyEffect => ({
+const commit = (index: number, command: Uint8Array | null = null): ToyEffect => ({
   type: 'commit',
   entries: [{ index, epoch: 1, command }],
-  ...(isTentative ? { isTentative } : {}),
 });
 
 describe('executing entries', () => {
-  it('leaves the committed store unchanged while an entry is executed only tentatively', () => {
-    const harness = new RuntimeHarness({ nodes: 1 }).start();
-    const node = harness.n1;
-    const before = node.server?.digest;
-    node.performEffects([commit(1, anyCommand, true)]);
-    expect(node.server?.digest).toBe(before);
-    node.performEffects([commit(1, anyCommand)]);
-    const [tentative, final] = node.eventsOfType('executed');
-    expect(tentative).toMatchObject({ isTentative: true, outcomes: final?.outcomes, digest: final?.digest });
-    expect([final?.isTentative, node.server?.digest]).toEqual([undefined, final?.digest]);
-  });
-
-  it('rolls back a tentative entry so that another can replace it', () => {
-    const harness = new RuntimeHarness({ nodes: 1 }).start();
-    harness.n1.performEffects([commit(1, anyCommand, true), { type: 'rollback' }, commit(1)]);
-    expect(harness.n1.eventsOfType('executed')).toHaveLength(2);
-    expect(harness.n1.failures).toEqual([]);
-  });
-
   it('emits no `executed` event for a commit without entries', () => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
     harness.n1.performEffects([{ type: 'commit', entries: [] }]);

@@ -221,8 +221,6 @@ export class Instance implements Stepper {
         return this.processTimers.cancel(effect.timer);
       case 'commit':
         return this.store.apply(effect);
-      case 'rollback':
-        return this.store.rollback();
       case 'query':
         return this.store.query(effect);
       case 'reply':

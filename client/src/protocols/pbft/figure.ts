@@ -38,10 +38,8 @@ export const pbftFigure: ProtocolFigure = {
       case 'NewView':
         return { label: `${name} ${epoch}` };
       case 'Request':
-      case 'Read':
         return { label: labelsText.value.request, isRequest: true };
       case 'Reply':
-      case 'ReadReply':
         return { label: labelsText.value.reply };
       case 'Status':
         return describeBackground(message);
@@ -103,8 +101,7 @@ function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Deta
   // The reported count includes the PRE-PREPARE, besides which the paper requires 2f PREPAREs (section 4.2).
   if (next?.phase === 'pre-prepared')
     return countTowardsQuorum('prepares', Math.max(0, next.prepares - 1), quorum.needed - 1);
-  if (next?.phase === 'prepared' || next?.phase === 'tentative')
-    return countTowardsQuorum('commits', next.commits, quorum.needed);
+  if (next?.phase === 'prepared') return countTowardsQuorum('commits', next.commits, quorum.needed);
   const missing = findBlockingSequenceNumber(state, quorum.voters, node.id);
   return missing === null ? undefined : { text: labelsText.value.lacks(missing) };
 }

@@ -41,7 +41,7 @@ export function detectPbftPhaseChange(
 function rank({ phase, isLearned }: SequenceNumberProgress): number {
   // A learned batch skips the earlier phases.
   if (isLearned && phase !== 'executed') return -1;
-  if (phase === 'committed' || phase === 'tentative') return loggedPhases.indexOf('prepared');
+  if (phase === 'committed') return loggedPhases.indexOf('prepared');
   return loggedPhases.indexOf(phase);
 }
 

@@ -15,7 +15,6 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
   'batch-not-committed': '수락한 배치가 제때 커밋되지 않았습니다',
   'no-new-view': '이전 뷰가 제때 시작되지 않았습니다',
   'others-left': '충분히 많은 레플리카가 뷰 변경을 요청했습니다',
-  'lone-view-change': '혼자 뷰를 떠난 레플리카의 응답이 필요합니다',
   'new-view-refused': '이전 프라이머리가 잘못된 NEW-VIEW를 보냈습니다',
 };
 
@@ -31,8 +30,6 @@ export const pbft: typeof pbftText.value = {
   messageNames: {
     Request: '요청',
     Reply: '응답',
-    Read: '읽기',
-    ReadReply: '읽기 응답',
     Checkpoint: '체크포인트',
     Status: '상태 알림',
     Fetch: '상태 요청',
@@ -53,7 +50,6 @@ export const pbft: typeof pbftText.value = {
     stableDigest: '체크포인트 다이제스트',
     executed: '실행한 순번',
     committed: '커밋된 순번',
-    tentative: '잠정 실행',
     waiting: '대기 중인 요청',
     viewTimer: '뷰 타이머 대기 대상',
     fetching: '상태를 요청한 순번',
@@ -144,8 +140,6 @@ export const pbft: typeof pbftText.value = {
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 대기열에 넣었습니다.`,
     'note:request-refused': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
-    'note:read-refused': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 읽기를 거절했습니다: 대기 중인 읽기가 너무 많습니다.`,
   },
 };
 

@@ -17,7 +17,6 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
   'batch-not-committed': 'an accepted batch did not commit in time',
   'no-new-view': 'the previous view did not start in time',
   'others-left': 'enough other replicas have requested one',
-  'lone-view-change': 'a replica left the view alone, and its replies are needed',
   'new-view-refused': 'the previous primary sent an invalid NEW-VIEW',
 };
 
@@ -37,8 +36,6 @@ export const pbftText = defineText('pbft', {
   messageNames: {
     Request: 'Request',
     Reply: 'Reply',
-    Read: 'Read',
-    ReadReply: 'ReadReply',
     Checkpoint: 'Checkpoint',
     Status: 'Status',
     Fetch: 'Fetch',
@@ -60,7 +57,6 @@ export const pbftText = defineText('pbft', {
     stableDigest: 'checkpoint digest',
     executed: 'executed up to',
     committed: 'committed up to',
-    tentative: 'executed tentatively',
     waiting: 'pending requests',
     viewTimer: 'view timer waits for',
     fetching: 'fetching state at',
@@ -145,8 +141,6 @@ export const pbftText = defineText('pbft', {
       `${me} queued a request from ${getNodeNameFromField(d, 'client', name)}.`,
     'note:request-refused': (me, d, name) =>
       `${me} rejected a request from ${getNodeNameFromField(d, 'client', name)}: too many are pending.`,
-    'note:read-refused': (me, d, name) =>
-      `${me} rejected a read from ${getNodeNameFromField(d, 'client', name)}: too many are pending.`,
   }),
 } satisfies LogText<'view-change'>);
 

@@ -100,7 +100,7 @@ test.each([
   ['multi-paxos', 'server', { type: 'fetch', from: 1 }],
   ['paxos', 'server', { type: 'chosen', ballot: 1, value: { by: 'x', payload: encodeValue('forged') } }],
   ['pbft', 'server', { type: 'commit', view: 0, sequence: 1, digest }],
-  ['pbft', 'client', { type: 'reply', view: 0, number: 1, tentative: false, results: [] }],
+  ['pbft', 'client', { type: 'reply', view: 0, number: 1, results: [] }],
 ])('%s: a %s ignores a non-voting tab that poses as a protocol server', async (protocol, instance, body) => {
   const { sim, run, outsider } = await startWithOutsider(protocol);
   const { host } = sim;

@@ -15,9 +15,8 @@ function toleratedBy(protocol: string, options: unknown): number | undefined {
 }
 
 describe('the number of tolerated Byzantine nodes', () => {
-  it('is f for PBFT, even with the read-only optimisation', () => {
+  it('is f for PBFT', () => {
     expect(toleratedBy('pbft', {})).toBe(1);
-    expect(toleratedBy('pbft', { readOnlyOptimisation: true })).toBe(1);
   });
 
   it('is zero for Raft', () => {

@@ -30,13 +30,9 @@ export function describePbftMessage(message: PbftMessage): MessageDisplayInfo {
       };
     }
     case 'reply': {
-      const { view, number, tentative } = message;
-      return { ...base, epoch: view, answer: 'yes', summary: { number, tentative } };
+      const { view, number } = message;
+      return { ...base, epoch: view, answer: 'yes', summary: { number } };
     }
-    case 'read':
-      return { ...base, summary: { number: message.number } };
-    case 'readReply':
-      return { ...base, epoch: message.view, answer: 'yes', summary: { number: message.number } };
     case 'checkpoint': {
       const [first] = message.checkpoints;
       const { sequence, digest } = first?.body ?? { sequence: 0, digest: '' };

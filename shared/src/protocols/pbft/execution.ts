@@ -8,8 +8,8 @@ import {
   type ProposalBody,
   type Request,
 } from './messages.js';
-import { finishExecutedRequests, sendTentativeReplies } from './requests.js';
-import { isCommitted, isPrepared } from './slots.js';
+import { finishExecutedRequests } from './requests.js';
+import { isCommitted } from './slots.js';
 import type { PbftState, SequenceSlot } from './state.js';
 import type { PbftStepContext } from './step.js';
 
@@ -31,7 +31,6 @@ export function executeCommittedBatches(step: PbftStepContext): void {
     const slot = state.slots[state.lastSubmitted + 1];
     const committed = slot === undefined ? null : findExecutableBatch(state, slot);
     if (slot === undefined || committed === null) break;
-    if (state.tentative?.digest !== committed.proposal.digest) rollBackTentativeExecution(step);
     slot.executedProposal = committed.proposal;
     submitToStore(state, committed, entries);
   }
@@ -63,9 +62,7 @@ function submitToStore(state: PbftState, { proposal, batch }: CommittedBatch, en
   const { sequence } = proposal;
   // A learned batch may be from any view, but the displayed views never decrease or exceed this replica's.
   const view = Math.max(state.epochs.at(-1)?.[1] ?? 0, Math.min(proposal.view, state.view));
-  const { isAnswered } = state.tentative ?? { isAnswered: false };
-  state.tentative = null;
-  const made = entriesOf({ view, newest: state.newest }, batch, state.submittedIndex + 1);
+  const made = entriesOf(state, view, batch);
   entries.push(...made);
   state.lastSubmitted = sequence;
   state.submittedIndex += made.length;
@@ -73,18 +70,15 @@ function submitToStore(state: PbftState, { proposal, batch }: CommittedBatch, en
     state.epochs.push([state.submittedIndex - made.length + 1, view]);
     if (state.epochs.length > maxDisplayedEpochs) state.epochs.shift();
   }
-  state.executing.push({ sequence, requests: batch, results: [], entries: made.length, isAnswered });
+  state.executing.push({ sequence, requests: batch, results: [], entries: made.length });
 }
 
 /**
- * Converts a batch to log entries, one per operation, starting at index `first`. Operations become no-ops if
+ * Converts a batch to log entries, one per operation. Operations become no-ops if
  * they are outdated (a newer request of their client was executed) or if their client may not submit them.
  */
-function entriesOf(
-  { view, newest }: Pick<PbftState, 'view' | 'newest'>,
-  batch: Batch,
-  first: number,
-): readonly Entry[] {
+function entriesOf({ newest, submittedIndex }: PbftState, view: number, batch: Batch): readonly Entry[] {
+  const first = submittedIndex + 1;
   const entries: Entry[] = [];
   for (const request of batch) {
     const isPast = !recordRequestIfNotStale(newest, request);
@@ -100,65 +94,8 @@ function entriesOf(
   return entries;
 }
 
-/**
- * Executes the next batch before it commits (tentative execution, section 5.1). The batch must have
- * prepared, and all earlier batches must have committed. This is safe because the client waits for a quorum
- * of such replies, and a batch that prepared at a quorum survives any view change.
- */
-export function executeTentatively(step: PbftStepContext): void {
-  const { state } = step;
-  const isFree = state.tentative === null && state.installing === null && !isAtCheckpoint(state);
-  if (!state.options.tentativeExecution || !isFree) return;
-  const slot = state.slots[state.lastSubmitted + 1];
-  if (slot === undefined || !isPrepared(state, slot) || !slot.isPreparedDurable) return;
-  if (slot.prepared === null || slot.preparedBatch === null) return;
-  const { view, sequence, digest } = slot.prepared.prePrepare.body;
-  const scratch = { view: state.view, newest: [...state.newest] };
-  const entries = entriesOf(scratch, slot.preparedBatch, state.submittedIndex + 1);
-  state.tentative = {
-    sequence,
-    view,
-    digest,
-    requests: slot.preparedBatch,
-    results: [],
-    entries: entries.length,
-    isAnswered: false,
-  };
-  step.effects.push({ type: 'commit', entries, isTentative: true });
-}
-
-/**
- * Undoes the execution of a batch that has not committed, for example on a view change. A client may already
- * have accepted the batch's results, so reads are not served until its sequence number is executed again.
- */
-export function rollBackTentativeExecution(step: PbftStepContext): void {
-  const { state } = step;
-  if (state.tentative === null) return;
-  state.readsFrom = Math.max(state.readsFrom, state.tentative.sequence);
-  state.tentative = null;
-  step.effects.push({ type: 'rollback' });
-}
-
-function onExecutedTentatively(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
-  const { tentative } = step.state;
-  const isCurrent = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
-  // The batch was rolled back or committed before the store returned its results.
-  if (!isCurrent || outcomes[0]?.index !== step.state.submittedIndex + 1) return;
-  tentative.isAnswered = true;
-  sendTentativeReplies(
-    step,
-    tentative.requests,
-    outcomes.map(({ result }) => result),
-  );
-}
-
 /** Handles results from the store and replies to the clients of each completed batch. */
-export function onExecuted(
-  step: PbftStepContext,
-  outcomes: readonly ApplyResult[],
-  isTentative: boolean,
-): void {
-  if (isTentative) return onExecutedTentatively(step, outcomes);
+export function onExecuted(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
   for (const { index, result } of outcomes) {
     const executing = state.executing[0];
@@ -171,7 +108,7 @@ export function onExecuted(
     if (executing.results.length < executing.entries) continue;
     state.executing.shift();
     state.executed = executing.sequence;
-    finishExecutedRequests(step, executing.requests, executing.results, executing.isAnswered);
+    finishExecutedRequests(step, executing.requests, executing.results);
     // A batch that is learned during a view change does not show that the pending view works.
     if (state.isActive) state.failedViews = 0;
   }

@@ -106,23 +106,7 @@ export type ReplyMessage = {
   readonly type: 'reply';
   readonly view: Epoch;
   readonly number: number;
-  /**
-   * True if the request has prepared but not committed, so its execution may still be rolled back (section
-   * 5.1).
-   */
-  readonly tentative: boolean;
   readonly results: readonly { readonly at: number; readonly result: Uint8Array }[];
-};
-/**
- * A read-only request, which each replica answers from its own store (section 5.1). The client needs a
- * quorum of matching replies.
- */
-export type ReadMessage = { readonly type: 'read'; readonly number: number; readonly operation: Uint8Array };
-export type ReadReplyMessage = {
-  readonly type: 'readReply';
-  readonly view: Epoch;
-  readonly number: number;
-  readonly result: Uint8Array;
 };
 /**
  * Carries either one replica's signed CHECKPOINT, or a quorum of them as proof that a checkpoint is stable.
@@ -195,8 +179,6 @@ export type PbftMessage =
   | CommitMessage
   | CommitReportMessage
   | ReplyMessage
-  | ReadMessage
-  | ReadReplyMessage
   | CheckpointMessage
   | ViewChangeMessage
   | NewViewMessage
@@ -227,8 +209,6 @@ export const maxBatchBytes = 1024 * 1024;
  * plus a few that it has abandoned.
  */
 export const maxRequestsPerClient = 8;
-/** Maximum number of read-only requests that one client may have in flight (section 5.1). */
-export const maxReadsPerClient = 64;
 /** Maximum number of requests in one batch. */
 export const maxBatchRequests = 256;
 /** Maximum number of sequence numbers between the low and high watermarks. */
@@ -262,8 +242,6 @@ export function getSignedStatements(message: PbftMessage): readonly Signed<unkno
     case 'commit':
     case 'commitReport':
     case 'reply':
-    case 'read':
-    case 'readReply':
     case 'status':
     case 'fetch':
       return [];

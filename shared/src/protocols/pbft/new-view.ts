@@ -1,7 +1,6 @@
 import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
 import { markCheckpointStable } from './checkpoints.js';
 import { computeBatchDigest, computeViewChangeDigest, nullRequestDigest } from './digests.js';
-import { rollBackTentativeExecution } from './execution.js';
 import type {
   Batch,
   Digest,
@@ -226,7 +225,6 @@ function enterView(step: PbftStepContext, newViewRecord: NewViewRecord): void {
   const { body } = newViewRecord.newView;
   state.view = body.view;
   state.isActive = true;
-  rollBackTentativeExecution(step);
   state.newViewRecord = newViewRecord;
   state.viewChangesBySender = {};
   state.timer = 'none';

@@ -54,7 +54,6 @@ export function summarizePbftState(state: PbftState): Observation {
       stableDigest: stable.sequence === 0 ? null : stable.digest.slice(0, shortDigestLength),
       executed,
       committed: state.lastSubmitted,
-      tentative: state.tentative?.sequence ?? null,
       waiting: waiting.length,
       // Whether the view timer is running for a request or for a NEW-VIEW.
       viewTimer: state.timer,
@@ -197,7 +196,6 @@ function displayPhase(state: PbftState, slot: SequenceSlot): SequenceNumberPhase
   if (sequence <= state.executed) return 'executed';
   if (sequence <= state.lastSubmitted) return 'committed';
   if (slot.learned !== null) return slot.learned.batch === null ? 'batch-missing' : 'committed';
-  if (state.tentative?.sequence === sequence) return 'tentative';
   const isOfView = state.isActive && slot.accepted?.body.view === state.view;
   if (isOfView && slot.batch === null) return 'batch-missing';
   const phase = getSlotPhase(state, slot);

@@ -41,13 +41,6 @@ export type PbftOptions = ClientOptions & {
    * clients must retransmit.
    */
   readonly pendingRequestsMax: number;
-  /**
-   * Executes a request and replies once it has prepared, before it commits (section 5.1). This shortens the
-   * reply path, but the client needs a quorum of replies.
-   */
-  readonly tentativeExecution: boolean;
-  /** Sends reads to all replicas without ordering them. Every result then needs a quorum (section 5.1). */
-  readonly readOnlyOptimisation: boolean;
   /** Writes the digest of each pending request to the trace. Playing a Byzantine node by hand needs it. */
   readonly traceRequests: boolean;
 };
@@ -80,8 +73,6 @@ export const optionSpecs = {
     min: 16 * maxRequestsPerClient,
     max: maxTrackedClients * maxRequestsPerClient,
   },
-  tentativeExecution: false,
-  readOnlyOptimisation: false,
   traceRequests: false,
   ...clientOptionSpecs,
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.

@@ -1,6 +1,6 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
-import { pbftClient } from './client/client.js';
-import type { ClientState } from './client/client-state.js';
+import type { ClientState } from './client.js';
+import { pbftClient } from './client.js';
 import { describePbftMessage, extractProposalsFromDiskWrites } from './describe.js';
 import { manifest } from './manifest.js';
 import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
@@ -11,13 +11,11 @@ import type { PbftState } from './state.js';
 
 const senders: PermittedSenderTable<PbftMessage> = {
   request: 'participant',
-  read: 'participant',
   prePrepare: 'server',
   prepare: 'server',
   commit: 'server',
   commitReport: 'server',
   reply: 'server',
-  readReply: 'server',
   checkpoint: 'server',
   viewChange: 'server',
   newView: 'server',

@@ -1,9 +1,8 @@
 import { assert, type Effect, type NodeId, type Process, type ProcessEvent } from '../../core/index.js';
 import { onCheckpoint, onSnapshotTaken } from './checkpoints.js';
-import { executeCommittedBatches, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
+import { executeCommittedBatches, onExecuted, takeCheckpointIfDue } from './execution.js';
 import { onCommitReport, persistLearnedBatches } from './extensions/catch-up.js';
 import { onSnapshotInstalled, onSnapshotRejected, onStateTransfer } from './extensions/install.js';
-import { onReadOnlyRequest, onStoreQueryResult } from './extensions/reads.js';
 import { recoverFromDisk } from './extensions/recovery.js';
 import {
   createStatusMessage,
@@ -45,7 +44,6 @@ import {
 } from './step.js';
 import {
   createOwnViewChange,
-  joinSingleReplicaViewChange,
   onNewView,
   onViewChange,
   onViewTimeout,
@@ -67,7 +65,6 @@ function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMe
   executeCommittedBatches(current);
   persistLearnedBatches(current);
   takeCheckpointIfDue(current);
-  executeTentatively(current);
   proposeBatches(current);
   updateRequestTimer(current);
   requestMissingBatches(current);
@@ -87,9 +84,7 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
     case 'persisted':
       return onPersisted(step, event.write);
     case 'executed':
-      return onExecuted(step, event.outcomes, event.isTentative ?? false);
-    case 'queried':
-      return onStoreQueryResult(step, event.query, event.result);
+      return onExecuted(step, event.outcomes);
     case 'peerUp':
       if (isReplica(state, event.peer)) sendToReplica(step, event.peer, createStatusMessage(state));
       return;
@@ -107,6 +102,7 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
     case 'propose':
     case 'read':
     case 'control':
+    case 'queried':
     case 'suspect':
     case 'trust':
     case 'indicated':
@@ -147,8 +143,6 @@ function onDeliver(
       return onCommit(step, from, message);
     case 'commitReport':
       return onCommitReport(step, from, message);
-    case 'read':
-      return onReadOnlyRequest(step, from, message);
     case 'checkpoint':
       return onCheckpoint(step, message);
     case 'viewChange':
@@ -167,7 +161,6 @@ function onDeliver(
       if (snapshotDigest !== undefined) onStateTransfer(step, from, message, snapshotDigest);
       return;
     case 'reply':
-    case 'readReply':
       return;
   }
 }
@@ -176,8 +169,7 @@ function onTimeout(step: PbftStepContext, timer: string): void {
   if (timer === viewTimerName) return onViewTimeout(step);
   if (timer === statusTimerName) {
     onStatusTimeout(step);
-    startViewChangeIfStalled(step);
-    return joinSingleReplicaViewChange(step);
+    return startViewChangeIfStalled(step);
   }
   assert(timer === stateTransferTimerName, `unknown timer: ${timer}`);
   return onStateTransferTimeout(step);

@@ -132,31 +132,12 @@ export function matchesRequest({ request }: PendingRequest, { client, number }: 
 }
 
 /**
- * Replies to the clients of a batch that was executed before committing (tentative execution). Its requests
- * stay pending until it commits.
- */
-export function sendTentativeReplies(
-  step: PbftStepContext,
-  requests: Batch,
-  results: readonly Uint8Array[],
-): void {
-  let place = 0;
-  for (const { signer: client, body } of requests) {
-    const own = results.slice(place, place + body.operations.length);
-    place += body.operations.length;
-    sendReply(step, client, body.number, own, true);
-  }
-}
-
-/**
- * Removes an executed batch's requests from the pending list and caches their results. Replies to the clients
- * unless tentative replies were already sent.
+ * Removes an executed batch's requests from the pending list, caches their results and replies to the clients.
  */
 export function finishExecutedRequests(
   step: PbftStepContext,
   requests: Batch,
   results: readonly Uint8Array[],
-  isAnswered: boolean,
 ): void {
   const { state } = step;
   let place = 0;
@@ -169,7 +150,7 @@ export function finishExecutedRequests(
     if (body.number < newestOf(state, client)) continue;
     cacheReply(state, client, body.number, own);
     dropStaleRequests(state, client);
-    if (!isAnswered) sendReply(step, client, body.number, own);
+    sendReply(step, client, body.number, own);
   }
 }
 
@@ -232,14 +213,12 @@ function sendReply(
   client: NodeId,
   number: number,
   results: readonly Uint8Array[],
-  tentative = false,
 ): void {
   const { view } = step.state;
   let part: ReplyMessage['results'][number][] = [];
   let bytes = 0;
   const flush = (): void => {
-    if (part.length > 0)
-      sendToClient(step, client, { type: 'reply', view, number, tentative, results: part });
+    if (part.length > 0) sendToClient(step, client, { type: 'reply', view, number, results: part });
     part = [];
     bytes = 0;
   };

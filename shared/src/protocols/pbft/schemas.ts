@@ -152,15 +152,7 @@ const schemas = {
     type: v.literal('reply'),
     view: nonNegativeInteger,
     number: requestNumber,
-    tentative: v.boolean(),
     results,
-  }),
-  read: v.strictObject({ type: v.literal('read'), number: requestNumber, operation }),
-  readReply: v.strictObject({
-    type: v.literal('readReply'),
-    view: nonNegativeInteger,
-    number: requestNumber,
-    result: bytes,
   }),
   checkpoint: v.strictObject({
     type: v.literal('checkpoint'),
@@ -188,9 +180,6 @@ const schemas = {
   }),
 };
 
-/** The message types that are sent to clients. All others are sent to replicas. */
-const clientMessageTypes: readonly PbftMessage['type'][] = ['reply', 'readReply'];
-
 const parse = createMessageParser<PbftMessage>('PBFT', schemas);
 
 /**
@@ -199,6 +188,6 @@ const parse = createMessageParser<PbftMessage>('PBFT', schemas);
  */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);
-  if (clientMessageTypes.includes(message.type) === (to === clientInstanceName)) return message;
+  if ((message.type === 'reply') === (to === clientInstanceName)) return message;
   throw new InvalidMessageError(`${message.type} is not for an instance ${to}`);
 }

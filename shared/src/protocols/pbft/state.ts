@@ -109,15 +109,6 @@ export type ExecutingBatch = {
   readonly requests: Batch;
   readonly results: Uint8Array[];
   readonly entries: number;
-  /** True if tentative replies have already been sent. */
-  readonly isAnswered: boolean;
-};
-
-/** A batch that has prepared but not committed, and that the store is executing tentatively. */
-export type TentativelyExecutedBatch = Omit<ExecutingBatch, 'isAnswered'> & {
-  readonly view: Epoch;
-  readonly digest: Digest;
-  isAnswered: boolean;
 };
 
 /** The metadata and checkpoint digest of this replica's durable snapshot. */
@@ -179,8 +170,6 @@ export type PbftState = CounterJumpGuard & {
    */
   readonly epochs: [Index, Epoch][];
   readonly executing: ExecutingBatch[];
-  /** The tentatively executed batch, if any. It is always the one after `lastSubmitted`. */
-  tentative: TentativelyExecutedBatch | null;
   /** Each client's latest executed request, with the most recently active client last. */
   newest: LatestExecutedRequest[];
   readonly waiting: PendingRequest[];
@@ -200,11 +189,6 @@ export type PbftState = CounterJumpGuard & {
   } | null;
   /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
-  /**
-   * The time at which this replica first saw another replica request a later view, or null. With the
-   * read-only optimisation on, it joins that view change after a delay.
-   */
-  laterViewSeenAt: number | null;
   /**
    * The first accepted proposal that is not known to have committed, and the time at which that was noticed.
    * `deadline` is null until a quorum has been in contact since then.
@@ -231,13 +215,6 @@ export type PbftState = CounterJumpGuard & {
   /** The replicas to which this replica is currently sending a snapshot. */
   readonly sending: NodeId[];
   readonly fetchers: { readonly node: NodeId; readonly sequence: SequenceNumber }[];
-  /**
-   * Read-only requests are ignored until this sequence number has been executed. After a restart or rollback,
-   * an earlier read could miss a write that a client has already seen succeed.
-   */
-  readsFrom: SequenceNumber;
-  readonly reads: { readonly query: number; readonly client: NodeId; readonly number: number }[];
-  nextQuery: number;
   readonly durability: {
     lastWrite: WriteId;
     durableWrite: WriteId;
@@ -289,14 +266,12 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     appliedIndex: 0,
     epochs: [],
     executing: [],
-    tentative: null,
     newest: [],
     waiting: [],
     replies: {},
     replyBytes: 0,
     timedRequest: null,
     failedViews: 0,
-    laterViewSeenAt: null,
     stall: null,
     timer: 'none',
     viewChanges: {},
@@ -308,9 +283,6 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     fetch: null,
     sending: [],
     fetchers: [],
-    readsFrom: 0,
-    reads: [],
-    nextQuery: 1,
     durability: { lastWrite: 0, durableWrite: 0, viewWrite: 0, marks: [] },
     statusTicks: 0,
     lacksBatch: false,

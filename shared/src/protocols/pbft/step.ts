@@ -8,7 +8,7 @@ import {
   serverInstanceName,
   type WriteId,
 } from '../../core/index.js';
-import type { PbftMessage, ReadReplyMessage, ReplyMessage } from './messages.js';
+import type { PbftMessage, ReplyMessage } from './messages.js';
 import { getPrimaryForView } from './replica-group.js';
 import type { PbftState } from './state.js';
 
@@ -47,11 +47,7 @@ export function sendToReplica(
   step.effects.push(waits ? { type: 'send', to, message, after } : { type: 'send', to, message });
 }
 
-export function sendToClient(
-  step: PbftStepContext,
-  to: NodeId,
-  message: ReplyMessage | ReadReplyMessage,
-): void {
+export function sendToClient(step: PbftStepContext, to: NodeId, message: ReplyMessage): void {
   step.effects.push({ type: 'send', to, instance: clientInstanceName, message });
 }
 

@@ -1,7 +1,6 @@
 import { addTraceNote, type Epoch, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
-import { rollBackTentativeExecution } from './execution.js';
 import { getCommittedProposal } from './extensions/catch-up.js';
 import { idleFactor } from './extensions/status.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
@@ -26,7 +25,6 @@ type ViewChangeReason =
   | 'batch-not-committed'
   | 'no-new-view'
   | 'others-left'
-  | 'lone-view-change'
   | 'new-view-refused';
 
 /**
@@ -37,7 +35,6 @@ export function startViewChange(step: PbftStepContext, view: Epoch, reason: View
   const { state } = step;
   state.view = view;
   state.isActive = false;
-  rollBackTentativeExecution(step);
   state.newViewRecord = null;
   state.failedViews += 1;
   stopTimer(step);
@@ -129,22 +126,6 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epo
     const asked = viewChanges[replica]?.latest.body.view ?? 0;
     return replica !== self && asked > view ? [asked] : [];
   });
-}
-
-/**
- * Joins, after a long delay, a view change that fewer than f + 1 replicas have requested. This applies only
- * with the read-only optimisation (section 5.1), where clients need a quorum of replies and a replica that
- * has left the view replies late. The delay limits how often a Byzantine replica can force a view change.
- */
-export function joinSingleReplicaViewChange(step: PbftStepContext): void {
-  const { state, now } = step;
-  const { options, isActive } = state;
-  const later = options.readOnlyOptimisation && isActive ? laterViews(state) : [];
-  if (later.length === 0) state.laterViewSeenAt = null;
-  else state.laterViewSeenAt ??= now;
-  if (state.laterViewSeenAt === null || now - state.laterViewSeenAt < options.viewTimeoutMaxMs) return;
-  state.laterViewSeenAt = null;
-  startViewChange(step, Math.min(...later), 'lone-view-change');
 }
 
 /**

@@ -8,6 +8,7 @@ import {
 } from '../../core/index.js';
 import {
   type ChatValueCounts,
+  createStore,
   describeEntry,
   extractChatMessageFromEntry,
   type Store,
@@ -23,7 +24,6 @@ import type { RunServices } from '../run-services.js';
 import { digestField } from '../snapshots/snapshot-digest.js';
 import type { LocalSnapshot } from '../snapshots/snapshot-exchange.js';
 import { toDeliveryEvent } from '../tracing/delivery-event.js';
-import { StoreWithTentativeCopy } from './stores.js';
 
 type AnyEffect = Effect<unknown>;
 type Query = Extract<AnyEffect, { type: 'query' }>;
@@ -34,7 +34,7 @@ export class InstanceStore {
   private readonly run: RunServices;
   private readonly loop: ProcessLoop;
   private readonly area: string;
-  private readonly stores: StoreWithTentativeCopy;
+  private store: Store;
   private readonly deduplicates: boolean;
   private queries: Query[] = [];
   private snapshot: LocalSnapshot | null = null;
@@ -50,26 +50,26 @@ export class InstanceStore {
     this.loop = loop;
     this.area = area;
     this.deduplicates = !listDisabledRules(options).includes('deduplication');
-    this.stores = new StoreWithTentativeCopy(this.deduplicates);
+    this.store = createStore(this.deduplicates);
   }
 
   get digest(): string {
-    return this.stores.committed.digest();
+    return this.store.digest();
   }
 
   /** Counts the clients by the chat message that each sent last, according to this node's store. */
   tally(): ChatValueCounts {
-    return this.stores.committed.tally((node) => this.run.authorisation.isRemoved(node));
+    return this.store.tally((node) => this.run.authorisation.isRemoved(node));
   }
 
   /** Queries this node's store as of its applied index. The read is not linearizable. */
   queryLocal(operation: Uint8Array): Uint8Array {
-    return this.stores.committed.query(operation);
+    return this.store.query(operation);
   }
 
   /** Loads the store from the snapshot on disk. */
   recover({ index, data }: NonNullable<DiskAreaContents['snapshot']>): void {
-    this.stores.committed.restore(data);
+    this.store.restore(data);
     this.retainSnapshot(index, data);
   }
 
@@ -77,10 +77,6 @@ export class InstanceStore {
   get latestSnapshot(): LocalSnapshot {
     assert(this.snapshot !== null, 'a snapshot is sent only after one was taken');
     return this.snapshot;
-  }
-
-  rollback(): void {
-    this.stores.rollback();
   }
 
   /**
@@ -92,23 +88,22 @@ export class InstanceStore {
       type: 'applied',
       first: index,
       last: index,
-      digest: this.stores.committed.digest(),
+      digest: this.store.digest(),
     });
   }
 
-  apply({ entries, isTentative }: Commit): void {
-    if (isTentative) {
-      this.loop.enqueueFollowUp({ type: 'executed', ...this.stores.execute(entries), isTentative });
-      return;
-    }
+  apply({ entries }: Commit): void {
     const first = entries[0];
     const last = entries.at(-1);
     if (first === undefined || last === undefined) return;
-    const outcomes = this.stores.commit(entries);
-    const member = this.stores.committed.takeClientOverQuota();
+    const outcomes = entries.map(({ index, command }) => ({
+      index,
+      result: this.store.apply(index, command),
+    }));
+    const member = this.store.takeClientOverQuota();
     // Outside PBFT, a voter can forge another client's commands.
     if (member !== null) this.run.node.quotas?.report({ member, quota: 'store', isCertain: false });
-    const digest = this.stores.committed.digest();
+    const digest = this.store.digest();
     this.trace({ type: 'applied', first: first.index, last: last.index, digest });
     if (this.run.node.tracing) {
       this.run.tracer.reportCommit(this.loop, entries);
@@ -153,7 +148,7 @@ export class InstanceStore {
 
   private answerQueries(): void {
     if (this.queries.length === 0) return;
-    const index = this.stores.committed.appliedIndex;
+    const index = this.store.appliedIndex;
     const due = this.queries.filter((query) => query.atIndex <= index);
     if (due.length === 0) return;
     this.queries = this.queries.filter((query) => query.atIndex > index);
@@ -162,14 +157,14 @@ export class InstanceStore {
         type: 'queried',
         query,
         index,
-        result: this.stores.committed.query(operation),
+        result: this.store.query(operation),
       });
     }
   }
 
   takeSnapshot({ index, meta, ops }: Extract<AnyEffect, { type: 'takeSnapshot' }>): void {
-    assert(index === this.stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
-    const data = this.stores.committed.snapshot();
+    assert(index === this.store.appliedIndex, 'a snapshot is taken of what has been applied');
+    const data = this.store.snapshot();
     this.writeSnapshot(index, meta, data, ops, () => {
       this.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
       this.loop.dispatch({ type: 'snapshotTaken', index, ...digestField(this.run.spec, data) });
@@ -180,7 +175,7 @@ export class InstanceStore {
     { index, meta, ops }: Extract<AnyEffect, { type: 'installSnapshot' }>,
     data: Uint8Array,
   ): void {
-    const restored = this.stores.create();
+    const restored = createStore(this.deduplicates);
     try {
       restored.restore(data);
       assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
@@ -193,7 +188,7 @@ export class InstanceStore {
     this.installing.add(restored);
     this.writeSnapshot(index, meta, data, ops, () => {
       this.installing.delete(restored);
-      this.stores.replace(restored);
+      this.store = restored;
       this.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
       this.traceRestored(index);
       this.loop.dispatch({ type: 'snapshotInstalled', index });

@@ -197,17 +197,16 @@ describe('a pause trigger in a replicated log', () => {
   const createDetector = (milestone: PauseTrigger, initial = follower) =>
     new PauseTriggerDetector({ milestone, committed: 5 }, 'a', initial, { kind: 'log' });
 
-  it('counts only the final commit of a user’s command that was not committed before', () => {
+  it('counts only the commit of a user’s command that was not committed before', () => {
     const operation = encodeOperation({ op: 'put', path: '/lunch', value: 'pizza' });
     const put = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    const isReachedBy = (index: number, command: Uint8Array | null, extra = {}): boolean =>
+    const isReachedBy = (index: number, command: Uint8Array | null): boolean =>
       createDetector('commit').isReached(follower, [
         { type: 'cancelTimer', timer: 't' },
-        { type: 'commit', entries: [{ index, epoch: 1, command }], ...extra },
+        { type: 'commit', entries: [{ index, epoch: 1, command }] },
       ]);
     expect(isReachedBy(6, put)).toBe(true);
     expect(isReachedBy(5, put)).toBe(false);
-    expect(isReachedBy(6, put, { isTentative: true })).toBe(false);
     expect(isReachedBy(6, null)).toBe(false);
   });
 

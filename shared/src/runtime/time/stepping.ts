@@ -103,7 +103,7 @@ export class PauseTriggerDetector {
  * Returns whether the effect commits a user's command. Entries that open an epoch do not count.
  */
 function commitsUserCommand(effect: Effect<unknown>, after: Index): boolean {
-  if (effect.type !== 'commit' || effect.isTentative === true) return false;
+  if (effect.type !== 'commit') return false;
   return effect.entries.some(
     ({ index, command }) => index > after && command !== null && describeEntry(command) !== null,
   );

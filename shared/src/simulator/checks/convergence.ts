@@ -13,7 +13,7 @@ export class ConvergenceChecker {
   afterStep(node: NodeId, event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]): void {
     if (event.type === 'start') this.crashed.delete(node);
     for (const effect of effects) {
-      if (effect.type !== 'commit' || effect.isTentative === true) continue;
+      if (effect.type !== 'commit') continue;
       const index = effect.entries.at(-1)?.index ?? 0;
       if (index > (this.highestCommit?.index ?? 0)) this.highestCommit = { node, index };
     }

@@ -63,7 +63,7 @@ export class LinearizableReadChecker {
       evictOldest(this.committedBefore, maxRememberedReads);
     }
     for (const effect of effects) {
-      if (effect.type === 'commit' && !effect.isTentative)
+      if (effect.type === 'commit')
         this.committed = Math.max(this.committed, effect.entries.at(-1)?.index ?? 0);
       if (effect.type !== 'query') continue;
       const committed = this.committedBefore.get(effect.operation) ?? 0;

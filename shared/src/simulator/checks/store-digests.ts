@@ -10,8 +10,7 @@ export class StoreDigestChecker {
 
   /** Returns a violation if `event` reports a digest that differs from another node's at the same index. */
   check(node: NodeId, event: ProcessEvent<unknown>): Violation | null {
-    // PBFT may roll a tentative execution back in a view change, so it can differ legitimately.
-    if (event.type !== 'executed' || event.isTentative) return null;
+    if (event.type !== 'executed') return null;
     const index = event.outcomes.at(-1)?.index;
     if (index === undefined) return null;
     const first = this.digests.get(index) ?? event.digest;

@@ -114,8 +114,8 @@ export function fillLearnedSlots(state: PbftState, digest: Digest, batch: Batch)
 }
 
 /**
- * Persists the learned batches that are next in order. They are executed only once durable. Otherwise this
- * replica could reply to a write, restart, and answer a read-only request from an older state (section 5.1).
+ * Persists the learned batches that are next in order. They are executed only once durable, so that a
+ * restarted replica can execute them again even if too few others still report them.
  */
 export function persistLearnedBatches(step: PbftStepContext): void {
   const { state } = step;

@@ -2,7 +2,6 @@ import { addTraceNote, assert, type NodeId } from '../../../core/index.js';
 import { findCheckpointProof, validateCheckpointProof } from '../certificates.js';
 import { countCheckpointVotes, onCheckpointProven, recordOwnCheckpoint } from '../checkpoints.js';
 import { computeStateDigest } from '../digests.js';
-import { rollBackTentativeExecution } from '../execution.js';
 import type { StateTransferMessage } from '../messages.js';
 import { dropRequestsInSnapshot } from '../requests.js';
 import { broadcast, type PbftStepContext } from '../step.js';
@@ -37,7 +36,6 @@ export function onStateTransfer(
     if (problem !== null) addTraceNote(step, 'state-refused', { from, sequence, why: problem });
     return;
   }
-  rollBackTentativeExecution(step);
   state.installing = { checkpoint, meta };
   step.effects.push({ type: 'installSnapshot', index: meta.index, meta, ops: [] });
 }

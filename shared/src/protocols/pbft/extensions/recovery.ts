@@ -50,10 +50,6 @@ export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);
-  const mayHaveExecuted = getSortedSlots(state).filter(
-    (slot) => slot.prepared !== null || slot.learned !== null,
-  );
-  state.readsFrom = mayHaveExecuted.at(-1)?.sequence ?? low;
   if (state.isActive) recoverView(state);
   const taken = getSortedSlots(state).filter(({ accepted }) => accepted?.body.view === state.view);
   state.nextSequence = (taken.at(-1)?.sequence ?? low) + 1;

@@ -172,9 +172,9 @@ describe('a snapshot that the primary sends without being asked', () => {
   });
 });
 
-describe('a backup that the primary excludes, with the read-only optimisation', () => {
-  it('still replies, so the client has a quorum without the primary (Berger, Reiser and Bessani)', () => {
-    const group = new PbftCluster(4, { readOnlyOptimisation: true });
+describe('a backup that the primary excludes', () => {
+  it('still executes the request and replies', () => {
+    const group = new PbftCluster();
     group.sendRequest('client', 'r0');
     group.advanceTime(5_000, ({ from, to }) => from !== 'r0' || to !== 'r3');
     expect(group.replies.map(({ from }) => from)).toEqual(expect.arrayContaining(backups));

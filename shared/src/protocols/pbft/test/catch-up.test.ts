@@ -146,7 +146,7 @@ describe('a replica that has started a view change alone', () => {
     group.crash('r3');
     group.restart('r3');
     group.settle(() => false);
-    expect(group.state('r3')).toMatchObject({ executed: 1, readsFrom: 1, view: 1, isActive: false });
+    expect(group.state('r3')).toMatchObject({ executed: 1, view: 1, isActive: false });
   });
 
   it('claims no certificate for those batches, and takes part in the next view', () => {
@@ -232,16 +232,6 @@ describe('a replica that cannot collect a quorum of COMMITs in its view', () => 
       view: 0,
       newest: [{ client: 'other', number: 1 }],
     });
-  });
-
-  it('rolls back a tentative batch if a later view committed another', () => {
-    const group = new PbftCluster(4, { ...noCheckpoints, tentativeExecution: true });
-    group.orderRequests(1, 'r0', ({ to, message }) => message.type === 'prePrepare' || to === 'r3');
-    expect(group.state('r3').tentative).not.toBeNull();
-    group.markByzantine('r0', 'r1');
-    sendToR3(group, { type: 'commitReport', proposals: [{ ...proposal, view: 1 }] }, 'r0', 'r1');
-    expect(group.rolledBack).toEqual(['r3']);
-    expect(group.state('r3')).toMatchObject({ executed: 1, tentative: null, newest: [{ client: 'other' }] });
   });
 
   it('starts a view change if too few replicas know that the batch committed, although no request is pending', () => {

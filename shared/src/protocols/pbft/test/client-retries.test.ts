@@ -2,11 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { encodeAnswer } from '../../../store/index.js';
 import {
   createClientWithSession,
-  encodeTestResult,
   getRequestOutcomes,
   getSentRequests,
   getSentSequenceNumbers,
-  requestNumber,
   TestClient,
   testReplicaIds,
 } from './index.js';
@@ -43,8 +41,8 @@ describe('a client that receives no replies', () => {
     client.write();
     client.receiveReply('r0', 2, 1);
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([
-      [3, 'timeout'],
       [2, 'timeout'],
+      [3, 'timeout'],
     ]);
   });
 });
@@ -75,12 +73,6 @@ describe('a PBFT client whose connections change', () => {
   it('treats a primary on the client’s own node as reachable', () => {
     const client = new TestClient({}, { self: 'r0' });
     expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r0']);
-  });
-
-  it('does not retransmit a read-only request when the link to the primary goes down', () => {
-    const client = createClientWithSession({ readOnlyOptimisation: true });
-    client.read();
-    expect(client.peerDown('r0')).toEqual([]);
   });
 });
 
@@ -126,9 +118,9 @@ describe('a PBFT client that builds requests', () => {
     expect(receive(1)).toEqual([[4, [1]]]);
     expect(receive(1)).toEqual([]);
     expect(receive(2)).toEqual([]);
-    expect(client.state.inFlight).toHaveLength(1);
+    expect(client.state.inFlight).not.toBeNull();
     expect(receive(0)).toEqual([[3, [0]]]);
-    expect(client.state.inFlight).toEqual([]);
+    expect(client.state.inFlight).toBeNull();
   });
 
   it('fails a command with a `bad-command` error when the agreed result is a rejection or cannot be decoded', () => {
@@ -158,101 +150,11 @@ describe('a PBFT client that manages its session', () => {
   });
 });
 
-describe('a PBFT client with read-only requests', () => {
-  const reader = (): TestClient => createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100 });
-  const readsIn = (effects: ReturnType<TestClient['read']>): readonly number[] =>
-    effects.flatMap((effect) =>
-      effect.type === 'send' && effect.message.type === 'read' && effect.to === 'r0'
-        ? [effect.message.number]
-        : [],
-    );
-
-  it('sends a read-only request without  waiting for earlier commands', () => {
-    const client = new TestClient({ readOnlyOptimisation: true });
-    expect(readsIn(client.read())).toEqual([requestNumber(1)]);
-    expect(client.state).toMatchObject({ waiting: [] });
-    client.write();
-    expect(readsIn(client.read())).toEqual([requestNumber(2)]);
-  });
-
-  it('keeps at most 64 read-only requests in flight', () => {
-    const client = reader();
-    client.write();
-    const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
-    expect(numbers).toHaveLength(64);
-    // The remaining reads stay queued, and none of them is ordered yet.
-    client.receiveReply(['r0', 'r1'], 2, 1);
-    expect(getSentRequests(client.receiveReply('r2', 2, 1))).toEqual([]);
-    client.receiveReadReply(['r0', 'r1'], 5, 1);
-    expect(readsIn(client.receiveReadReply('r2', 5, 1))).toEqual([requestNumber(65)]);
-  });
-
-  it('acknowledges earlier command results even while a read-only request is pending', () => {
-    const client = reader();
-    client.read();
-    expect(getSentSequenceNumbers(client.write())).toEqual([[2, 2]]);
-  });
-
-  it('does not confuse replies to a command with replies to a read that has the same number', () => {
-    const client = reader();
-    for (let i = 0; i < 3; i++) client.read();
-    client.write();
-    const replicas = ['r0', 'r1', 'r2'];
-    expect(getRequestOutcomes(client.receiveReply(replicas, 2, 7))).toEqual([[5, [7]]]);
-    expect(getRequestOutcomes(client.receiveReply(replicas, 2, 7))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReadReply(replicas, 2, 8))).toEqual([
-      [3, [...encodeTestResult(8)]],
-    ]);
-  });
-
-  it('sends reads through consensus, like writes, when the read-only optimisation is off', () => {
+describe('a PBFT client that reads', () => {
+  it('sends reads through consensus, like writes', () => {
     const client = createClientWithSession();
     expect(getSentSequenceNumbers(client.read())).toEqual([[2, 2]]);
     expect(getSentSequenceNumbers(new TestClient().read())).toEqual([[1, 1]]);
-  });
-});
-
-describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
-  it('resends a request under a new number only after f + 1 replicas have answered it', () => {
-    const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
-    for (let i = 0; i < 3; i++) client.write();
-    client.receiveReply(['r0', 'r1', 'r2'], 2, 1);
-    client.receiveReply(['r0', 'r1'], 3, 1, { at: 1 });
-    const number = (): unknown => getSentRequests(client.advanceTime(100))[0]?.request.body.number;
-    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(requestNumber(3)));
-    client.receiveReply(['r0', 'r1'], 3, 1);
-    expect(number()).toBe(requestNumber(4));
-  });
-
-  const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
-
-  it('omits completed commands when it resends a request under a new number', () => {
-    const client = new TestClient(
-      { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
-      { replicaIds: seven },
-    );
-    for (let i = 0; i < 4; i++) client.write();
-    client.receiveReply(seven, 1, 0);
-    client.receiveReply(seven, 2, 9, { at: 1 });
-    for (const from of ['r0', 'r1', 'r2']) for (const at of [0, 2]) client.receiveReply(from, 2, at, { at });
-    client.receiveReply('r3', 2, 0, { tentative: true });
-    const numbers = Array.from(
-      { length: 7 },
-      () => getSentRequests(client.advanceTime(100))[0]?.request.body,
-    );
-    expect(numbers.map((body) => [body?.number, body?.operations.length])).toEqual([
-      [requestNumber(2), 3],
-      [requestNumber(2), 3],
-      [requestNumber(3), 2],
-      [requestNumber(3), 2],
-      [requestNumber(3), 2],
-      [requestNumber(4), 2],
-      [requestNumber(4), 2],
-    ]);
-    expect(getRequestOutcomes(client.receiveReply('r5', 4, 0))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r6', 4, 0))).toEqual([[2, [0]]]);
-    client.receiveReply('r5', 4, 2, { at: 1 });
-    expect(getRequestOutcomes(client.receiveReply('r6', 4, 2, { at: 1 }))).toEqual([[4, [2]]]);
   });
 });
 

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { encodeAnswer } from '../../../store/index.js';
 import {
   createClientWithSession,
-  encodeTestResult,
   getRequestOutcomes,
   getSentRequests,
   getSentSequenceNumbers,
@@ -43,25 +42,6 @@ describe('PBFT client (section 4.1)', () => {
     expect(getRequestOutcomes(client.receiveReply('r0', 2, 7))).toEqual([]);
     expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
     expect(getRequestOutcomes(client.receiveReply('r1', 2, 7))).toEqual([]);
-  });
-
-  it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
-    const client = createClientWithSession();
-    client.write();
-    expect(getRequestOutcomes(client.receiveReply('r0', 2, 7, { tentative: true }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r1', 2, 7, { tentative: true }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
-  });
-
-  it('counts tentative replies together only if they come from the same view', () => {
-    const client = createClientWithSession();
-    client.write();
-    client.receiveReply('r0', 2, 7, { tentative: true, view: 0 });
-    client.receiveReply('r1', 2, 7, { tentative: true, view: 1 });
-    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7, { tentative: true, view: 1 }))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r3', 2, 7, { tentative: true, view: 1 }))).toEqual([
-      [2, [7]],
-    ]);
   });
 
   it('retransmits the same request to all replicas with increasing delays', () => {
@@ -112,7 +92,7 @@ describe('PBFT client (section 4.1)', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
     client.write();
     expect(getRequestOutcomes(client.fire('retry', 5_000))).toEqual([[2, 'timeout']]);
-    expect(client.state.inFlight).toEqual([]);
+    expect(client.state.inFlight).toBeNull();
   });
 
   it('fails the commands already sent when the session expires, and continues in the next session', () => {
@@ -160,75 +140,5 @@ describe('PBFT client (section 4.1)', () => {
         }),
       ),
     ).toEqual([[8, 'unsupported']]);
-  });
-});
-
-describe('a client with the read-only optimisation (section 5.1)', () => {
-  const reader = (): TestClient => createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100 });
-
-  it('sends a read to all replicas and waits for a quorum of matching replies', () => {
-    const client = reader();
-    const sends = client
-      .read()
-      .flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message.type]] : []));
-    expect(sends).toEqual(testReplicaIds.map((to) => [to, 'read']));
-    expect(getRequestOutcomes(client.receiveReadReply('r0', 1, 5))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReadReply('r1', 1, 4))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReadReply('r2', 1, 5))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReadReply('r3', 1, 5))).toEqual([[2, [...encodeTestResult(5)]]]);
-  });
-
-  it('completes a read-only request even if the session expires meanwhile', () => {
-    const client = reader();
-    client.write();
-    client.read();
-    const expired = encodeAnswer({ kind: 'session-expired', nextSession: 9 });
-    client.receiveReply(['r0', 'r1', 'r2'], 2, expired);
-    client.receiveReadReply(['r0', 'r1'], 1, 5);
-    expect(getRequestOutcomes(client.receiveReadReply('r2', 1, 5))).toEqual([[3, [...encodeTestResult(5)]]]);
-  });
-
-  it('sends a read through consensus when it gets no quorum of matching replies in time', () => {
-    const client = reader();
-    client.read();
-    const [ordered] = getSentRequests(client.fire('retry', 100));
-    expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[2, 2]]);
-  });
-
-  it('requires a quorum of replies for writes as well', () => {
-    const client = reader();
-    client.write();
-    client.receiveReply('r0', 2, 7);
-    expect(getRequestOutcomes(client.receiveReply('r1', 2, 7))).toEqual([]);
-    expect(getRequestOutcomes(client.receiveReply('r2', 2, 7))).toEqual([[2, [7]]]);
-  });
-
-  it('resends a write under a new request number when only f + 1 replicas have answered', () => {
-    const client = reader();
-    client.write();
-    client.receiveReply('r0', 2, 7);
-    const again = getSentRequests(client.fire('retry', 100));
-    client.receiveReply('r1', 2, 7);
-    expect(getSentRequests(client.fire('retry', 200))[0]?.request).toBe(again[0]?.request);
-    const renewed = getSentRequests(client.fire('retry', 400));
-    expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
-      testReplicaIds.map((to) => [to, requestNumber(3)]),
-    );
-    expect(getSessionSequenceNumbers(renewed[0]?.request)).toEqual(
-      getSessionSequenceNumbers(again[0]?.request),
-    );
-    expect(getRequestOutcomes(client.receiveReply('r3', 3, 7))).toEqual([[2, [7]]]);
-    expect(client.state.inFlight).toEqual([]);
-  });
-
-  it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
-    const client = reader();
-    client.write();
-    client.receiveReply('r0', 2, 7);
-    client.receiveReply('r1', 2, 8);
-    const numbers = [100, 200, 400, 800].map(
-      (ms) => getSentRequests(client.fire('retry', ms))[0]?.request.body.number,
-    );
-    expect(numbers).toEqual([requestNumber(2), requestNumber(2), requestNumber(2), requestNumber(2)]);
   });
 });

@@ -1,8 +1,8 @@
 import { ProcessHarness } from '../../../../testing/index.js';
 import type { Effect } from '../../../core/index.js';
 import { decodeLogCommand, encodeAnswer } from '../../../store/index.js';
-import { pbftClient } from '../client/client.js';
-import type { ClientState } from '../client/client-state.js';
+import type { ClientState } from '../client.js';
+import { pbftClient } from '../client.js';
 import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
@@ -52,17 +52,10 @@ export class TestClient extends ProcessHarness<ClientState, PbftMessage> {
     from: string | readonly string[],
     nth: number,
     result: Uint8Array | number,
-    { tentative = false, at = 0, view = 0 } = {},
+    { at = 0, view = 0 } = {},
   ): Effect<PbftMessage>[] {
     const results = [{ at, result: typeof result === 'number' ? encodeTestResult(result) : result }];
-    const reply = { type: 'reply', view, number: requestNumber(nth), tentative, results } as const;
-    return [from].flat().flatMap((replica) => this.deliver(replica, reply));
-  }
-
-  /** Delivers a reply to the client's `nth` read-only request, with `encodeTestResult(byte)` as its result. */
-  receiveReadReply(from: string | readonly string[], nth: number, byte: number): Effect<PbftMessage>[] {
-    const result = encodeTestResult(byte);
-    const reply = { type: 'readReply', view: 0, number: requestNumber(nth), result } as const;
+    const reply = { type: 'reply', view, number: requestNumber(nth), results } as const;
     return [from].flat().flatMap((replica) => this.deliver(replica, reply));
   }
 }

@@ -32,15 +32,6 @@ export class PbftCluster extends ManualCluster<PbftState, PbftMessage, Store> {
     return filterByType(this.clientMessages, 'reply');
   }
 
-  get readReplies(): FlightOfType<'readReply'>[] {
-    return filterByType(this.clientMessages, 'readReply');
-  }
-
-  /** The replicas that have rolled back a tentative execution. */
-  get rolledBack(): NodeId[] {
-    return this.effectsOfType('rollback').map(({ node }) => node);
-  }
-
   /** Returns the undelivered messages of the given type. */
   inFlightOfType<Type extends PbftMessage['type']>(type: Type): FlightOfType<Type>[] {
     return filterByType(this.inFlight, type);

@@ -23,18 +23,6 @@ function afterInstallation(): PbftCluster {
 }
 
 describe('snapshot installation', () => {
-  it('rolls back a tentative execution first', () => {
-    const group = new PbftCluster(4, { tentativeExecution: true });
-    group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'commit');
-    expect(group.state('r3').tentative).toMatchObject({ sequence: 1 });
-    const performed: string[] = [];
-    group.onStep = (id, _event, effects) => {
-      if (id === 'r3') performed.push(...effects.map(({ type }) => type));
-    };
-    startInstallation(group);
-    expect(performed).toEqual(['rollback', 'installSnapshot']);
-  });
-
   it('continues from both the sequence number and the log index of the snapshot', () => {
     const group = afterInstallation();
     expect(group.effectsOfType('installSnapshot')).toMatchObject([{ index: 5 }]);

@@ -237,7 +237,6 @@ describe('PbftInvariantChecker', () => {
       requests: batch,
       results: [],
       entries: 1,
-      isAnswered: false,
     });
     state.lastSubmitted = 1;
     state.submittedIndex = 1;
@@ -287,7 +286,6 @@ describe('PbftInvariantChecker', () => {
       requests: a,
       results: [],
       entries: 2,
-      isAnswered: false,
     });
     state.lastSubmitted = 1;
     state.submittedIndex = 2;
@@ -299,26 +297,6 @@ describe('PbftInvariantChecker', () => {
     const harness = new CheckerHarness();
     const entries = [{ index: 2, epoch: 0, command: null }];
     expect(harness.checkStep('r1', tick, [{ type: 'commit', entries }])).toBe('executed-in-order');
-  });
-
-  it('detects tentative execution without a durable certificate', () => {
-    const harness = new CheckerHarness();
-    harness.commits(a, 'r0');
-    const state = harness.state('r1');
-    state.tentative = {
-      sequence: 1,
-      view: 0,
-      digest: both.digest,
-      requests: a,
-      results: [],
-      entries: 1,
-      isAnswered: false,
-    };
-    const entries = [{ index: 1, epoch: 0, command: null }];
-    const execute = { type: 'commit', entries, isTentative: true } as const;
-    expect(harness.checkStep('r1', tick, [execute])).toBe('tentative-needs-certificate');
-    harness.prepares('r1', makeCertificate('r0', ['r1', 'r2'], both));
-    expect(harness.checkStep('r1', tick, [execute])).toBeNull();
   });
 
   const checkpoint = { sequence: 4, digest: 'd'.repeat(64) };

@@ -38,9 +38,7 @@ const messages: readonly PbftMessage[] = [
   { type: 'prepare', prepare: makePrepare('r1', body) },
   { type: 'commit', ...body },
   { type: 'commitReport', proposals: [body] },
-  { type: 'reply', view: 3, number: 1, tentative: false, results: [{ at: 0, result: Uint8Array.of(1) }] },
-  { type: 'read', number: 1, operation: Uint8Array.of(1) },
-  { type: 'readReply', view: 3, number: 1, result: Uint8Array.of(1) },
+  { type: 'reply', view: 3, number: 1, results: [{ at: 0, result: Uint8Array.of(1) }] },
   { type: 'checkpoint', checkpoints: stable.proof },
   { type: 'viewChange', viewChange: asked },
   {
@@ -80,7 +78,7 @@ function large(client: string, number: number, count: number): Request {
   return { ...makeRequest(client, number), body: { number, operations } };
 }
 const instanceOf = ({ type }: PbftMessage): string =>
-  type === 'reply' || type === 'readReply' ? clientInstanceName : serverInstanceName;
+  type === 'reply' ? clientInstanceName : serverInstanceName;
 
 describe('PBFT messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
@@ -108,8 +106,6 @@ describe('PBFT messages', () => {
       commit: [],
       commitReport: [],
       reply: [],
-      read: [],
-      readReply: [],
       checkpoint: ['checkpoint'],
       viewChange: ['view-change', 'checkpoint', 'pre-prepare', 'prepare', 'prepare'],
       newView: ['new-view', 'pre-prepare'],

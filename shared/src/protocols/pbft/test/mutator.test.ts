@@ -43,10 +43,8 @@ const of: { readonly [type: string]: PbftMessage } = {
     type: 'reply',
     view: 0,
     number: 1,
-    tentative: false,
     results: [{ at: 0, result: Uint8Array.of(1, 2) }],
   },
-  readReply: { type: 'readReply', view: 0, number: 1, result: Uint8Array.of(1, 2) },
 };
 const mutate = (
   message: PbftMessage,
@@ -67,7 +65,6 @@ const mutationCases: readonly (readonly [string, MutationKind | 'reorder'])[] = 
   ['viewChange', 'omit'],
   ['newView', 'omit'],
   ['reply', 'alter-result'],
-  ['readReply', 'alter-result'],
 ];
 
 describe('PBFT message mutator', () => {
@@ -80,8 +77,7 @@ describe('PBFT message mutator', () => {
       expect(mutated).not.toBeNull();
       if (mutated === null) continue;
       expect(original).toEqual(before);
-      const to =
-        mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstanceName : serverInstanceName;
+      const to = mutated.type === 'reply' ? clientInstanceName : serverInstanceName;
       expect(parseMessage(structuredClone(mutated), to)).toEqual(mutated);
       const [outer] = getSignedStatements(mutated);
       expect([outer?.signer ?? 'r0', outer?.signature ?? null]).toEqual(['r0', null]);

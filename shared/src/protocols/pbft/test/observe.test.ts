@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { maxShownSequenceNumbers } from '../../../core/index.js';
-import { pbftClient } from '../client/client.js';
+import { pbftClient } from '../client.js';
 import type { PbftMessage } from '../messages.js';
 import { getLeadershipStatus, summarizePbftState } from '../observe.js';
 import { viewTimerName } from '../step.js';
@@ -24,7 +24,7 @@ const only =
     types.includes(message.type);
 
 it('a client’s state summary includes its presumed primary and its pending operations', () => {
-  const client = createClientWithSession({ readOnlyOptimisation: true });
+  const client = createClientWithSession();
   client.read();
   for (let i = 0; i < 3; i++) client.write();
   for (const from of ['r0', 'r1']) client.receiveReply(from, 0, encodeTestResult(0), { view: 5 });
@@ -33,7 +33,7 @@ it('a client’s state summary includes its presumed primary and its pending ope
     epoch: 5,
     leader: 'r1',
     logEpochs: [],
-    detail: { session: client.state.session, waiting: 2, messages: 2 },
+    detail: { session: client.state.session, waiting: 3, messages: 1 },
   });
 });
 
@@ -62,14 +62,6 @@ describe('a replica’s state summary for the UI', () => {
       executed: 1,
       shown: [{ phase: 'executed', prepares: 4, commits: 4 }],
     });
-  });
-
-  it('marks a batch that was executed before committing as tentative', () => {
-    const group = new PbftCluster(4, { tentativeExecution: true });
-    group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
-    expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
-      { phase: 'tentative', commits: 1 },
-    ]);
   });
 
   it('shows the prepared batches and the VIEW-CHANGE votes during a view change', () => {

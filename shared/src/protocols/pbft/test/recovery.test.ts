@@ -45,7 +45,7 @@ describe('a restarted replica', () => {
     expect(durableStateOf(after, id)).toEqual(before);
     // Other replicas retransmit everything after the snapshot. Clients may already have seen later results.
     expect(after).toMatchObject({ executed: 4, lastSubmitted: 4, appliedIndex: 4, submittedIndex: 4 });
-    expect(after).toMatchObject({ readsFrom: 6, nextSequence: 8 });
+    expect(after).toMatchObject({ nextSequence: 8 });
     expect(after.newest).toEqual([{ client: 'client', number: 4 }]);
   });
 
@@ -117,7 +117,7 @@ describe('a restarted replica', () => {
     const state = restart(group, 'r1');
     expect(Object.keys(state.slots)).toEqual(['9']);
     group.orderRequests(3, 'r0');
-    expect(restart(group, 'r1')).toMatchObject({ slots: {}, readsFrom: 12, nextSequence: 13 });
+    expect(restart(group, 'r1')).toMatchObject({ slots: {}, nextSequence: 13 });
   });
 
   it('starts a state transfer if it is behind its stable checkpoint', () => {

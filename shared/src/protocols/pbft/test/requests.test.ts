@@ -191,7 +191,7 @@ describe('a backup that handles client requests', () => {
     group.settle();
     expect(effectsOf(group, 'r1', asked)).toEqual([]);
     expect(effectsOf(group, 'client', asked)).toEqual([
-      expect.stringMatching(/^client\/client <- reply, view 0, number 1, tentative false, results \[\{at 0/),
+      expect.stringMatching(/^client\/client <- reply, view 0, number 1, results \[\{at 0/),
     ]);
   });
 });

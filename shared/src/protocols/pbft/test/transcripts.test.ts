@@ -2,8 +2,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { expect, test } from 'vitest';
 import { isolating } from '../../../../testing/index.js';
-import { encodeOperation } from '../../../store/index.js';
-import type { PbftMessage } from '../messages.js';
 import { type InFlightPbftMessage, PbftCluster, recordTranscript } from './index.js';
 
 /**
@@ -12,7 +10,6 @@ import { type InFlightPbftMessage, PbftCluster, recordTranscript } from './index
  */
 const rewrites = process.env['QUORATE_REWRITE'] === '1';
 const small = { checkpointInterval: 2, window: 4 };
-const read: PbftMessage = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) };
 
 /** Each case runs on a group of four replicas and returns the transcript of one of them. */
 const cases: { readonly [name: string]: () => readonly string[] } = {
@@ -88,16 +85,6 @@ const cases: { readonly [name: string]: () => readonly string[] } = {
     const lines = recordTranscript(group, 'r2');
     group.restart('r2');
     group.advanceTime(400);
-    return lines;
-  },
-  'tentative-execution': () => {
-    const group = new PbftCluster(4, { ...small, tentativeExecution: true, readOnlyOptimisation: true });
-    const lines = recordTranscript(group, 'r1');
-    group.sendRequest('client', ...group.ids);
-    group.settle(({ message }) => message.type !== 'commit');
-    group.sendFrom('reader', read, 'r1');
-    for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
-    group.settle();
     return lines;
   },
 };

@@ -373,32 +373,29 @@ describe('a replica that installs a transferred state', () => {
     expect(group.state('r3').executed).toBe(8);
   });
 
-  it.each([false, true])(
-    'executes no batches while a state is being installed (tentative execution: %s)',
-    (tentative) => {
-      const group = new PbftCluster(4, { tentativeExecution: tentative });
-      const late: InFlightPbftMessage[] = [];
-      group.orderRequests(5, 'r0', (flight) => {
-        const isLate = flight.to === 'r3' && flight.message.type === 'commit';
-        if (isLate) late.push(flight);
-        return !isLate;
-      });
-      const state = stateOf(group);
-      const given: string[] = [];
-      group.onStep = (id, event, effects) => {
-        if (id === 'r3' && effects.some(({ type }) => type === 'commit')) given.push(event.type);
-      };
-      group.deliver(state);
-      const { installing } = group.state('r3');
-      for (const flight of late) group.deliver(flight);
-      // The certificates become durable before the snapshot does.
-      for (let write = 1; write <= group.state('r3').durability.lastWrite; write++)
-        group.step('r3', { type: 'persisted', write });
-      expect([group.state('r3').installing, given]).toEqual([installing, []]);
-      group.flush('r3');
-      expect(group.state('r3').executed).toBe(5);
-    },
-  );
+  it('executes no batches while a state is being installed', () => {
+    const group = new PbftCluster();
+    const late: InFlightPbftMessage[] = [];
+    group.orderRequests(5, 'r0', (flight) => {
+      const isLate = flight.to === 'r3' && flight.message.type === 'commit';
+      if (isLate) late.push(flight);
+      return !isLate;
+    });
+    const state = stateOf(group);
+    const given: string[] = [];
+    group.onStep = (id, event, effects) => {
+      if (id === 'r3' && effects.some(({ type }) => type === 'commit')) given.push(event.type);
+    };
+    group.deliver(state);
+    const { installing } = group.state('r3');
+    for (const flight of late) group.deliver(flight);
+    // The certificates become durable before the snapshot does.
+    for (let write = 1; write <= group.state('r3').durability.lastWrite; write++)
+      group.step('r3', { type: 'persisted', write });
+    expect([group.state('r3').installing, given]).toEqual([installing, []]);
+    group.flush('r3');
+    expect(group.state('r3').executed).toBe(5);
+  });
 
   it('keeps its own state when the snapshot is missing or corrupt', () => {
     const group = new PbftCluster();

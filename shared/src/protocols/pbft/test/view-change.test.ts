@@ -95,11 +95,8 @@ describe('view change (section 4.4)', () => {
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([5, false]);
   });
 
-  it.each([
-    ['follows a single replica’s view change after a delay when the read-only optimisation is on', true, 1],
-    ['does not follow a single replica’s view change when the read-only optimisation is off', false, 0],
-  ])('%s', (_what, readOnlyOptimisation, view) => {
-    const group = new PbftCluster(4, { readOnlyOptimisation });
+  it('does not follow a single replica’s view change', () => {
+    const group = new PbftCluster();
     group.sendRequest('client', 'r3');
     group.settle(({ to }) => to === 'r3');
     group.fire('r3', 'view');
@@ -107,27 +104,12 @@ describe('view change (section 4.4)', () => {
     group.advanceTime(group.options.viewTimeoutMaxMs - 1_000);
     expect(group.state('r0').view).toBe(0);
     group.advanceTime(2_000);
-    expect(group.ids.map((id) => group.state(id).view)).toEqual([view, view, view, 1]);
-    expect(group.state('r3').isActive).toBe(readOnlyOptimisation);
-  });
-
-  it('is joined after a long delay even if fewer than f + 1 replicas request it', () => {
-    const group = new PbftCluster(7, { readOnlyOptimisation: true });
-    for (const [signer, view] of [
-      ['r5', 4],
-      ['r6', 3],
-    ] as const)
-      group.sendFrom(signer, { type: 'viewChange', viewChange: makeViewChange(signer, view) }, 'r0');
-    const views = [0, group.options.viewTimeoutMaxMs - 1, 1].map((ms) => {
-      group.nowMs += ms;
-      group.fire('r0', 'status');
-      return group.state('r0').view;
-    });
-    expect(views).toEqual([0, 0, 3]);
+    expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 1]);
+    expect(group.state('r3').isActive).toBe(false);
   });
 
   it('is not joined when a Byzantine replica requests the maximum view number', () => {
-    const group = new PbftCluster(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster();
     group.markByzantine('r3');
     group.sendFrom(
       'r3',

@@ -186,27 +186,6 @@ export function checkViewAndWatermarks(
   return ['watermarks', `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + window}`];
 }
 
-/** Checks that a replica tentatively executes only the next batch, and only with a durable certificate. */
-export function checkTentativeExecution(
-  { window }: PbftOptions,
-  memory: ReplicaHistory,
-  { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,
-  entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
-): InvariantFinding | null {
-  const sequence = tentative?.sequence ?? 0;
-  const held = memory.mirror.values.get(slotKey('prepared', sequence, window)) as
-    | PreparedCertificate
-    | undefined;
-  const body = held?.prePrepare.body;
-  const isHeld = body?.view === view && body.sequence === sequence && body.digest === tentative?.digest;
-  const isNext = sequence === lastSubmitted + 1 && entries[0]?.index === submittedIndex + 1;
-  if (isActive && isHeld && isNext) return null;
-  return [
-    'tentative-needs-certificate',
-    `tentatively executes ${sequence} in view ${view} after ${lastSubmitted}, but its persisted certificate is from view ${body?.view}`,
-  ];
-}
-
 /** Checks that a PRE-PREPARE or PREPARE is for the current view, and that the proposal is on disk. */
 export function checkAcceptanceSent(
   { window }: PbftOptions,

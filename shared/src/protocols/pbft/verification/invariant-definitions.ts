@@ -11,8 +11,6 @@ const descriptions = {
     'A batch is executed only after a quorum has sent COMMIT, each replica with a durable certificate.',
   'learned-needs-proof':
     'A replica executes a batch without its own certificate only after it has directly received a quorum of matching COMMITs or f + 1 matching reports, and has persisted the batch.',
-  'tentative-needs-certificate':
-    'A batch is executed tentatively only if it has a durable certificate from the current view and all earlier batches have committed.',
   'committed-survives':
     'Once a batch has prepared at a quorum or been executed, later views accept no other batch at its sequence number.',
   'new-view-valid':

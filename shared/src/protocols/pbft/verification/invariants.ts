@@ -34,7 +34,6 @@ import {
   checkLogEntriesAreConsecutive,
   checkNewViewProposals,
   checkNoConflictingAccept,
-  checkTentativeExecution,
   checkViewAndWatermarks,
   checkViewChangeSent,
   createReplicaHistory,
@@ -164,9 +163,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       case 'send':
         return this.checkSend(node, memory, state, effect);
       case 'commit':
-        return effect.isTentative
-          ? checkTentativeExecution(this.options, memory, state, effect.entries)
-          : checkLogEntriesAreConsecutive(memory, effect.entries);
+        return checkLogEntriesAreConsecutive(memory, effect.entries);
       case 'installSnapshot':
         return this.checkInstalled(effect.meta as CheckpointStateMetadata, state);
       default:

@@ -183,10 +183,6 @@ function mutate(
     }
     case 'reply':
       return mutation === 'alter-result' ? mutateReply(message, context.random) : null;
-    case 'readReply':
-      return mutation === 'alter-result'
-        ? { ...message, result: corruptBytes(message.result, context.random) }
-        : null;
     default:
       return null;
   }

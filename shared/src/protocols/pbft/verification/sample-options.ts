@@ -1,4 +1,4 @@
-import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../../core/index.js';
+import { nextInt, pickRandom, type RandomState } from '../../../core/index.js';
 import { sampleClientOptions } from '../../common/client/index.js';
 import { maxWatermarkWindow } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
@@ -22,8 +22,6 @@ export function samplePbftOptions(random: RandomState): PbftOptions {
     statusMs: nextInt(random, 20, Math.floor(viewTimeoutMaxMs / 4)),
     fetchMs: nextInt(random, 100, pickRandom(random, [1_000, 10_000])),
     pendingRequestsMax: pickRandom(random, [128, 1_024]),
-    readOnlyOptimisation: nextBoolean(random, 0.3),
-    tentativeExecution: nextBoolean(random, 0.4),
     ...sampleClientOptions(random),
   });
 }
