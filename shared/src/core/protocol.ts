@@ -162,8 +162,13 @@ export interface Protocol<State, ClientState, Message, Options> {
      */
     changeRequestedBy?(message: Message): NodeId | null;
   };
-  /** Validates user-supplied options and fills in defaults. Throws `OptionsError` if one is invalid. */
+  /**
+   * Validates options and limits, and fills in defaults. Throws `OptionsError` if one is invalid. Pass a user's
+   * options through `parsePublicOptions` first.
+   */
   parseOptions(given: unknown): Options;
+  /** The fields of `Options` that users can neither see nor set. */
+  readonly limits?: { readonly [name: string]: unknown };
   /**
    * Validates a received message that is addressed to the local process named `to`. Throws if it is invalid.
    */
@@ -223,7 +228,7 @@ export interface Protocol<State, ClientState, Message, Options> {
  */
 export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
-  'name' | 'kind' | 'voters' | 'parseOptions' | 'byzantineStrategies'
+  'name' | 'kind' | 'voters' | 'parseOptions' | 'limits' | 'byzantineStrategies'
 > & {
   readonly instances: ProcessPlacement;
   readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;

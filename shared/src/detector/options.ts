@@ -82,7 +82,7 @@ export function parseDetectorOptions(
   given: unknown,
   ownDefaults: Partial<DetectorOptions> = {},
 ): DetectorOptions {
-  const options = parseNamedOptions('The failure detector', optionSpecs, given, ownDefaults);
+  const options = parseNamedOptions('The failure detector', optionSpecs, given, { defaults: ownDefaults });
   checkConsistency(options);
   return options;
 }

@@ -1,4 +1,4 @@
-import { type Index, type NodeId, serverInstanceName } from '@quorate/shared/core';
+import { type Index, type NodeId, omitLimits, serverInstanceName } from '@quorate/shared/core';
 import { isPauseTriggerEvent } from '@quorate/shared/runtime';
 import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -30,8 +30,8 @@ export class RunObserver {
   /** Observes the cluster's current run from the user's own node, `self`. `previous` observed it from another node. */
   constructor(cluster: InteractiveCluster, self: NodeId, previous?: RunObserver) {
     this.#decided = new Map(previous === undefined ? [] : previous.#decided);
-    const { run: id, protocol, protocolOptions: options, voters } = cluster.options;
-    this.run = { id, protocol: protocol.name, options, voters };
+    const { run: id, protocol, protocolOptions, voters } = cluster.options;
+    this.run = { id, protocol: protocol.name, options: omitLimits(protocolOptions, protocol.limits), voters };
     this.observed = new ObservedRun(id, self, (node) =>
       cluster.nodes.some((each) => each.id === node && each.up),
     );

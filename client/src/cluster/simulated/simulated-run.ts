@@ -1,4 +1,4 @@
-import type { AnyProtocol, NodeId, RunId } from '@quorate/shared/core';
+import { type AnyProtocol, type NodeId, parsePublicOptions, type RunId } from '@quorate/shared/core';
 import {
   ClusterHistory,
   createSimulatedIdentity,
@@ -55,14 +55,14 @@ export class SimulatedRun {
         : requireImplementation(setup.protocol);
     const { min, max } = protocol.voters;
     const voters = validateVoters(setup.voters, { known: ids, present: ids }, min, max);
-    const options = checkProtocolOptions(() => protocol.parseOptions(setup.options ?? {}));
+    const options = checkProtocolOptions(() => parsePublicOptions(protocol, setup.options));
     this.setup = { ...setup, voters, options };
     this.startMs = startMs;
     this.history = new ClusterHistory({
       room: simulatedRoomCode,
       run: setup.run,
       protocol,
-      protocolOptions: options,
+      protocolOptions: protocol.parseOptions(options),
       identities,
       voters,
       seed,

@@ -1,3 +1,4 @@
+import { parsePublicOptions } from '@quorate/shared/core';
 import { describeValidationIssues } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
@@ -189,5 +190,5 @@ async function waitForArrivals({ reachability, page }: Room): Promise<void> {
 function checkActivity(activity: GroupActivity): GroupActivity {
   if (activity?.kind !== 'protocol') return activity;
   const protocol = requireProtocol(activity.protocol);
-  return { ...activity, options: checkProtocolOptions(() => protocol.parseOptions(activity.options ?? {})) };
+  return { ...activity, options: checkProtocolOptions(() => parsePublicOptions(protocol, activity.options)) };
 }

@@ -1,4 +1,4 @@
-import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/shared/core';
 import { anyNodeWildcard, maxFaults } from '@quorate/shared/faults';
 import { computeEncodedLength, countHostAppointees, isHostOrCoHost } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -257,7 +257,7 @@ function parseNewRun(run: RunEntry): RunEntry {
     throw new QuorateError('too-large', 'The options of the run are too large.');
   const protocol = requireProtocol(run.protocol);
   validateVoters(run.voters, { known: run.servers, present: [] }, protocol.voters.min, protocol.voters.max);
-  return { ...run, options: mapError('bad-options', Error, () => protocol.parseOptions(run.options)) };
+  return { ...run, options: mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options)) };
 }
 
 /** Returns `after`. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */

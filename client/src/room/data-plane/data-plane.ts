@@ -2,6 +2,7 @@ import {
   type AnyProtocolManifest,
   getProcessNamesForNode,
   type NodeId,
+  parsePublicOptions,
   type RunId,
 } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
@@ -347,8 +348,10 @@ function listParticipants(
 function findSupportedProtocolManifest(run: RunEntry): AnyProtocolManifest | null {
   try {
     const protocol = findManifest(run.protocol);
-    protocol?.parseOptions(run.options);
-    if (protocol !== null) return protocol;
+    if (protocol !== null) {
+      parsePublicOptions(protocol, run.options);
+      return protocol;
+    }
     console.error(`Unknown protocol ${run.protocol}: this page is older than the host's, so reload it.`);
   } catch (cause) {
     console.error(`Cannot parse the options of run ${run.id}:`, cause);

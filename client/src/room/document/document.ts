@@ -73,7 +73,7 @@ export const RunEntrySchema = v.object({
    * their messages.
    */
   retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
-  /** The protocol's options, as returned by its `parseOptions` on the host. */
+  /** The protocol's options, as returned by `parsePublicOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The members of a group who have left or been continued without. They are not voters until they return. */
   excluded: v.optional(GroupMembersSchema, []),

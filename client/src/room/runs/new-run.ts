@@ -1,4 +1,4 @@
-import type { AnyProtocolManifest } from '@quorate/shared/core';
+import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { checkProtocolOptions } from '../../api/validation.js';
@@ -76,7 +76,7 @@ export function buildNewRunEntry(
   protocol: AnyProtocolManifest,
   { voters, options }: Pick<RunEntry, 'voters' | 'options'>,
 ): RunEntry {
-  const parsed = checkProtocolOptions(() => protocol.parseOptions(options ?? {}));
+  const parsed = checkProtocolOptions(() => parsePublicOptions(protocol, options));
   return {
     id: generateRunId(room, protocol.name),
     protocol: protocol.name,

@@ -1,4 +1,4 @@
-import { quorateVersion } from '@quorate/shared/core';
+import { parsePublicOptions, quorateVersion } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
@@ -58,7 +58,7 @@ function buildRecording({
     version: quorateVersion,
     run: run ?? '',
     protocol: protocol ?? '',
-    options: options ?? manifest?.parseOptions({}),
+    options: options ?? (manifest && parsePublicOptions(manifest, {})),
     voters,
     names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
     hiddenWords: getRoomInfo(room)?.hiddenWords ?? [],

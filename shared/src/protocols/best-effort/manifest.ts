@@ -1,6 +1,6 @@
 import type { ProtocolManifest } from '../../core/index.js';
 import type { BestEffortMessage } from './messages.js';
-import { type BestEffortOptions, parseOptions } from './options.js';
+import { type BestEffortOptions, limits, parseOptions } from './options.js';
 import { extractEquivocationClaims } from './verification/claims.js';
 
 /**
@@ -16,6 +16,7 @@ export const bestEffortManifest = {
     max: 9,
     canChange: false,
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.

@@ -1,6 +1,6 @@
 import type { ProtocolManifest } from '../../core/index.js';
 import type { GossipMessage } from './messages.js';
-import { type GossipOptions, parseOptions } from './options.js';
+import { type GossipOptions, limits, parseOptions } from './options.js';
 import { extractEquivocationClaims } from './verification/claims.js';
 
 /** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
@@ -13,6 +13,7 @@ export const gossipManifest = {
     max: 256,
     canChange: false,
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.

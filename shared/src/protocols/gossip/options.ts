@@ -1,4 +1,4 @@
-import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type Limits, OptionsError, parseNamedOptions } from '../../core/index.js';
 import { payloadBytesLimit } from '../common/broadcast/schemas.js';
 
 /**
@@ -73,12 +73,6 @@ export type GossipOptions = {
    * to the other neighbours, and flooding leaves them to anti-entropy.
    */
   readonly fanOutMax: number;
-  /** Messages stored for peers that request them. */
-  readonly storedMessagesMax: number;
-  /** Total size of the stored payloads. */
-  readonly storedBytesMax: number;
-  /** Size of the largest payload. */
-  readonly payloadBytesMax: number;
   /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
   readonly staggerMs: number;
   /**
@@ -86,7 +80,7 @@ export type GossipOptions = {
    * are skipped permanently.
    */
   readonly fifoGapMs: number;
-};
+} & Limits<typeof limits>;
 
 /** Minimum anti-entropy interval. At shorter intervals, digests would make up most of the traffic. */
 export const minAntiEntropyIntervalMs = 100;
@@ -121,19 +115,26 @@ export const optionSpecs = {
   antiEntropyMs: { defaultValue: 2_000, min: 0, max: 10_000 },
   fanOutExtra: { defaultValue: 3, min: 0, max: 32 },
   fanOutMax: { defaultValue: 0, min: 0, max: 64 },
-  storedMessagesMax: { defaultValue: 4_096, min: 16, max: 65_536 },
-  storedBytesMax: { defaultValue: 8 * 1024 * 1024, min: 16 * 1024, max: 64 * 1024 * 1024 },
-  payloadBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: payloadBytesLimit },
   staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
   fifoGapMs: { defaultValue: 30_000, min: 1_000, max: 60_000 },
 } as const;
 
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /** Messages stored for peers that request them. */
+  storedMessagesMax: { defaultValue: 4_096, min: 16, max: 65_536 },
+  /** Total size of the stored payloads. */
+  storedBytesMax: { defaultValue: 8 * 1024 * 1024, min: 16 * 1024, max: 64 * 1024 * 1024 },
+  /** Size of the largest payload. */
+  payloadBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: payloadBytesLimit },
+} as const;
+
 /**
- * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * Validates options and limits, and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
 export function parseOptions(given: unknown): GossipOptions {
-  const options = parseNamedOptions('gossip', optionSpecs, given);
+  const options = parseNamedOptions('gossip', optionSpecs, given, { limits });
   if (options.passiveWalkLength > options.activeWalkLength) {
     throw new OptionsError(
       'passiveWalkLength must not be above activeWalkLength, because no walk would reach it.',

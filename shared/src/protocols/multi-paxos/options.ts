@@ -1,5 +1,6 @@
 import {
   createDisabledRulesParser,
+  type Limits,
   nextBoolean,
   nextInt,
   OptionsError,
@@ -11,6 +12,7 @@ import {
 import {
   type ClientOptions,
   checkClientOptions,
+  clientLimits,
   clientOptionSpecs,
   sampleClientOptions,
 } from '../common/client/index.js';
@@ -41,27 +43,16 @@ export type MultiPaxosOptions = ClientOptions & {
    * lease reads.
    */
   readonly clockDriftPercent: number;
-  /**
-   * Maximum number of slots in which a leader may have proposals outstanding, counted from the first unchosen
-   * slot.
-   */
-  readonly window: number;
-  /** Maximum values per message. */
-  readonly valuesPerMessageMax: number;
-  /** Maximum payload bytes per message. */
-  readonly bytesPerMessageMax: number;
   /** Slots applied between snapshots. Applying 16 MiB also triggers one. */
   readonly snapshotEverySlots: number;
   /** Slots retained after a snapshot for lagging servers, up to 4 MiB. */
   readonly snapshotTrailingSlots: number;
-  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
-  readonly pendingRequestsMax: number;
   /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
    * `deduplication`.
    */
   readonly unsafeDisabledRules: readonly SafetyRule[];
-};
+} & Limits<typeof limits>;
 
 export const optionSpecs = {
   electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
@@ -70,22 +61,34 @@ export const optionSpecs = {
   fastElections: false,
   leaseReads: true,
   clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
-  window: { defaultValue: 1_024, min: 1, max: 4_096 },
-  valuesPerMessageMax: { defaultValue: 512, min: 1, max: maxValuesPerMessage },
-  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 512 * 1024 },
   snapshotEverySlots: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingSlots: { defaultValue: 512, min: 0, max: 1_000_000 },
-  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
   ...clientOptionSpecs,
   unsafeDisabledRules: createDisabledRulesParser('deduplication'),
 } as const;
 
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /**
+   * Maximum number of slots in which a leader may have proposals outstanding, counted from the first unchosen
+   * slot.
+   */
+  window: { defaultValue: 1_024, min: 1, max: 4_096 },
+  /** Maximum values per message. */
+  valuesPerMessageMax: { defaultValue: 512, min: 1, max: maxValuesPerMessage },
+  /** Maximum payload bytes per message. */
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 512 * 1024 },
+  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  ...clientLimits,
+} as const;
+
 /**
- * Validates user-supplied Multi-Paxos options and fills in defaults. Throws `OptionsError` if they are
+ * Validates Multi-Paxos options and limits, and fills in defaults. Throws `OptionsError` if they are
  * invalid.
  */
 export function parseOptions(given: unknown): MultiPaxosOptions {
-  const options = parseNamedOptions('Multi-Paxos', optionSpecs, given);
+  const options = parseNamedOptions('Multi-Paxos', optionSpecs, given, { limits });
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs } = options;
   if (min > max) throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
   if (2 * heartbeatMs > min)

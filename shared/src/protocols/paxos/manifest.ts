@@ -1,6 +1,6 @@
 import { majority, type ProtocolManifest } from '../../core/index.js';
 import type { PaxosMessage } from './messages.js';
-import { type PaxosOptions, parseOptions } from './options.js';
+import { limits, type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
 import { extractPaxosEquivocationClaims } from './verification/claims.js';
 
@@ -15,6 +15,7 @@ export const manifest = {
     max: 9,
     canChange: false,
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   faultModel: { maxCrashes: crashesTolerated },

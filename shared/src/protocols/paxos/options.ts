@@ -1,5 +1,6 @@
 import {
   createDisabledRulesParser,
+  type Limits,
   nextBoolean,
   nextInt,
   parseNamedOptions,
@@ -37,14 +38,12 @@ export type PaxosOptions = {
   readonly askMs: number;
   /** When a request fails with `timeout`. Its value may still be chosen. */
   readonly requestTimeoutMs: number;
-  /** Larger values are refused as `too-large`. */
-  readonly valueBytesMax: number;
   /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
    * `adopt-accepted-value`, `keep-promise`.
    */
   readonly unsafeDisabledRules: readonly SafetyRule[];
-};
+} & Limits<typeof limits>;
 
 export const optionSpecs = {
   proposers: { defaultValue: 0, min: 0, max: 8 },
@@ -52,13 +51,18 @@ export const optionSpecs = {
   backoffMs: { defaultValue: 100, min: 0, max: 1_000 },
   askMs: { defaultValue: 400, min: 20, max: 2_000 },
   requestTimeoutMs: { defaultValue: 60_000, min: 1_000, max: 600_000 },
-  valueBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
   unsafeDisabledRules: createDisabledRulesParser('adopt-accepted-value', 'keep-promise'),
 } as const;
 
-/** Validates user-supplied Paxos options and fills in defaults. Throws `OptionsError` if they are invalid. */
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /** Larger values are refused as `too-large`. */
+  valueBytesMax: { defaultValue: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
+} as const;
+
+/** Validates Paxos options and limits, and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): PaxosOptions {
-  return parseNamedOptions('paxos', optionSpecs, given);
+  return parseNamedOptions('paxos', optionSpecs, given, { limits });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { byzantineFaultsTolerated, byzantineQuorumSize, type ProtocolManifest } from '../../core/index.js';
 import { maxReplicas, type PbftMessage } from './messages.js';
-import { type PbftOptions, parseOptions } from './options.js';
+import { limits, type PbftOptions, parseOptions } from './options.js';
 import { extractPbftEquivocationClaim } from './verification/exclusive-claims.js';
 
 /** PBFT's manifest: the metadata that the UI needs without loading the protocol's implementation. */
@@ -14,6 +14,7 @@ export const manifest = {
     max: maxReplicas,
     canChange: false,
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating', 'forge-votes', 'colluding'],
   signed: { claimOf: extractPbftEquivocationClaim },

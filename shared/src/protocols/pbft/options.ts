@@ -1,13 +1,16 @@
-import { maxQuotaMembers, OptionsError, parseNamedOptions } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
+import { type Limits, maxQuotaMembers, OptionsError, parseNamedOptions } from '../../core/index.js';
+import {
+  type ClientOptions,
+  checkClientOptions,
+  clientLimits,
+  clientOptionSpecs,
+} from '../common/client/index.js';
 import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
 
 /** PBFT's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type PbftOptions = ClientOptions & {
   /** Maximum number of requests in one batch. */
   readonly requestsPerBatchMax: number;
-  /** Maximum size of a batch. A larger request forms its own batch. */
-  readonly bytesPerBatchMax: number;
   /**
    * Maximum number of batches that the primary may have proposed but not executed. Later requests wait and
    * are batched together.
@@ -34,16 +37,9 @@ export type PbftOptions = ClientOptions & {
    * lacks.
    */
   readonly statusMs: number;
-  /** How long to wait for one replica's state transfer before asking the next replica. */
-  readonly fetchMs: number;
-  /**
-   * Maximum number of unexecuted requests that a replica keeps. Further requests are dropped, and their
-   * clients must retransmit.
-   */
-  readonly pendingRequestsMax: number;
   /** Writes the digest of each pending request to the trace. Playing a Byzantine node by hand needs it. */
   readonly traceRequests: boolean;
-};
+} & Limits<typeof limits>;
 
 /** The timeouts of `fastViewChanges`. In slow motion, a message takes 25 ms. */
 export const slowMotionTimeoutsMs = {
@@ -57,7 +53,6 @@ export const slowMotionTimeoutsMs = {
 
 export const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
-  bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
   pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
   // The paper uses 100 or more. Students submit few commands and should still see a checkpoint.
   checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },
@@ -66,13 +61,6 @@ export const optionSpecs = {
   viewTimeoutMaxMs: { defaultValue: 16_000, min: 50, max: 600_000 },
   fastViewChanges: false,
   statusMs: { defaultValue: 150, min: 20, max: 5_000 },
-  fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
-  // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
-  pendingRequestsMax: {
-    defaultValue: maxQuotaMembers * maxRequestsPerClient,
-    min: 16 * maxRequestsPerClient,
-    max: maxTrackedClients * maxRequestsPerClient,
-  },
   traceRequests: false,
   ...clientOptionSpecs,
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
@@ -80,12 +68,31 @@ export const optionSpecs = {
   retryMaxMs: { ...clientOptionSpecs.retryMaxMs, defaultValue: 4_000 },
 } as const;
 
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /** Maximum size of a batch. A larger request forms its own batch. */
+  bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
+  /** How long to wait for one replica's state transfer before asking the next replica. */
+  fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
+  /**
+   * Maximum number of unexecuted requests that a replica keeps. Further requests are dropped, and their
+   * clients must retransmit.
+   */
+  // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
+  pendingRequestsMax: {
+    defaultValue: maxQuotaMembers * maxRequestsPerClient,
+    min: 16 * maxRequestsPerClient,
+    max: maxTrackedClients * maxRequestsPerClient,
+  },
+  ...clientLimits,
+} as const;
+
 /**
- * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * Validates options and limits, and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
 export function parseOptions(given: unknown): PbftOptions {
-  const options = parseNamedOptions('PBFT', optionSpecs, given);
+  const options = parseNamedOptions('PBFT', optionSpecs, given, { limits });
   const { checkpointInterval, window, viewTimeoutMs, viewTimeoutMaxMs, statusMs } = options;
   if (window % checkpointInterval !== 0 || window < 2 * checkpointInterval) {
     throw new OptionsError(

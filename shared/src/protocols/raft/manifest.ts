@@ -1,7 +1,7 @@
 import type { ProtocolManifest } from '../../core/index.js';
 import { maxVoters } from '../common/client/index.js';
 import type { RaftMessage } from './messages.js';
-import { parseOptions, type RaftOptions } from './options.js';
+import { limits, parseOptions, type RaftOptions } from './options.js';
 import { extractRaftEquivocationClaims } from './verification/claims.js';
 
 /** Raft's manifest: the metadata that pages need without loading the implementation. */
@@ -16,6 +16,7 @@ export const manifest = {
     canChange: true,
     changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   faultModel: {},

@@ -1,10 +1,16 @@
 import {
   createDisabledRulesParser,
+  type Limits,
   OptionsError,
   parseNamedOptions,
   type SafetyRule,
 } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
+import {
+  type ClientOptions,
+  checkClientOptions,
+  clientLimits,
+  clientOptionSpecs,
+} from '../common/client/index.js';
 
 /** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type RaftOptions = ClientOptions & {
@@ -41,54 +47,17 @@ export type RaftOptions = ClientOptions & {
    * committed. They would otherwise wait for the next command (section 5.4.2).
    */
   readonly noOpIfUncommitted: boolean;
-  /**
-   * How long the leader waits for an AppendEntries with new entries to carry its commit index to the
-   * followers. After that, it sends the index in a separate message. 0 sends it immediately.
-   */
-  readonly commitNoticeMs: number;
-  /** Maximum entries per AppendEntries. */
-  readonly entriesPerMessageMax: number;
-  /** Maximum payload bytes per message. */
-  readonly bytesPerMessageMax: number;
-  /**
-   * Maximum number of unacknowledged non-empty AppendEntries per follower. Further entries wait and are
-   * batched.
-   */
-  readonly inflightMessagesMax: number;
-  /** Maximum number of unacknowledged bytes per follower before the leader stops sending entries. */
-  readonly inflightBytesMax: number;
   /** Entries applied between snapshots. Applying 16 MiB also triggers one. */
   readonly snapshotEveryEntries: number;
   /** Entries retained after a snapshot for lagging servers, up to 4 MiB. */
   readonly snapshotTrailingEntries: number;
-  /**
-   * How long the leader waits for a follower to confirm that it has installed a snapshot. After that, the
-   * leader checks the follower's log position again.
-   */
-  readonly snapshotInstallTimeoutMs: number;
-  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
-  readonly pendingRequestsMax: number;
-  /**
-   * Maximum number of uncommitted entries in the leader's log. Writes beyond this or the byte limit get a
-   * `busy` response.
-   */
-  readonly uncommittedEntriesMax: number;
-  /** Maximum total size of the leader's uncommitted entries. */
-  readonly uncommittedBytesMax: number;
-  /**
-   * Maximum number of rounds that a new server may take to catch up before it becomes a voter (dissertation
-   * 4.2.1).
-   */
-  readonly catchUpRoundsMax: number;
-  /** Maximum total time for new servers to catch up. */
-  readonly catchUpTimeoutMs: number;
   /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
    * `election-restriction`, `commit-current-term-only`, `log-consistency-check`, `joint-consensus`,
    * `deduplication`.
    */
   readonly unsafeDisabledRules: readonly SafetyRule[];
-};
+} & Limits<typeof limits>;
 
 /** The default value and valid range of each Raft option. */
 export const optionSpecs = {
@@ -102,20 +71,8 @@ export const optionSpecs = {
   checkQuorum: true,
   leaderNoOp: true,
   noOpIfUncommitted: false,
-  commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },
-  entriesPerMessageMax: { defaultValue: 512, min: 1, max: 4_096 },
-  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
-  inflightMessagesMax: { defaultValue: 4, min: 1, max: 256 },
-  inflightBytesMax: { defaultValue: 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
   snapshotEveryEntries: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingEntries: { defaultValue: 512, min: 0, max: 1_000_000 },
-  snapshotInstallTimeoutMs: { defaultValue: 2_000, min: 10, max: 600_000 },
-  // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
-  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
-  uncommittedEntriesMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
-  uncommittedBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 256 * 1024 * 1024 },
-  catchUpRoundsMax: { defaultValue: 10, min: 1, max: 1_000 },
-  catchUpTimeoutMs: { defaultValue: 30_000, min: 10, max: 3_600_000 },
   ...clientOptionSpecs,
   unsafeDisabledRules: createDisabledRulesParser(
     'election-restriction',
@@ -126,9 +83,54 @@ export const optionSpecs = {
   ),
 } as const;
 
-/** Validates user-supplied Raft options and fills in defaults. Throws `OptionsError` if they are invalid. */
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /**
+   * How long the leader waits for an AppendEntries with new entries to carry its commit index to the
+   * followers. After that, it sends the index in a separate message. 0 sends it immediately.
+   */
+  commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },
+  /** Maximum entries per AppendEntries. */
+  entriesPerMessageMax: { defaultValue: 512, min: 1, max: 4_096 },
+  /** Maximum payload bytes per message. */
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
+  /**
+   * Maximum number of unacknowledged non-empty AppendEntries per follower. Further entries wait and are
+   * batched.
+   */
+  inflightMessagesMax: { defaultValue: 4, min: 1, max: 256 },
+  /** Maximum number of unacknowledged bytes per follower before the leader stops sending entries. */
+  inflightBytesMax: { defaultValue: 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
+  /**
+   * How long the leader waits for a follower to confirm that it has installed a snapshot. After that, the
+   * leader checks the follower's log position again.
+   */
+  snapshotInstallTimeoutMs: { defaultValue: 2_000, min: 10, max: 600_000 },
+  /**
+   * Maximum number of pending requests at the leader. Further requests get a `busy` response.
+   * The minimum allows one request from each of about sixty clients. With less, some clients would starve.
+   */
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  /**
+   * Maximum number of uncommitted entries in the leader's log. Writes beyond this or the byte limit get a
+   * `busy` response.
+   */
+  uncommittedEntriesMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
+  /** Maximum total size of the leader's uncommitted entries. */
+  uncommittedBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 256 * 1024 * 1024 },
+  /**
+   * Maximum number of rounds that a new server may take to catch up before it becomes a voter (dissertation
+   * 4.2.1).
+   */
+  catchUpRoundsMax: { defaultValue: 10, min: 1, max: 1_000 },
+  /** Maximum total time for new servers to catch up. */
+  catchUpTimeoutMs: { defaultValue: 30_000, min: 10, max: 3_600_000 },
+  ...clientLimits,
+} as const;
+
+/** Validates Raft options and limits, and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): RaftOptions {
-  const options = parseNamedOptions('Raft', optionSpecs, given);
+  const options = parseNamedOptions('Raft', optionSpecs, given, { limits });
   validateCombination(options);
   return options;
 }

@@ -1,7 +1,7 @@
 import { maxToleratedCrashes, type ProtocolManifest } from '../../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../../detector/index.js';
 import type { ReliableMessage } from './messages.js';
-import { parseOptions, type ReliableBroadcastOptions } from './options.js';
+import { limits, parseOptions, type ReliableBroadcastOptions } from './options.js';
 import { extractEquivocationClaims } from './verification/claims.js';
 
 /** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
@@ -15,6 +15,7 @@ export const reliableBroadcastManifest = {
     max: 9,
     canChange: false,
   },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   faultModel: {

@@ -1,4 +1,4 @@
-import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type Limits, OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
 import { maxWindowSize, payloadBytesLimit } from '../common/broadcast/schemas.js';
 
@@ -28,27 +28,11 @@ export type ReliableBroadcastOptions = {
    * and voters relay the broadcasts of non-voters.
    */
   readonly syncEveryMs: number;
-  /**
-   * Maximum number of unacknowledged messages in flight to one peer. It also limits how many messages a
-   * receiver accepts after a missing one.
-   */
-  readonly windowMax: number;
-  /**
-   * Maximum number of this node's broadcasts that may await acknowledgement from a reachable peer. Further
-   * broadcasts are refused with a `busy` error.
-   */
-  readonly pendingMax: number;
-  /** Maximum number of log entries kept for peers that missed them. Beyond this, the oldest are dropped. */
-  readonly storeMax: number;
-  /** Total size of the stored payloads. */
-  readonly storeBytesMax: number;
-  /** Size of the largest payload. */
-  readonly payloadBytesMax: number;
   /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
   readonly staggerMs: number;
   /** Options of the underlying failure detector. */
   readonly detector: DetectorOptions;
-};
+} & Limits<typeof limits>;
 
 /**
  * Default options of the failure detector. Each node monitors at most eight peers, which limits its links. It
@@ -62,23 +46,38 @@ export const optionSpecs = {
   eager: false,
   retransmitMs: { defaultValue: 200, min: 10, max: 5_000 },
   syncEveryMs: { defaultValue: 2_000, min: 0, max: 30_000 },
-  windowMax: { defaultValue: 64, min: 1, max: maxWindowSize },
-  pendingMax: { defaultValue: 128, min: 1, max: 4_096 },
-  storeMax: { defaultValue: 8_192, min: 4, max: 65_536 },
-  storeBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
-  payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
   staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
   detector: (given: unknown): DetectorOptions => parseDetectorOptions(given, detectorDefaults),
+} as const;
+
+/** Limits that only the simulator and tests change. */
+export const limits = {
+  /**
+   * Maximum number of unacknowledged messages in flight to one peer. It also limits how many messages a
+   * receiver accepts after a missing one.
+   */
+  windowMax: { defaultValue: 64, min: 1, max: maxWindowSize },
+  /**
+   * Maximum number of this node's broadcasts that may await acknowledgement from a reachable peer. Further
+   * broadcasts are refused with a `busy` error.
+   */
+  pendingMax: { defaultValue: 128, min: 1, max: 4_096 },
+  /** Maximum number of log entries kept for peers that missed them. Beyond this, the oldest are dropped. */
+  storeMax: { defaultValue: 8_192, min: 4, max: 65_536 },
+  /** Total size of the stored payloads. */
+  storeBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
+  /** Size of the largest payload. */
+  payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
 } as const;
 
 export const minDigestIntervalMs = 50;
 
 /**
- * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * Validates options and limits, and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
 export function parseOptions(given: unknown): ReliableBroadcastOptions {
-  const options = parseNamedOptions('reliable', optionSpecs, given);
+  const options = parseNamedOptions('reliable', optionSpecs, given, { limits });
   if (options.storeBytesMax < 2 * options.payloadBytesMax) {
     throw new OptionsError('storeBytesMax must be at least twice payloadBytesMax.');
   }

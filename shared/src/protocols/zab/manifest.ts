@@ -1,7 +1,7 @@
 import type { ProtocolManifest } from '../../core/index.js';
 import { maxVoters } from '../common/client/index.js';
 import type { ZabMessage } from './messages.js';
-import { parseOptions, type ZabOptions } from './options.js';
+import { limits, parseOptions, type ZabOptions } from './options.js';
 import { extractZabClaims } from './verification/claims.js';
 
 /** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
@@ -10,6 +10,7 @@ export const zabManifest = {
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: { min: 3, max: maxVoters, canChange: false },
+  limits,
   parseOptions,
   byzantineStrategies: ['equivocating'],
   faultModel: {},

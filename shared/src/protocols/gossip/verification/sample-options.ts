@@ -6,13 +6,19 @@ import {
   power,
   type RandomState,
 } from '../../../core/index.js';
-import { type GossipOptions, minAntiEntropyIntervalMs, optionSpecs, parseOptions } from '../options.js';
+import {
+  type GossipOptions,
+  limits,
+  minAntiEntropyIntervalMs,
+  optionSpecs,
+  parseOptions,
+} from '../options.js';
 
 /** Samples random gossip options for one simulation from their full ranges. */
 export function sampleGossipOptions(random: RandomState): GossipOptions {
   const sampled: { [name: string]: unknown } = {};
   const { variant: _, staggerMs, fanOutMax, fanOutAmong, ...numbersAndFlags } = optionSpecs;
-  for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(numbersAndFlags))
+  for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>({ ...numbersAndFlags, ...limits }))
     sampled[name] = typeof option === 'boolean' ? nextBoolean(random, 0.4) : sampleNumber(random, option);
   const antiEntropyMs = Number(sampled['antiEntropyMs']);
   const options = parseOptions({

@@ -1,6 +1,6 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../../core/index.js';
 import { sampleClientOptions } from '../../common/client/index.js';
-import { optionSpecs, parseOptions, type RaftOptions } from '../options.js';
+import { limits, optionSpecs, parseOptions, type RaftOptions } from '../options.js';
 
 /**
  * Probability that a randomly sampled Raft option is set to its minimum or maximum. About half of all
@@ -42,7 +42,7 @@ export function sampleRaftOptions(random: RandomState): RaftOptions {
     catchUpRoundsMax: pickRandom(random, [1, 3, 10]),
   };
   for (const name of optionsWithExtremes) {
-    const { min, max } = optionSpecs[name];
+    const { min, max } = { ...optionSpecs, ...limits }[name];
     if (nextBoolean(random, extremeChance)) usual[name] = pickRandom(random, [min, max]);
   }
   const checkQuorum = nextBoolean(random, 0.8);
@@ -74,10 +74,10 @@ function sampleTimeouts(random: RandomState): Partial<RaftOptions> {
       ? heartbeatMaxMs
       : nextInt(random, Math.max(optionSpecs.heartbeatMs.min, Math.ceil(heartbeatMaxMs / 5)), heartbeatMaxMs),
     snapshotInstallTimeoutMs: nextBoolean(random, extremeChance)
-      ? optionSpecs.snapshotInstallTimeoutMs.min
+      ? limits.snapshotInstallTimeoutMs.min
       : nextInt(random, 200, 2_000),
     catchUpTimeoutMs: nextBoolean(random, extremeChance)
-      ? optionSpecs.catchUpTimeoutMs.min
+      ? limits.catchUpTimeoutMs.min
       : nextInt(random, 500, 30_000),
   };
 }

@@ -1,15 +1,20 @@
 import { nextBoolean, nextLogUniformInt, type RandomState } from '../../../core/index.js';
 import { sampleDetectorOptions } from '../../../detector/index.js';
-import { minDigestIntervalMs, optionSpecs, parseOptions, type ReliableBroadcastOptions } from '../options.js';
+import {
+  limits,
+  minDigestIntervalMs,
+  optionSpecs,
+  parseOptions,
+  type ReliableBroadcastOptions,
+} from '../options.js';
 
 /**
  * Samples random options for one simulation, covering all combinations of uniform, FIFO and eager broadcast
  * and the full range of each limit.
  */
 export function sampleReliableOptions(random: RandomState): ReliableBroadcastOptions {
-  const sample = (
-    name: 'windowMax' | 'pendingMax' | 'storeMax' | 'storeBytesMax' | 'payloadBytesMax',
-  ): number => nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
+  const sample = (name: keyof typeof limits): number =>
+    nextLogUniformInt(random, limits[name].min, limits[name].max);
   const storeBytesMax = sample('storeBytesMax');
   return parseOptions({
     uniform: nextBoolean(random, 0.5),
@@ -23,7 +28,7 @@ export function sampleReliableOptions(random: RandomState): ReliableBroadcastOpt
       : nextLogUniformInt(random, minDigestIntervalMs, optionSpecs.syncEveryMs.max),
     windowMax: sample('windowMax'),
     pendingMax: sample('pendingMax'),
-    storeMax: nextBoolean(random, 0.5) ? optionSpecs.storeMax.defaultValue : sample('storeMax'),
+    storeMax: nextBoolean(random, 0.5) ? limits.storeMax.defaultValue : sample('storeMax'),
     storeBytesMax,
     payloadBytesMax: Math.min(sample('payloadBytesMax'), Math.floor(storeBytesMax / 2)),
     detector: sampleDetectorOptions(random),

@@ -1,13 +1,14 @@
 import { nextInt, pickRandom, type RandomState } from '../../../core/index.js';
 import { sampleClientOptions } from '../../common/client/index.js';
-import { maxTransactionsPerMessage, optionSpecs, parseOptions, type ZabOptions } from '../options.js';
+import { limits, maxTransactionsPerMessage, optionSpecs, parseOptions, type ZabOptions } from '../options.js';
 
 /**
  * Generates random ZAB options for a simulation. The limits on message size, in-flight messages and history
  * length are usually small, so that rare code paths run often.
  */
 export function sampleZabOptions(random: RandomState): ZabOptions {
-  const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = optionSpecs;
+  const { tickMs, syncLimit, initLimit } = optionSpecs;
+  const { bytesPerMessageMax } = limits;
   const sampledLimit = nextInt(random, syncLimit.min, pickRandom(random, [8, syncLimit.max]));
   return parseOptions({
     tickMs: nextInt(random, tickMs.min, pickRandom(random, [80, tickMs.max])),

@@ -18,6 +18,7 @@ import {
 import {
   type ClientOptions,
   checkClientOptions,
+  clientLimits,
   clientOptionSpecs,
   sampleClientOptions,
 } from '../options.js';
@@ -102,7 +103,12 @@ test.each<[string, unknown]>([
 });
 
 test('the client’s retry options are rejected if they are inconsistent with each other', () => {
-  const defaults: ClientOptions = parseNamedOptions('The client', clientOptionSpecs, {});
+  const defaults: ClientOptions = parseNamedOptions(
+    'The client',
+    clientOptionSpecs,
+    {},
+    { limits: clientLimits },
+  );
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_000 })).not.toThrow();
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_001 })).toThrow(
     'retryMinMs must not be above retryMaxMs',
