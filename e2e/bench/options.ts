@@ -22,7 +22,6 @@ export type TargetCommandOptions = Omit<TargetOptions, 'only'> & {
 const wifiParts = [
   'etcd',
   'raft',
-  'textbook-raft',
   'multi-paxos',
   'zab',
   'pbft',
@@ -145,7 +144,7 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     .addOption(
       new Option('--only <parts...>', 'what to measure, except on wired')
         .choices(wifiParts)
-        .default(wifiParts.filter((part) => part !== 'textbook-raft')),
+        .default(wifiParts),
     )
     .option('--profiles <profiles...>', 'wired, good, crowded, bad, or DELAY_MS,JITTER_MS,LOSS', [
       'wired',

@@ -54,7 +54,7 @@ for (const [protocol, options] of Object.entries(protocols))
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-    const leader = await startRun(tabs, protocol, options);
+    const leader = await startRun(tabs, protocol, { ...options, oneEntryPerCommand: false });
     const clients = getOtherTabs(tabs, leader);
     const increments = Promise.all(clients.map(({ page }) => page.evaluate(incrementCounters, counterCount)));
     for (const { page } of clients) await page.waitForFunction(() => (window.load?.results ?? 0) > 1_000);

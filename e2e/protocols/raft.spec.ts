@@ -62,7 +62,7 @@ test('nothing commits with two of five voters left, and the pending command comp
   server,
 }) => {
   const tabs = await openRoom(context, server.url, names);
-  await startRaft(tabs);
+  await startRaft(tabs, { ...generousRaftTimeouts, checkQuorum: true });
   await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
   await waitForStoresToAgree(tabs);
   const [first, second, third] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];

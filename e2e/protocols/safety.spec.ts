@@ -1,5 +1,4 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openPanel } from '../support/screens/cluster-view.js';
 import {
@@ -62,7 +61,7 @@ test('a textbook log has only commands after a reload, and a disabled rule is an
   context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const { page: host } = getHostTab(tabs);
-  const given = { ...options.raft, ...getTextbookOptions('raft'), unsafeDisabledRules: ['joint-consensus'] };
+  const given = { ...options.raft, unsafeDisabledRules: ['joint-consensus'] };
   await host.evaluate((options) => window.quorate.start({ protocol: 'raft', options }), given);
   await host.evaluate(() => window.quorate.speed.set(1));
   const leader = await waitForLeader(tabs);

@@ -5,6 +5,7 @@ import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { useSharedRoom } from '../support/shared-room.js';
 import {
   clearFaultsAndWait,
+  generousRaftTimeouts,
   getHostTab,
   getItemOrThrow,
   getOtherTabs,
@@ -18,7 +19,7 @@ const { tabs } = useSharedRoom(['ada', 'jun', 'minji']);
 let leader: Tab;
 
 // All tests share one run. Each test clears its faults afterwards.
-test.beforeAll(() => startRaft(tabs));
+test.beforeAll(() => startRaft(tabs, { ...generousRaftTimeouts, preVote: true }));
 
 test.beforeEach(async () => {
   leader = await waitForLeader(tabs);

@@ -366,6 +366,38 @@ const reads: readonly Mutant[] = [
   },
   ...leaseTimingMutants,
   {
+    name: 'keep-lease-after-timeout-change',
+    description:
+      'A leader that lengthens its timeouts gives up the lease that was granted with the shorter ones.',
+    edits: [{ file: 'runtime/run', find: 'this.leader === node.self', replace: 'false' }],
+    nodes: 3,
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
+  },
+  {
+    name: 'longer-timeout-not-announced',
+    description:
+      'A leader announces that it has lengthened its timeouts, so that its followers grant longer leases.',
+    edits: [
+      {
+        file: 'runtime/run',
+        find: "type: 'speedChanged', speed,",
+        replace: "type: 'speedChanged', speed: cluster.speed,",
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
+  },
+  {
+    name: 'shorter-timeout-shortens-grant',
+    description: 'A follower that shortens its timeouts still honours the whole lease that it has granted.',
+    edits: [{ file: 'protocols/common/log/lease', find: 'if (remaining > 0)', replace: 'if (false)' }],
+    nodes: 3,
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
+  },
+  {
     name: 'keep-lease-after-clock-stop',
     description: 'A leader whose clock has stopped gives up its lease.',
     edits: [{ file: server, find: 'endLease(role.lease);', replace: ';' }],

@@ -9,8 +9,6 @@ import { raftManifest } from './protocols/raft/index.js';
 import { reliableManifest } from './protocols/reliable/index.js';
 import { zabManifest } from './protocols/zab/index.js';
 
-export { getFreeClusterOptions, getTextbookOptions } from './textbook-options.js';
-
 /**
  * The manifest of every protocol, in the order in which the lobby offers them. This table is separate from
  * `registry.ts` so that a page can use it without loading the implementations.
@@ -41,6 +39,11 @@ export function findManifest(name: string): AnyProtocolManifest | null {
   // It is in no registry, because it has no implementation until a user's program has been loaded.
   if (name === customManifest.name) return customManifest;
   return isProtocolName(name) ? manifests[name] : null;
+}
+
+/** Returns the options with which a free cluster and the playground start the named protocol. */
+export function getFreeClusterOptions(name: string): object {
+  return findManifest(name)?.freeClusterOptions ?? {};
 }
 
 /** Returns the names of all registered protocols, or only of those of the given kind. */

@@ -1,12 +1,11 @@
 import { nextFloat, seedRandom } from '@quorate/shared/core';
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 
 /** Starts a protocol on a fast network, which then slows down to round trips of about 260 ms. */
 async function startAndSlowDown(protocol: string) {
   const sim = createSimulatedRoom(4, 1);
-  await sim.waitFor(sim.host.quorate.start({ protocol, options: getTextbookOptions(protocol) }));
+  await sim.waitFor(sim.host.quorate.start({ protocol }));
   sim.advance(3_000);
   const readScale = (): number | undefined => sim.host.quorate.status().nodes[sim.host.id]?.timeoutScale;
   expect(readScale()).toBeUndefined();

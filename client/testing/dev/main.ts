@@ -1,4 +1,3 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { mountCluster } from '../../src/app/mount.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
@@ -13,7 +12,7 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
  * Entry point of dev.html, which shows the UI over a simulated room for development. URL parameters:
  *
  * - `page=home|lobby|error`, `host=0`, `watch=1` and `tab=8` select the page and this tab's role and index.
- * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room. `textbook=1` uses the lobby's Raft options.
+ * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room.
  * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
  *   commands per second. `history=12` sets the commands in each earlier term.
  * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
@@ -92,10 +91,8 @@ async function raft(sim: SimulatedRoom): Promise<void> {
   const { host } = sim;
   const voters = sim.tabs.slice(0, number('voters', Math.min(maxVoters, tabs)));
   const put = (value: number) => host.quorate.submit({ op: 'put', path: '/class/count', value });
-  const options = query.get('textbook') === '1' ? getTextbookOptions('raft') : {};
-  await sim.waitFor(host.quorate.start({ protocol: 'raft', options, voters: voters.map(({ id }) => id) }));
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: voters.map(({ id }) => id) }));
   for (const leader of [sim.tab(1), host]) {
-    // Concurrent commands would be batched into one log entry.
     for (let value = 0; value < number('history', 12); value++) await sim.waitFor(put(value));
     await sim.waitFor(host.quorate.transferLeadership(leader.id));
   }

@@ -24,13 +24,19 @@ import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } f
 import { startZookeeper } from './zookeeper.js';
 
 /**
- * The Quorate protocols to measure, and their options. The timeouts are long, so that
- * a slow machine is not mistaken for a failed leader.
+ * The Quorate protocols to measure, and their options. They batch commands, and Raft has etcd's extensions. The
+ * timeouts are long, so that a slow machine is not mistaken for a failed leader.
  */
 const ours = {
-  raft: { name: 'Raft', options: generousRaftTimeouts },
-  zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
-  pbft: { name: 'PBFT', options: { viewTimeoutMs: 10_000 } },
+  raft: {
+    name: 'Raft',
+    options: { ...generousRaftTimeouts, oneEntryPerCommand: false, preVote: true, checkQuorum: true },
+  },
+  zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100, oneEntryPerCommand: false } },
+  pbft: {
+    name: 'PBFT',
+    options: { viewTimeoutMs: 10_000, oneEntryPerCommand: false, requestsPerBatchMax: 64 },
+  },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
 type SystemComparison = {
@@ -129,6 +135,7 @@ async function measureQuorate(
   size: BenchSampleSizes,
 ): Promise<WriteBenchmarkResult> {
   const { name, options } = ours[protocol];
+  log(`${name} runs with the options ${JSON.stringify(options)}`);
   const cluster = await Cluster.open(context, url, tabs);
   await cluster.start(protocol, options);
   await warmUp(await leaderInFront(cluster), size);

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser } from '@playwright/test';
 import { getOwn } from '@quorate/shared/core';
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { formatResults } from '@quorate/shared/testing/results';
 import { canCreateNetworkNamespaces } from '../../support/namespaces.js';
 import { repositoryRoot } from '../../support/root.js';
@@ -35,14 +34,7 @@ type Bench = WifiOptions & {
   readonly record: (name: string, measurement: Measurement) => void;
 };
 
-/** PBFT has the shortened timeouts with which the lobby starts it. */
-const logRuns = [
-  ['raft', 'raft', {}],
-  ['textbook-raft', 'raft', getTextbookOptions('raft')],
-  ['multi-paxos', 'multi-paxos', {}],
-  ['zab', 'zab', {}],
-  ['pbft', 'pbft', { fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 }],
-] as const;
+const logProtocols = ['raft', 'multi-paxos', 'zab', 'pbft'] as const;
 
 function parseProfile(text: string): WifiProfile {
   const named = getOwn<WifiProfile>(wifiProfiles, text);
@@ -88,11 +80,11 @@ async function benchmarkProtocols(
   tabs: readonly Tab[],
 ): Promise<void> {
   const store = createTabStore(tabs);
-  for (const [name, protocol, options] of logRuns.filter(([part]) => only.includes(part))) {
-    await startProtocol(tabs, protocol, options);
-    record(`${name}: write`, await measureWrites(store, seconds));
+  for (const protocol of logProtocols.filter((part) => only.includes(part))) {
+    await startProtocol(tabs, protocol);
+    record(`${protocol}: write`, await measureWrites(store, seconds));
     if (protocol === 'raft' && only.includes('failover'))
-      record(`${name}: failover`, await measureFailovers(store, runs));
+      record(`${protocol}: failover`, await measureFailovers(store, runs));
   }
   if (only.includes('paxos')) record('paxos: decision', await measureDecisions(tabs, Math.ceil(runs / 3)));
   for (const protocol of only.filter((part) => part === 'gossip' || part === 'reliable')) {
@@ -105,13 +97,13 @@ async function benchmarkProtocols(
 async function compareWithBaseline(
   bench: Bench,
   { rounds, size }: { readonly rounds: number; readonly size: number },
-  measure: (tabs: readonly Tab[], origin: string) => Promise<Record<string, readonly number[]>>,
+  measure: (tabs: readonly Tab[], origin: string, root: string) => Promise<Record<string, readonly number[]>>,
 ): Promise<void> {
   const pooled = new Map<string, readonly number[]>();
   for (let round = 0; round < rounds; round++)
     for (const [suffix, root] of Object.entries({ '': repositoryRoot, ' (baseline)': bench.baseline }))
       await withRoom(bench, root, size, async (tabs, origin) => {
-        for (const [name, samples] of Object.entries(await measure(tabs, origin)))
+        for (const [name, samples] of Object.entries(await measure(tabs, origin, root)))
           pooled.set(name + suffix, [...(pooled.get(name + suffix) ?? []), ...samples]);
       });
   for (const [name, samples] of pooled) bench.record(name, { samples });
@@ -120,10 +112,12 @@ async function compareWithBaseline(
 function benchmarkWithoutDelay(bench: Bench): Promise<void> {
   const rounds = 3;
   const size = { ...bench.size, commits: 300, throughputMs: 2_000 };
-  return compareWithBaseline(bench, { rounds, size: nodeIndexes.length }, async (tabs) => {
+  return compareWithBaseline(bench, { rounds, size: nodeIndexes.length }, async (tabs, _origin, root) => {
     await startProtocol(tabs, 'raft');
     const { samples } = await measureFailovers(createTabStore(tabs), bench.runs / rounds, 1_000);
     const { tookMs } = await measureLatency(await waitForLeader(tabs), size);
+    // The baseline always batches commands.
+    if (root === repositoryRoot) await startProtocol(tabs, 'raft', { oneEntryPerCommand: false });
     const { repeats } = await measureThroughput(await waitForLeader(tabs), size);
     return { 'raft: write': tookMs, 'raft: failover': samples, 'raft: writes per second': repeats };
   });
@@ -146,7 +140,7 @@ async function benchmarkProfile(bench: Bench): Promise<void> {
     });
 }
 
-/** Measures the protocols, etcd and joining on each profile of an emulated Wi-Fi. */
+/** Measures the protocols with their default options, etcd and joining on each profile of an emulated Wi-Fi. */
 export async function benchmarkWifi(options: WifiOptions): Promise<BenchReport> {
   if (!canCreateNetworkNamespaces()) throw new Error('This benchmark needs Linux, root and iproute2.');
   const profiles = options.profiles.map((label) => ({ label, profile: parseProfile(label) }));

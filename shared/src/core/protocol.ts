@@ -115,6 +115,8 @@ export type CostModel = {
   readonly delays: readonly [atLeader: number, elsewhere: number];
   /** Options that slow the protocol's timers down as far as possible, so that few heartbeats are counted. */
   readonly quietOptions: OptionOverrides;
+  /** Options that let concurrent commands share their messages, if the defaults do not. */
+  readonly batchingOptions?: { readonly [option: string]: boolean | number };
 };
 
 /** What a protocol exposes so that checkers and other nodes can detect a violation of its invariants. */
@@ -169,6 +171,8 @@ export interface Protocol<State, ClientState, Message, Options> {
   parseOptions(given: unknown): Options;
   /** The fields of `Options` that users can neither see nor set. */
   readonly limits?: { readonly [name: string]: unknown };
+  /** The options that shorten the waits in slow motion, for a run that no lesson or lab directs. */
+  readonly freeClusterOptions: Partial<Options>;
   /**
    * Validates a received message that is addressed to the local process named `to`. Throws if it is invalid.
    */
@@ -228,7 +232,7 @@ export interface Protocol<State, ClientState, Message, Options> {
  */
 export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
-  'name' | 'kind' | 'voters' | 'parseOptions' | 'limits' | 'byzantineStrategies'
+  'name' | 'kind' | 'voters' | 'parseOptions' | 'limits' | 'freeClusterOptions' | 'byzantineStrategies'
 > & {
   readonly instances: ProcessPlacement;
   readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;

@@ -66,7 +66,7 @@ export function listCurrentServers(
   return membership.servers.filter((node) => !membership.retired?.includes(node));
 }
 
-/** Returns whether each command has a log entry of its own, as it does in the runs that are started from a screen. */
+/** Returns whether each command has a log entry of its own, as it does by default. */
 export function isUnbatched({ options }: RunSpec): boolean {
   return (
     typeof options === 'object' &&

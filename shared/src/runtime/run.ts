@@ -189,6 +189,11 @@ export class Run {
     return this.services.loops.get(serverInstanceName)?.leadershipStatus().leader ?? null;
   }
 
+  /** Simulates an inaccurate clock, which the node cannot detect. A `rate` of 1 is accurate. */
+  setClockDrift(rate: number): void {
+    this.clockFaults.setDrift(rate);
+  }
+
   /**
    * Makes the protocol's critical timeout last at least `realMs`, by slowing the local clock. This has no effect if
    * the options or slow motion already make it that long. Leases stay safe as with any other change of speed.

@@ -6,6 +6,7 @@ export const smallPbftOptions = {
   checkpointInterval: 4,
   window: 8,
   requestsPerBatchMax: 4,
+  oneEntryPerCommand: false,
   viewTimeoutMs: 200,
   viewTimeoutMaxMs: 800,
   statusMs: 50,

@@ -202,6 +202,7 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
     canChange: false,
   },
   parseOptions: (given) => given as ToyOptions,
+  freeClusterOptions: {},
   parseMessage,
   senderOf: () => 'participant',
   signed: { statementsIn: signedParts },

@@ -1,6 +1,6 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { FaultInput } from '@quorate/shared/faults';
-import { findManifest, getTextbookOptions } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/shared/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
@@ -281,11 +281,10 @@ export class Stage {
 
   /* Actions */
 
-  /** Starts a run, which this stage controls from then on. The given options override the textbook options. */
-  async start(given: StartOptions): Promise<void> {
+  /** Starts a run, which this stage controls from then on. */
+  async start(options: StartOptions): Promise<void> {
     this.throwIfCancelled();
-    const options = Object.assign({}, getTextbookOptions(given.protocol), given.options);
-    this.#run = await this.#clock.waitFor(this.#control.start({ ...given, options }));
+    this.#run = await this.#clock.waitFor(this.#control.start(options));
     this.#states.clear();
     this.#incarnations.clear();
     this.#pausedNodes.clear();

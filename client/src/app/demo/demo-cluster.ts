@@ -1,6 +1,5 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
@@ -23,7 +22,7 @@ export class DemoCluster {
   readonly #run: SimulatedRun;
 
   constructor() {
-    const setup = { run: 'demo', protocol: 'raft', options: getTextbookOptions('raft'), speed };
+    const setup = { run: 'demo', protocol: 'raft', options: {}, speed };
     const run = new SimulatedRun(nodes, setup, { isRewindable: false });
     const cluster = new SimulatedCluster({ ...nodes, run });
     cluster.advance(warmUpMs);

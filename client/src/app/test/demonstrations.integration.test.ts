@@ -1,4 +1,3 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -59,7 +58,7 @@ function waitForEvent(sim: SimulatedRoom, kind: TimelineEvent['kind']): Timeline
   return waitForValue(sim, () => currentNarration(sim).events.find((event) => event.kind === kind));
 }
 
-test.each([getTextbookOptions('raft'), {}])(
+test.each([{}, { preVote: true, checkQuorum: true, leaderNoOp: 'always' }])(
   'a minority leader’s entry is overwritten, retried and committed with the options %j',
   async (options) => {
     const sim = createSimulatedRoom(5, 7);

@@ -8,7 +8,7 @@ import { QuorateError } from '../../api/error.js';
  * Only a lesson's script adds entries. A no-op would commit the entries of earlier terms that the lessons
  * are about, and a client's retry would restore an overwritten command.
  */
-const lessonOptions = { noOpIfUncommitted: false, retryMinMs: 5_000, retryMaxMs: 5_000 };
+const lessonOptions = { leaderNoOp: 'on-demand', retryMinMs: 5_000, retryMaxMs: 5_000 };
 
 export const electionTimeout = { event: 'timeout', timer: 'election' } as const;
 

@@ -18,6 +18,7 @@ export const bestEffortManifest = {
   },
   limits,
   parseOptions,
+  freeClusterOptions: {},
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },

@@ -37,6 +37,7 @@ export const customManifest = {
       `custom takes an assignment's id as assignment, and at most ${maxSourceLength} characters as source`,
     );
   },
+  freeClusterOptions: {},
   faultModel: {},
   invariants: {},
 } satisfies ProtocolManifest<unknown, CustomOptions>;

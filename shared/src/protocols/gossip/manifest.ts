@@ -15,6 +15,7 @@ export const gossipManifest = {
   },
   limits,
   parseOptions,
+  freeClusterOptions: {},
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },

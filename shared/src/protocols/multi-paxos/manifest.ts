@@ -1,5 +1,5 @@
 import type { ProtocolManifest } from '../../core/index.js';
-import { maxVoters } from '../common/client/index.js';
+import { maxVoters, shortRetries } from '../common/client/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { limits, type MultiPaxosOptions, parseOptions } from './options.js';
 import { extractMultiPaxosEquivocationClaims } from './verification/claims.js';
@@ -12,6 +12,15 @@ export const manifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
+  freeClusterOptions: {
+    ...shortRetries,
+    fastElections: true,
+    // No election can start before the lease has expired, which lasts for the minimum election timeout.
+    electionTimeoutMinMs: 100,
+    // A lease must outlast a heartbeat interval and a round trip.
+    clockDriftPercent: 5,
+    heartbeatMs: 36,
+  },
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Multi-Paxos trusts its nodes, so no message is signed.

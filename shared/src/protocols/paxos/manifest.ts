@@ -17,6 +17,7 @@ export const manifest = {
   },
   limits,
   parseOptions,
+  freeClusterOptions: {},
   byzantineStrategies: ['equivocating'],
   faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.

@@ -52,7 +52,7 @@ export const slowMotionTimeoutsMs = {
 } as const;
 
 export const optionSpecs = {
-  requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
+  requestsPerBatchMax: { defaultValue: 1, min: 1, max: maxBatchRequests },
   pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
   // The paper uses 100 or more. Students submit few commands and should still see a checkpoint.
   checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },

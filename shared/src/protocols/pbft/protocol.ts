@@ -59,5 +59,6 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
     messagesPerCommand: (n) => (n - 1) * (2 * n + 1),
     delays: [4, 5],
     quietOptions: { statusMs: 5_000, viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 },
+    batchingOptions: { oneEntryPerCommand: false, requestsPerBatchMax: 64 },
   },
 };

@@ -74,8 +74,8 @@ export function becomeLeader(step: RaftStepContext): void {
   step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
   step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: state.options.heartbeatMs });
   syncProgressWithConfiguration(step, leader);
-  const { leaderNoOp, noOpIfUncommitted } = state.options;
-  if (leaderNoOp || (noOpIfUncommitted && logs.lastIndex(log) > commitIndex))
+  const { leaderNoOp } = state.options;
+  if (leaderNoOp === 'always' || (leaderNoOp === 'if-uncommitted' && logs.lastIndex(log) > commitIndex))
     ensureEntryOfCurrentTerm(step, leader);
   else for (const node of leader.others) sendHeartbeat(step, leader, node);
 }

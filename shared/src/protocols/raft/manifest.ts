@@ -1,5 +1,5 @@
 import type { ProtocolManifest } from '../../core/index.js';
-import { maxVoters } from '../common/client/index.js';
+import { maxVoters, shortRetries } from '../common/client/index.js';
 import type { RaftMessage } from './messages.js';
 import { limits, parseOptions, type RaftOptions } from './options.js';
 import { extractRaftEquivocationClaims } from './verification/claims.js';
@@ -18,6 +18,7 @@ export const manifest = {
   },
   limits,
   parseOptions,
+  freeClusterOptions: { ...shortRetries, fastElections: true },
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Raft trusts its servers, so no message is signed.

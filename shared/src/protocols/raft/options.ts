@@ -12,6 +12,8 @@ import {
   clientOptionSpecs,
 } from '../common/client/index.js';
 
+const noOpPolicies = ['if-uncommitted', 'always', 'on-demand'] as const;
+
 /** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type RaftOptions = ClientOptions & {
   /**
@@ -38,15 +40,10 @@ export type RaftOptions = ClientOptions & {
    */
   readonly checkQuorum: boolean;
   /**
-   * Makes a new leader append a no-op at once (section 8). Otherwise it does so only when a read or a
-   * membership change needs a committed entry of its term.
+   * When a new leader appends a no-op: `if-uncommitted` if it has entries that it does not know to be committed
+   * (section 5.4.2), `always` (section 8), or `on-demand` only once a read or a membership change needs one.
    */
-  readonly leaderNoOp: boolean;
-  /**
-   * Without `leaderNoOp`, still makes a new leader append a no-op if it has entries that it does not know to be
-   * committed. They would otherwise wait for the next command (section 5.4.2).
-   */
-  readonly noOpIfUncommitted: boolean;
+  readonly leaderNoOp: (typeof noOpPolicies)[number];
   /** Entries applied between snapshots. Applying 16 MiB also triggers one. */
   readonly snapshotEveryEntries: number;
   /** Entries retained after a snapshot for lagging servers, up to 4 MiB. */
@@ -67,10 +64,9 @@ export const optionSpecs = {
   electionTimeoutMaxMs: { defaultValue: 300, min: 10, max: 60_000 },
   heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
   fastElections: false,
-  preVote: true,
-  checkQuorum: true,
-  leaderNoOp: true,
-  noOpIfUncommitted: false,
+  preVote: false,
+  checkQuorum: false,
+  leaderNoOp: noOpPolicies,
   snapshotEveryEntries: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingEntries: { defaultValue: 512, min: 0, max: 1_000_000 },
   ...clientOptionSpecs,

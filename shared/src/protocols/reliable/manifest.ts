@@ -17,6 +17,7 @@ export const reliableBroadcastManifest = {
   },
   limits,
   parseOptions,
+  freeClusterOptions: {},
   byzantineStrategies: ['equivocating'],
   faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.

@@ -139,7 +139,7 @@ const counterexamples: readonly Counterexample[] = [
     violates: ['agreement'],
     play(cluster) {
       // The slow clock keeps the first leader from stepping down.
-      cluster.node('b').clock?.setSpeed(0.1);
+      cluster.node('b').run?.setClockDrift(0.1);
       cluster.hold(null, 'b');
       const release = cluster.hold('Propose', 'b');
       cluster.put('b', 'pizza', 1_500);

@@ -11,12 +11,11 @@ const faults = new Set(faultKinds.filter((kind) => kind !== 'byzantine'));
 test.each(['raft', 'zab', 'multi-paxos'] as const)(
   '%s is safe and live with the options of a free cluster',
   (name) => {
-    const found = simulatedProtocols[name];
-    const sampleOptions = () => found.parseOptions(getFreeClusterOptions(name));
-    const protocol = { ...found, sampleOptions };
+    const protocol = simulatedProtocols[name];
     for (const seed of [1, 2]) {
       const { verdict } = runSeedSimulation({
         protocol,
+        protocolOptions: protocol.freeClusterOptions,
         nodes: 5,
         seed,
         steps: 2_000,

@@ -1,6 +1,6 @@
 import { TraceInvariantChecker } from '../../check/index.js';
 import { type NodeId, serverInstanceName } from '../../core/index.js';
-import { getTextbookOptions, type ProtocolName } from '../../manifest.js';
+import type { ProtocolName } from '../../manifest.js';
 import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
 import { MessageRouter } from '../../simulator/scripted/message-router.js';
 import { simulatedProtocols } from '../../simulator/simulated.js';
@@ -18,8 +18,7 @@ const run = 'textbook';
 
 /** Options for Raft without extensions or bookkeeping entries. Elections start only through `elect`. */
 export const manualRaft = {
-  ...getTextbookOptions('raft'),
-  noOpIfUncommitted: false,
+  leaderNoOp: 'on-demand',
   electionTimeoutMinMs: 60_000,
   electionTimeoutMaxMs: 60_000,
 };

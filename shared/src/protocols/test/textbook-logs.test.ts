@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { listSeeds } from '../../../testing/seeds.js';
-import { getTextbookOptions } from '../../manifest.js';
 import { faultKinds, runSeedSimulation } from '../../simulator/index.js';
 import { simulatedProtocols } from '../../simulator/simulated.js';
 import { maxSessionsPerClient } from '../../store/bounds.js';
@@ -10,13 +9,12 @@ import { manualRaft, TextbookCluster } from './textbook-cluster.js';
 
 const get = { op: 'get', path: '/lunch' } as const;
 
-describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the textbook options', (name) => {
-  const options = getTextbookOptions(name);
+describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the default options', (name) => {
   const replyKind = name === 'pbft' ? 'Reply' : 'ClientResponses';
   const findLeader = (cluster: TextbookCluster) => cluster.observed('a')?.leader ?? expect.fail('no leader');
 
   test('appends nothing while it is idle, even if the leader restarts', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     for (const lastIndex of [0, 1]) {
       cluster.restart(findLeader(cluster));
       cluster.wait(3_000);
@@ -27,7 +25,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('gives each of many simultaneous commands its own entry', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     const release = cluster.hold(name === 'pbft' ? 'PrePrepare' : replyKind, 'abcd');
     for (const node of `abcd${'e'.repeat(20)}`) cluster.put(node, 'pizza', 0);
     release();
@@ -40,7 +38,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('executes a command once if it is retried at the next leader', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     const release = cluster.hold(replyKind, 'abcd');
     cluster.put('e', 'pizza', 1_000);
     const leader = findLeader(cluster);
@@ -51,7 +49,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('executes each command once if its client restarts before the reply, more often than it has sessions', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     const release = cluster.hold(replyKind, 'abcd');
     const count = 2 * maxSessionsPerClient;
     for (let i = 0; i < count; i++) {
@@ -64,7 +62,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('applies its log again after every node has restarted, without a new command', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     cluster.put('e', 'pizza', 1_000);
     for (const node of cluster.nodes) cluster.crash(node);
     for (const node of cluster.nodes) node.start();
@@ -74,7 +72,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('puts the first command at index 1, and that of the restarted client at index 2', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     for (const index of [1, 2]) {
       expect(cluster.put('e', 'pizza', 1_000)).toMatchObject({ version: index });
       expect(cluster.observed('a')?.lastIndex).toBe(index);
@@ -83,7 +81,7 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test('appends and executes a retried command once', () => {
-    const cluster = new TextbookCluster(name, options, 'abcd');
+    const cluster = new TextbookCluster(name, {}, 'abcd');
     const release = cluster.hold(replyKind, 'abcd');
     expect(cluster.put('e', 'pizza', 2_000)).toBeNull();
     release();
@@ -92,22 +90,20 @@ describe.each(['raft', 'multi-paxos', 'zab', 'pbft'] as const)('%s with the text
   });
 
   test.each(listSeeds([1], 12))('stays safe and live under random faults (seed %i)', (seed) => {
-    const rest = simulatedProtocols[name];
-    const protocol: typeof rest = {
-      ...rest,
-      sampleOptions: (random) =>
-        rest.parseOptions({
-          ...Object(rest.sampleOptions(random)),
-          ...options,
-        }),
-    };
-    const report = runSeedSimulation({ protocol, nodes: 4, seed, steps: 1_000, faults: new Set(faultKinds) });
+    const report = runSeedSimulation({
+      protocol: simulatedProtocols[name],
+      protocolOptions: {},
+      nodes: 4,
+      seed,
+      steps: 1_000,
+      faults: new Set(faultKinds),
+    });
     expect(report.verdict, report.violation?.reason).not.toBe('violated');
   });
 });
 
 test('a PBFT request keeps one sequence number if its client retransmits it during the three phases', () => {
-  const cluster = new TextbookCluster('pbft', getTextbookOptions('pbft'), 'abcd');
+  const cluster = new TextbookCluster('pbft', {}, 'abcd');
   const releases = [cluster.hold('Commit', 'abcd'), cluster.hold('Request', 'bcd')];
   cluster.put('e', 'pizza', 500);
   for (const release of releases) {

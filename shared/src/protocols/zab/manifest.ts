@@ -1,5 +1,5 @@
 import type { ProtocolManifest } from '../../core/index.js';
-import { maxVoters } from '../common/client/index.js';
+import { maxVoters, shortRetries } from '../common/client/index.js';
 import type { ZabMessage } from './messages.js';
 import { limits, parseOptions, type ZabOptions } from './options.js';
 import { extractZabClaims } from './verification/claims.js';
@@ -12,6 +12,8 @@ export const zabManifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
+  // A tick outlasts a round trip, so that discovery repeats no message.
+  freeClusterOptions: { ...shortRetries, fastElections: true, tickMs: 60, syncLimit: 4 },
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // ZAB trusts its servers, so no message is signed.

@@ -13,6 +13,7 @@ export class ClockFaults {
   private applied: ReadonlySet<string> | null = null;
   private rate = 1;
   private baseRate = 1;
+  private drift = 1;
 
   constructor(self: NodeId, clock: ClusterClock) {
     this.self = self;
@@ -26,8 +27,14 @@ export class ClockFaults {
 
   /** Sets the rate that the clock has without faults. */
   setBaseRate(baseRate: number): void {
-    if (baseRate !== this.baseRate) this.clock.setSpeed(this.rate * baseRate);
     this.baseRate = baseRate;
+    this.updateSpeed();
+  }
+
+  /** Sets a further factor of the clock's rate, which `isSlowerThan` ignores. */
+  setDrift(drift: number): void {
+    this.drift = drift;
+    this.updateSpeed();
   }
 
   replace(entries: readonly FaultWithId[]): void {
@@ -41,8 +48,12 @@ export class ClockFaults {
     }
     this.applied = done;
     // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
-    rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
-    if (rate !== this.rate) this.clock.setSpeed(rate * this.baseRate);
-    this.rate = rate;
+    this.rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
+    this.updateSpeed();
+  }
+
+  private updateSpeed(): void {
+    const speed = this.rate * this.baseRate * this.drift;
+    if (speed !== this.clock.speed) this.clock.setSpeed(speed);
   }
 }

@@ -62,7 +62,7 @@ export class VirtualNode {
   private readonly peersUp = new Set<NodeId>();
   private readonly linkRequests = new LinkRequests();
   private liveRuntime: Runtime | null = null;
-  private runClock: ClusterClock | undefined;
+  private startedRun: Run | undefined;
   private startCount = 0;
   private isRemoved = false;
   private stalledUntilMs = 0;
@@ -110,15 +110,20 @@ export class VirtualNode {
 
   /** The clock that the protocol sees on this node, or undefined while the node is down. */
   get clock(): ClusterClock | undefined {
-    return this.liveRuntime === null ? undefined : this.runClock;
+    return this.run?.clock;
+  }
+
+  /** The run that `start` began, or undefined while the node is down. */
+  get run(): Run | undefined {
+    return this.liveRuntime === null ? undefined : this.startedRun;
   }
 
   /** Starts the protocol on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
     if (this.liveRuntime !== null || this.isRemoved) return;
-    this.runClock = this.options.startRun(this.boot())?.clock;
+    this.startedRun = this.options.startRun(this.boot());
     if (this.clockOffsetMs > 0) this.clock?.move(this.clockOffsetMs);
-    if (this.clockRate !== 1) this.clock?.setSpeed(this.clockRate);
+    if (this.clockRate !== 1) this.run?.setClockDrift(this.clockRate);
     this.options.onStartOrCrash();
   }
 
@@ -268,10 +273,15 @@ export class VirtualNode {
     this.clockRate = rate;
     this.clockOffsetMs = offsetMs;
     this.driftsUntilMs = untilMs;
-    this.clock?.setSpeed(rate);
+    this.run?.setClockDrift(rate);
     this.at(untilMs, (atMs) => {
       if (atMs === this.driftsUntilMs) this.resetClock();
     });
+  }
+
+  /** Lengthens the protocol's timeouts until the node restarts. See `Run#setMinTimeout`. */
+  setMinTimeout(realMs: number): void {
+    if (this.liveRuntime !== null) this.machine.turn(() => this.run?.setMinTimeout(realMs));
   }
 
   jumpClock(byMs: number): void {
@@ -344,7 +354,7 @@ export class VirtualNode {
     this.clockOffsetMs = 0;
     if (this.clockRate === 1) return;
     this.clockRate = 1;
-    this.clock?.setSpeed(1);
+    this.run?.setClockDrift(1);
   }
 
   private at(untilMs: number, callback: (untilMs: number) => void): void {

@@ -23,6 +23,7 @@ const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptio
     canChange: false,
   },
   parseOptions: parseDetectorOptions,
+  freeClusterOptions: {},
   parseMessage: parseDetectorMessage,
   senderOf: () => 'participant',
   describe: describeDetectorMessage,

@@ -79,6 +79,17 @@ export type InjectedFault =
       readonly forMs: number;
       readonly seed: number;
     }
+  /**
+   * Lengthens or shortens some nodes' timeouts, as a tab does when its round trips change. A node keeps them until
+   * it restarts. If `cutLeaderMs` is above 0, the leader is isolated before it can announce the change.
+   */
+  | {
+      readonly type: 'tune-timeouts';
+      readonly at: 'all' | 'leader' | 'followers';
+      /** The argument of `Run#setMinTimeout`. With 0, the options' timeouts apply again. */
+      readonly minTimeoutMs: number;
+      readonly cutLeaderMs: number;
+    }
   /** Permanently removes the node and its disk. A node that has lost its state must not rejoin. */
   | { readonly type: 'lose-disk'; readonly node: NodeId }
   /** The node crashes and is never restarted. */
@@ -130,6 +141,10 @@ function formatFault(fault: InjectedFault): string {
       const command =
         fault.command === 'speed' ? `set the speed to ${fault.speed}` : `${fault.command} the run`;
       return `${command} for ${ms(fault.forMs)}; some nodes may miss it`;
+    }
+    case 'tune-timeouts': {
+      const cut = fault.cutLeaderMs > 0 ? `, and isolate the leader for ${ms(fault.cutLeaderMs)}` : '';
+      return `set the minimum timeout to ${ms(fault.minTimeoutMs)} (${fault.at})${cut}`;
     }
     case 'lose-disk':
       return `lose the disk of ${fault.node} permanently`;

@@ -6,18 +6,13 @@ import { listSeeds } from '../../../testing/seeds.js';
 import { isFull } from '../../../testing/suite.js';
 import { simulatorStrategies } from '../../faults/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { getFreeClusterOptions } from '../../textbook-options.js';
 import { standaloneDetector } from '../detector/standalone.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { simulatedProtocols } from '../simulated.js';
 import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
 
-const found = simulatedProtocols.pbft;
-const protocol = {
-  ...found,
-  sampleOptions: () => found.parseOptions(smallPbftOptions),
-};
+const protocol = simulatedProtocols.pbft;
 const steps = 1_200;
 
 function byzantineNodesWith(
@@ -32,11 +27,12 @@ function run(
   seed: number,
   byzantineNodes: ByzantineNodes,
   isFaultFree = true,
-  tested = protocol,
+  protocolOptions: object = smallPbftOptions,
 ): SeedSimulationReport {
   const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'byzantine'].includes(kind));
   return runSeedSimulation({
-    protocol: tested,
+    protocol,
+    protocolOptions,
     nodes,
     seed,
     steps,
@@ -70,10 +66,14 @@ describe('PBFT with f Byzantine nodes', () => {
   });
 
   test('tolerates an equivocating primary and other faults with the options of a free cluster', () => {
-    const sampleOptions = () => found.parseOptions(getFreeClusterOptions('pbft'));
-    const free = { ...found, sampleOptions };
     for (const seed of listSeeds([1, 2], 20)) {
-      const { verdict, reason } = run(4, seed, byzantineNodesWith('equivocating', 'node1'), false, free);
+      const { verdict, reason } = run(
+        4,
+        seed,
+        byzantineNodesWith('equivocating', 'node1'),
+        false,
+        protocol.freeClusterOptions,
+      );
       expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
     }
   });
@@ -106,7 +106,7 @@ describe('PBFT with f + 1 randomly chosen colluding nodes', () => {
     (nodes, count) => {
       const reports = Array.from({ length: count }, (_, i) =>
         runSeedSimulation({
-          protocol: found,
+          protocol,
           nodes,
           seed: i + 1,
           steps: 4_000,

@@ -22,6 +22,7 @@ export const scheduledFaultKinds = [
   'freezing',
   'sleeping',
   'controls',
+  'timeouts',
   'stable-periods',
 ] as const;
 /** Fault kinds that remove a node permanently. A protocol tolerates only a limited number of them. */

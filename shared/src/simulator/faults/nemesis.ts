@@ -38,6 +38,8 @@ export class Nemesis {
   private readonly actions: readonly ScheduledFault[];
   private readonly beginStablePeriod: StablePeriodStarter;
   private readonly controls: PlaybackFaultInjector;
+  /** The nodes whose timeouts may have been lengthened. */
+  private readonly tunedNodes = new Set<VirtualNode>();
   private next = 0;
   private active = true;
   /** The current fault-free (stable) period, or null if none is in progress. */
@@ -77,7 +79,7 @@ export class Nemesis {
     this.stablePeriod = this.beginStablePeriod(seed, () => this.resume());
     if (this.stablePeriod === null) return;
     // A slow leader outside the stable set would hold back the nodes inside it.
-    this.controls.reset();
+    this.resetSpeeds();
   }
 
   private resume(): void {
@@ -92,8 +94,14 @@ export class Nemesis {
    */
   stop(): void {
     this.active = false;
-    this.controls.reset();
+    this.resetSpeeds();
     this.cluster.heal();
+  }
+
+  private resetSpeeds(): void {
+    this.controls.reset();
+    for (const node of this.tunedNodes) node.setMinTimeout(0);
+    this.tunedNodes.clear();
   }
 
   private waitForNext(): void {
@@ -133,6 +141,8 @@ export class Nemesis {
         return this.sleep(fault.node === null ? leader : this.cluster.node(fault.node), fault);
       case 'control':
         return this.controls.operate(fault);
+      case 'tune-timeouts':
+        return this.tuneTimeouts(fault);
       case 'stable-period':
         return this.startStablePeriod(fault.seed);
       default:
@@ -160,6 +170,20 @@ export class Nemesis {
       leader.request('propose', write, simulatedRunId, () => {
         // The invariant checkers verify the outcome.
       });
+    }
+  }
+
+  private tuneTimeouts({
+    at,
+    minTimeoutMs,
+    cutLeaderMs,
+  }: Extract<InjectedFault, { readonly type: 'tune-timeouts' }>): void {
+    const { leader, nodes } = this.cluster;
+    if (leader !== null && cutLeaderMs > 0) this.cut(this.linksOf(leader), cutLeaderMs);
+    const followers = nodes.filter((node) => node !== leader);
+    for (const node of { all: nodes, leader: leader === null ? [] : [leader], followers }[at]) {
+      node.setMinTimeout(minTimeoutMs);
+      this.tunedNodes.add(node);
     }
   }
 

@@ -56,7 +56,7 @@ class Cluster {
   }
 
   setMinTimeout(nodes: readonly VirtualNode[], realMs: number): void {
-    for (const node of nodes) node.runtime?.run(simulatedRunId)?.setMinTimeout(realMs);
+    for (const node of nodes) node.setMinTimeout(realMs);
   }
 
   isolateLeader(): void {
@@ -129,6 +129,21 @@ describe('Multi-Paxos with leases', () => {
     test('only the leader lengthens its timeouts while it holds a lease', () => {
       const cluster = new Cluster();
       cluster.setMinTimeout([cluster.leader], 3_000);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the leader’s clock drifts while its timeouts are lengthened', () => {
+      const cluster = new Cluster();
+      const { leader, world } = cluster;
+      cluster.setMinTimeout([leader], 300);
+      leader.driftClock(0.96, 0, world.scheduler.nowMs + 20);
+      cluster.run(10);
+      expect(leader.clock?.speed).toBe(0.48);
+      cluster.setMinTimeout([leader], 600);
+      cluster.run(5);
+      expect(leader.clock?.speed).toBe(0.24);
+      cluster.run(10);
+      expect(leader.clock?.speed).toBe(0.25);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 

@@ -28,6 +28,8 @@ const maxSurvivingWrites = 4;
  * `clockStallThresholdMs`).
  */
 const minSleepMs = 300;
+/** The longest timeout that a tab sets for a slow network. */
+const maxTunedTimeoutMs = 3_000;
 /**
  * The string from which the random generator for fault-free periods is seeded. Changing it would change the
  * fault schedule of every existing seed.
@@ -177,6 +179,16 @@ const faultProfiles: { readonly [kind in ScheduledFaultKind]: FaultProfile } = {
       seed: nextUint32(random),
     }),
   },
+  timeouts: {
+    chance: 0.4,
+    everyMs: [300, 3_000],
+    sample: (random) => ({
+      type: 'tune-timeouts',
+      at: pickRandom(random, ['all', 'all', 'leader', 'followers'] as const),
+      minTimeoutMs: nextBoolean(random, 0.6) ? sampleLogUniform(random, 150, maxTunedTimeoutMs) : 0,
+      cutLeaderMs: nextBoolean(random, 0.3) ? sampleUniform(random, 200, maxTunedTimeoutMs) : 0,
+    }),
+  },
   'stable-periods': {
     chance: 0.4,
     everyMs: [2_000, 10_000],
@@ -223,7 +235,9 @@ function sampleActions(
   const { chance, everyMs, sample } = faultProfiles[kind];
   const random = seedRandom(seed, kind === 'stable-periods' ? stablePeriodsLabel : kind);
   // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
-  const intensity = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : sampleFaultIntensity(seed);
+  const intensity = ['leader-cuts', 'sleeping', 'controls', 'timeouts'].includes(kind)
+    ? 1
+    : sampleFaultIntensity(seed);
   if (!nextBoolean(random, chance * intensity)) return [];
   const meanMs = sampleLogUniform(random, ...everyMs);
   const actions: ScheduledFault[] = [];

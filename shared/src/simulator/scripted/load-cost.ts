@@ -1,5 +1,6 @@
 import { assert, type NodeId } from '../../core/index.js';
 import type { ProtocolName } from '../../manifest.js';
+import { protocols } from '../../registry.js';
 import type { CommandCost } from './cost.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { ScriptedCluster } from './scripted-cluster.js';
@@ -17,7 +18,12 @@ export function measureCommandCostUnderLoad(
   nodes: number,
   concurrency: number,
 ): Pick<CommandCost, 'messages' | 'bytes' | 'writes'> {
-  const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, 1);
+  const { cluster, ids } = openCostMeasurementCluster(
+    protocol,
+    nodes,
+    1,
+    protocols[protocol].cost?.batchingOptions,
+  );
   // Leave out each client's first command, for which it may have to find the leader.
   submitCommands(cluster, ids, nodes, nodes);
   takeMessageAndWriteCounts(cluster);

@@ -15,14 +15,12 @@ export function openCostMeasurementCluster(
   protocol: ProtocolName,
   nodes: number,
   seed: number,
+  extraOptions: object = {},
 ): { readonly cluster: ScriptedCluster; readonly ids: readonly NodeId[] } {
   const { kind, cost } = simulatedProtocols[protocol];
   assert(cost !== undefined, 'a measured protocol has a cost model');
-  const cluster = new ScriptedCluster(simulatedProtocols[protocol], {
-    nodes,
-    seed,
-    options: cost.quietOptions,
-  });
+  const options = { ...cost.quietOptions, ...extraOptions };
+  const cluster = new ScriptedCluster(simulatedProtocols[protocol], { nodes, seed, options });
   const { ids } = cluster;
   for (const node of ids) cluster.setWriteDuration(node, 0);
   cluster.run(connectMs);

@@ -160,10 +160,10 @@ export class ScriptedCluster {
 
   /** Runs a node's clock at this fraction of normal speed. */
   setClockRate(id: NodeId, rate: number): void {
-    const { clock } = this.cluster.node(id);
-    if (clock === undefined)
+    const { run } = this.cluster.node(id);
+    if (run === undefined)
       throw new ImpossibleStepError(`${id} is down: restart it before slowing its clock`);
-    clock.setSpeed(rate);
+    run.setClockDrift(rate);
   }
 
   setWriteDuration(id: NodeId, ms: number): void {

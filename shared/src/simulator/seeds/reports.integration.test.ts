@@ -30,17 +30,14 @@ function run(
     afterCrash: () => undefined,
     markByzantine: () => undefined,
   };
-  const sampleOptions = () => found.parseOptions(smallPbftOptions);
-  const protocol = {
-    ...found,
-    ...(byzantineNodes === 'beyond' && { createChecker: () => blind }),
-    ...(name === 'pbft' && { sampleOptions }),
-  };
+  const protocol = byzantineNodes === 'beyond' ? { ...found, createChecker: () => blind } : found;
+  const protocolOptions = name === 'pbft' ? smallPbftOptions : undefined;
   const events: TraceEvent[] = [];
   const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'byzantine') : []);
   const onTrace = (batch: readonly TraceEvent[]): void => void events.push(...batch);
   const report: SeedSimulationReport = runSeedSimulation({
     protocol,
+    protocolOptions,
     nodes,
     seed,
     steps,
@@ -48,7 +45,9 @@ function run(
     byzantineNodes,
     onTrace,
   });
-  const checker = new TraceInvariantChecker(listTraceInvariants(name, protocol.sampleOptions({} as never)));
+  const checker = new TraceInvariantChecker(
+    listTraceInvariants(name, protocol.parseOptions(protocolOptions ?? {})),
+  );
   for (const event of events) checker.add(event, event.wallMs);
   const safety = (...known: string[]): InvariantReport => checker.verdict(new Set(known));
   const proven = new Set(events.flatMap((event) => (event.type === 'evidence' ? [event.signer] : [])));

@@ -297,7 +297,11 @@ describe('the invariant checkers', () => {
 
 test('restores a checkpoint that was taken during a backlog of commands', () => {
   const options = { protocol: raft, nodes: 5, seed: 595_969_553, steps: 1_500, faults: new Set(faultKinds) };
-  const report = runSeedSimulation({ ...options, checkpoints: true });
+  const report = runSeedSimulation({
+    ...options,
+    protocolOptions: { oneEntryPerCommand: false },
+    checkpoints: true,
+  });
   expect(report.batched).toBeGreaterThan(0);
   expect(report.invariant).toBeNull();
 });

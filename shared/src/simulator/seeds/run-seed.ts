@@ -40,7 +40,7 @@ import {
   type Workload,
 } from '../workloads/workload-types.js';
 import { createSimulatedNodeIds, SeedCluster } from './seed-cluster.js';
-import { sampleFaultAndLoadPlan } from './swarm.js';
+import { sampleFaultAndLoadPlan, sampleProtocolOptions } from './swarm.js';
 import type { TranscriptLog } from './transcript-log.js';
 
 /**
@@ -69,6 +69,8 @@ const pipeliningChance = 0.4;
 
 export type SeedSimulationOptions = {
   readonly protocol: SimulatedProtocol;
+  /** The protocol's options to use instead of those that the seed selects. Omitted ones have their defaults. */
+  readonly protocolOptions?: object | undefined;
   readonly nodes: number;
   readonly seed: number;
   /**
@@ -243,7 +245,7 @@ function sampleRun(options: SeedSimulationOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
   const nodes = createSimulatedNodeIds(options.nodes);
   const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
-  const protocolOptions = protocol.sampleOptions(seedRandom(seed, 'options'));
+  const protocolOptions = selectProtocolOptions(options);
   const isDetector = isStandaloneDetector(protocol);
   const initialVoters = isDetector ? nodes : sampleVoters(protocol, nodes, seed);
   const tolerated =
@@ -291,18 +293,24 @@ function sampleRun(options: SeedSimulationOptions) {
   return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
-/** Returns whether a seed has backlogs, and clients whose queues are long enough for a full batch. */
-export function formsBatches({
-  protocol: { faultModel, sampleOptions },
-  seed,
-  faults,
-}: SeedSimulationOptions): boolean {
-  if (faultModel.maxByzantineNodes !== undefined || !sampleFaultAndLoadPlan(seed, faults).hasBacklogs)
+function selectProtocolOptions({ protocol, protocolOptions, seed }: SeedSimulationOptions): unknown {
+  return protocolOptions === undefined
+    ? sampleProtocolOptions(protocol, seed)
+    : protocol.parseOptions(protocolOptions);
+}
+
+/** Returns whether a seed has backlogs, and clients that batch commands and can queue a full batch. */
+export function formsBatches(options: SeedSimulationOptions): boolean {
+  const { protocol, seed, faults } = options;
+  if (
+    protocol.faultModel.maxByzantineNodes !== undefined ||
+    !sampleFaultAndLoadPlan(seed, faults).hasBacklogs
+  )
     return false;
-  const { clientRequestsMax }: { clientRequestsMax?: number } = Object(
-    sampleOptions(seedRandom(seed, 'options')),
+  const client: { clientRequestsMax?: number; oneEntryPerCommand?: boolean } = Object(
+    selectProtocolOptions(options),
   );
-  return (clientRequestsMax ?? 0) >= maxCommandsPerBatch;
+  return client.oneEntryPerCommand === false && (client.clientRequestsMax ?? 0) >= maxCommandsPerBatch;
 }
 
 function startPipeliningClients(

@@ -2,6 +2,22 @@ import { nextBoolean, nextFloat, nextInt, type RandomState, seedRandom } from '.
 import { type NetworkConditions, perfectNetwork } from '../cluster/network.js';
 import type { FaultKind, ProbabilisticFaultKind } from '../faults/fault-kinds.js';
 import { sampleFaultIntensity, sampleUniform } from '../faults/sampling.js';
+import type { SimulatedProtocol } from '../verification.js';
+
+/** The fractions of seeds that use a protocol's default options, and those of a free cluster. */
+const optionShares = { defaults: 0.35, freeCluster: 0.2 } as const;
+
+/**
+ * Returns a seed's protocol options. More than half of the seeds use options that users run with. The others use
+ * random options, whose small limits reach rare code paths.
+ */
+export function sampleProtocolOptions(protocol: SimulatedProtocol, seed: number): unknown {
+  const share = nextFloat(seedRandom(seed, 'source of options'));
+  if (share < optionShares.defaults) return protocol.parseOptions({});
+  if (share < optionShares.defaults + optionShares.freeCluster)
+    return protocol.parseOptions(protocol.freeClusterOptions);
+  return protocol.sampleOptions(seedRandom(seed, 'options'));
+}
 
 /**
  * The probabilistic faults and the client load of one simulation. Each fault kind is randomly enabled and

@@ -60,10 +60,15 @@ const seeds = listSeeds([22, 41, 43], 10);
 describe.each(
   listProtocolNames('log').filter((name) => findManifest(name)?.faultModel.maxByzantineNodes === undefined),
 )('%s: a network with cut links in which one quorum is still fully connected', (protocol) => {
+  // Otherwise a Raft server that can send but not receive deposes every leader.
+  const options = protocol === 'raft' ? '{"preVote": true, "checkQuorum": true}' : '{}';
+
   test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', () => {
     expect(graphsOfFour.length).toBeGreaterThan(20);
     for (const graph of graphsOfFour)
-      expect(failureOf(`cluster 4 ${protocol}`, ...cutsOf(graph), 'run until leader', ...commits)).toBeNull();
+      expect(
+        failureOf(`cluster 4 ${protocol} ${options}`, ...cutsOf(graph), 'run until leader', ...commits),
+      ).toBeNull();
   });
 
   test.each(seeds)(
@@ -71,7 +76,7 @@ describe.each(
     (seed) => {
       const graph = sampleGraph(seed);
       const failure = failureOf(
-        `cluster ${graph.count} ${protocol} seed ${seed}`,
+        `cluster ${graph.count} ${protocol} seed ${seed} ${options}`,
         'run until leader',
         'call leader as old',
         'cut old -> 1 2 3',

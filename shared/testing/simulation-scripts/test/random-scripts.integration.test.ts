@@ -22,8 +22,14 @@ const voters = 5;
 const options = fc.constantFrom(
   {},
   { snapshotEveryEntries: 2, snapshotTrailingEntries: 0, entriesPerMessageMax: 1 },
-  { preVote: false, checkQuorum: false, snapshotEveryEntries: 3, snapshotTrailingEntries: 1 },
-  { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1, commitNoticeMs: 0 },
+  {
+    preVote: true,
+    checkQuorum: true,
+    leaderNoOp: 'always',
+    snapshotEveryEntries: 3,
+    snapshotTrailingEntries: 1,
+  },
+  { checkQuorum: true, entriesPerMessageMax: 1, inflightMessagesMax: 1, commitNoticeMs: 0 },
 );
 const cluster: fc.Arbitrary<ScriptStep> = fc
   .record({ seed: fc.nat({ max: 1_000 }), options })

@@ -55,8 +55,8 @@ describe('script failures', () => {
       if (effects.some(({ type }) => type === 'commit')) throw new AssertionFailed('two and two are four');
       return [...effects];
     });
-    const why = failureOf('cluster 3 raft\nrun 1s', faulty);
-    expect(why).toContain("step 2: node-assertion violated at n2: No assertion in a node's code fails.");
+    const why = failureOf('cluster 3 raft\nput /x 1 at 1\nrun 1s', faulty);
+    expect(why).toContain("step 3: node-assertion violated at n2: No assertion in a node's code fails.");
     expect(why).toContain('two and two are four');
   });
 
@@ -88,7 +88,7 @@ describe('script failures', () => {
     ['expect not /x is absent', 'but n1 has no /x, n2 has no /x, n3 has no /x'],
     ['expect not same log', 'n1 holds no entries beyond 0; n2 holds'],
     ['run until 1 is leader within 20ms', 'waited 20ms for 1 is leader, but n1 is follower'],
-    ['run 1s while not leader', 'expected not leader throughout, but at 234ms n2 leads'],
+    ['run 1s while not leader', 'expected not leader throughout, but at 232ms n2 leads'],
   ])('describes the actual state when the script step "%s" fails', (step, why) => {
     expect(failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(why);
   });
@@ -169,38 +169,41 @@ describe('script steps', () => {
   });
 
   test('holds, delivers and drops the selected messages', () => {
-    const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\n';
-    expect(lastTranscript(`${held}deliver RequestPreVote to 2`)).toEqual([
-      '1ms n1 -> n2: RequestPreVote, delivered',
-      '1ms n2: pre-vote-granted (to n1, term 1)',
+    const held = 'cluster 3 raft\nhold RequestVote\nfire election at 1\nsettle\n';
+    expect(lastTranscript(`${held}deliver RequestVote to 2`)).toEqual([
+      '2ms n1 -> n2: RequestVote, epoch 1, delivered',
+      '2ms n2: vote-granted (to n1, term 1)',
+      '2ms n2: is follower, epoch 1',
     ]);
-    expect(failureOf(`${held}deliver RequestPreVote to 2\ndrop RequestPreVote to 2`)).toContain(
-      'no such message is held: there are RequestPreVote from n1 to n3',
+    expect(failureOf(`${held}deliver RequestVote to 2\ndrop RequestVote to 2`)).toContain(
+      'no such message is held: there are RequestVote from n1 to n3',
     );
-    expect(lastTranscript(`${held}drop first messages`)).toEqual(['1ms n1 -> n2: RequestPreVote, dropped']);
+    expect(lastTranscript(`${held}drop first messages`)).toEqual([
+      '2ms n1 -> n2: RequestVote, epoch 1, dropped',
+    ]);
   });
 
   test('delivers a copy of a held-back message and keeps holding the original', () => {
-    const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\ncopy messages to 2\n';
+    const held = 'cluster 3 raft\nhold RequestVote\nfire election at 1\nsettle\ncopy messages to 2\n';
     expect(lastTranscript(`${held}deliver messages to 2`)).toEqual([
-      '1ms n1 -> n2: RequestPreVote, delivered',
-      '1ms n2: pre-vote-granted (to n1, term 1)',
+      '2ms n1 -> n2: RequestVote, epoch 1, delivered',
+      '2ms n2: vote-granted (to n1, term 1)',
     ]);
   });
 
   test('releases the selected messages and holds the rest', () => {
     const held =
       'cluster 3 raft\nhold messages\nfire election at 1\nsettle\nrelease messages to 2 1\nsettle\n';
-    expect(failureOf(`${held}drop RequestPreVote to 2`)).toContain(
-      'there are RequestPreVote from n1 to n3, RequestVote from n1 to n3',
+    expect(failureOf(`${held}drop RequestVote to 2`)).toContain(
+      'there are RequestVote from n1 to n3, AppendEntries from n1 to n3',
     );
   });
 
   test('cuts links in one direction and counts the dropped messages', () => {
     const oneWay = 'cluster 3 raft\ncut 1 -> 2 3\nfire election at 1\nsettle\n';
-    expect(lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: dropped 2 messages']);
+    expect(lastTranscript(`${oneWay}heal`)).toEqual(['2ms cuts: dropped 2 messages']);
     const other = 'cluster 3 raft\ncut 2 3 -> 1\nfire election at 1\nsettle\nheal';
-    expect(lastTranscript(other)).toEqual(['1ms cuts: dropped 2 messages']);
+    expect(lastTranscript(other)).toEqual(['4ms cuts: dropped 2 messages']);
   });
 
   test('keeps links cut when a node restarts', () => {
@@ -223,8 +226,8 @@ describe('script steps', () => {
   });
 
   test('includes sent messages in the transcript only for the kinds named in a `show` step', () => {
-    const lines = lastTranscript('cluster 3 raft\nshow RequestPreVoteResponse\nfire election at 1\nrun 3ms');
-    expect(lines).toContain('1ms n2 n3 -> n1: RequestPreVoteResponse, yes');
+    const lines = lastTranscript('cluster 3 raft\nshow RequestVoteResponse\nfire election at 1\nrun 4ms');
+    expect(lines).toContain('3ms n2 n3 -> n1: RequestVoteResponse, yes, epoch 1');
     expect(lines.some((line) => line.includes('-> n2'))).toBe(false);
   });
 
@@ -245,7 +248,7 @@ describe('script steps', () => {
 
   test("lists a request's answer in the transcript after the event that caused it", () => {
     const lines = lastTranscript('cluster 3 raft\nfire election at 1\nrun 200ms\nput /x 1 at 1\nrun 50ms');
-    const [applied, answered] = [': applies 3', 'put /x 1 is answered'].map((what) =>
+    const [applied, answered] = [': applies 1', 'put /x 1 is answered'].map((what) =>
       lines.findIndex((line) => line.includes(what)),
     );
     expect(applied).toBeGreaterThanOrEqual(0);

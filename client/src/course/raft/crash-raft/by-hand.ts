@@ -141,7 +141,7 @@ export const raftByHand = defineRound({
   ...createRoundByHand({
     protocol: 'raft',
     nodeCount: 4,
-    options: { noOpIfUncommitted: false },
+    options: { leaderNoOp: 'on-demand' },
     readState,
     describeNode(state, _node, nameOf) {
       const { roles, votedFor, notVoted } = text.value;

@@ -23,7 +23,7 @@ type Roles = {
 /** Raft as in the paper, with timeouts long enough that no timer fires during a case. */
 const options = {
   // The cases need an entry of every term.
-  leaderNoOp: true,
+  leaderNoOp: 'always',
   electionTimeoutMinMs: 30_000,
   electionTimeoutMaxMs: 60_000,
   heartbeatMs: 10_000,

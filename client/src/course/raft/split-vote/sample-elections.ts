@@ -1,4 +1,3 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
 import { yieldToEventLoop } from '../../../browser/event-loop.js';
 import { SimulatedRun } from '../../../cluster/simulated/simulated-run.js';
 import { createExampleNodes } from '../../../workbench/setup/example-nodes.js';
@@ -22,7 +21,7 @@ export async function sampleSplitVotes(electionTimeoutMaxMs: number): Promise<re
 
 /** Runs two of three nodes. Their timers start together, as they do after a leader's last heartbeat. */
 function countSplitVotes(electionTimeoutMaxMs: number, seed: number): number {
-  const options = { ...getTextbookOptions('raft'), electionTimeoutMaxMs };
+  const options = { electionTimeoutMaxMs };
   // The speed determines the message delay, which must equal that of the run on screen.
   const { history, setup } = new SimulatedRun(
     { ...createExampleNodes(3), seed },

@@ -1,4 +1,4 @@
-import { getTextbookOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/shared/manifest';
 import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';
@@ -31,7 +31,7 @@ function ExtensionsSwitch() {
           type="checkbox"
           checked={isOn}
           disabled={isRunning}
-          onChange={() => chooseOptions('raft', isOn ? getTextbookOptions('raft') : extendedRaft)}
+          onChange={() => chooseOptions('raft', isOn ? getFreeClusterOptions('raft') : extendedRaft)}
         />
         {text.label}
       </label>

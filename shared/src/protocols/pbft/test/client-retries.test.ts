@@ -97,20 +97,20 @@ describe('a PBFT client that builds requests', () => {
   };
 
   it('puts at most 256 commands into a request', () => {
-    const client = createClientWithSession();
+    const client = createClientWithSession({ oneEntryPerCommand: false });
     for (let i = 0; i < 300; i++) client.write();
     expect(following(client).map(({ length }) => length)).toEqual([256, 43]);
   });
 
   it('puts at most 128 KB into a request, unless a single command is larger', () => {
-    const client = createClientWithSession({ commandBytesMax: 256 * 1024 });
+    const client = createClientWithSession({ commandBytesMax: 256 * 1024, oneEntryPerCommand: false });
     client.write();
     for (const size of [64, 64, 1, 200, 1]) client.write(new Uint8Array(size * 1024));
     expect(following(client)).toEqual([[64, 64], [1], [200], [1]]);
   });
 
   it('accepts partial replies and keeps a request in flight until every command has a result', () => {
-    const client = createClientWithSession();
+    const client = createClientWithSession({ oneEntryPerCommand: false });
     for (let i = 0; i < 3; i++) client.write();
     client.receiveReply(['r0', 'r1'], 2, 1);
     const receive = (at: number): unknown =>

@@ -73,7 +73,7 @@ describe('PBFT client (section 4.1)', () => {
   });
 
   it('keeps one request in flight and combines later commands into one signed request', () => {
-    const client = createClientWithSession();
+    const client = createClientWithSession({ oneEntryPerCommand: false });
     expect(getSentRequests(client.write())).toHaveLength(1);
     for (let i = 0; i < 3; i++) expect(getSentRequests(client.write())).toEqual([]);
     client.receiveReply('r0', 2, 1);
@@ -96,7 +96,7 @@ describe('PBFT client (section 4.1)', () => {
   });
 
   it('fails the commands already sent when the session expires, and continues in the next session', () => {
-    const client = createClientWithSession();
+    const client = createClientWithSession({ oneEntryPerCommand: false });
     for (let i = 0; i < 3; i++) client.write();
     client.receiveReply(['r0', 'r1'], 2, 1);
     client.write();

@@ -21,7 +21,7 @@ export class PbftCluster extends ManualCluster<PbftState, PbftMessage, Store> {
 
   constructor(count = 4, given: Partial<PbftOptions> = {}) {
     const ids = Array.from({ length: count }, (_, i) => `r${i}`);
-    const options = parseOptions({ requestsPerBatchMax: 1, checkpointInterval: 4, window: 8, ...given });
+    const options = parseOptions({ checkpointInterval: 4, window: 8, ...given });
     const checker = new PbftInvariantChecker(ids, options);
     super(pbftReplica, { ids, options, checker, createStore, seedFor: () => 1 });
     this.options = options;

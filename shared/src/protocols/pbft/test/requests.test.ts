@@ -21,7 +21,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('orders an executed request again when a backup has lost its cached reply', () => {
-    const group = new PbftCluster();
+    const group = new PbftCluster(4, { oneEntryPerCommand: false });
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     for (let i = 0; i < 3; i++) {
@@ -256,7 +256,7 @@ describe('a replica that replies to clients', () => {
   });
 
   it('caches each client’s own results when a batch has requests from several clients', () => {
-    const replica = new SingleReplica({ pipelineMax: 1 });
+    const replica = new SingleReplica({ pipelineMax: 1, requestsPerBatchMax: 64 });
     replica.ask('a', 1);
     for (const [client, count] of [
       ['b', 2],

@@ -54,7 +54,7 @@ describe('sessions under PBFT', () => {
   });
 
   it('a request that the primary orders twice takes effect only once', () => {
-    const group = new PbftCluster();
+    const group = new PbftCluster(4, { oneEntryPerCommand: false });
     const open = asked('a', 1, put('a', 1, 2, 0));
     const write = asked('a', 2, put('a', 1, 1, 1));
     const answers = (number: number) =>

@@ -18,7 +18,10 @@ const heartbeat: RaftMessage = makeAppendEntries([]);
 
 describe('a follower with an active leader (dissertation 4.2.3)', () => {
   const voter = (): TestServer => {
-    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    const server = createServer(
+      { currentTerm: 1, voters: ['a', 'b', 'c'] },
+      { checkQuorum: true, preVote: true },
+    );
     server.deliver('b', heartbeat);
     return server;
   };
@@ -53,7 +56,7 @@ it('does not acknowledge a heartbeat from an old term, which could wrongly confi
 });
 
 it('a restarted voter votes immediately', () => {
-  const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+  const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { checkQuorum: true });
   const values = { hardState: { currentTerm: 1, votedFor: null } };
   server.step({ type: 'start', disk: { ...emptyDisk, values } });
   server.deliver('b', vote(5), testNowMs + 1);
@@ -72,7 +75,7 @@ describe('a leader that confirms its leadership for a read', () => {
   });
 
   it('asks clients to retry their reads after its device has slept', () => {
-    const server = electAsLeader(createServer());
+    const server = electAsLeader(createServer({}, { checkQuorum: true }));
     server.step({ type: 'clockJumped', byMs: 60_000 });
     expect(getSentMessages(server.deliver('z', read))).toMatchObject([
       { to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } },

@@ -67,7 +67,7 @@ export class RaftCluster extends ManualCluster<RaftState, RaftMessage> {
     const { seed = 1, voterCount = count, createStore = () => new EchoStore() } = setup;
     const ids = Array.from({ length: count }, (_, i) => `s${i + 1}`);
     const voters = ids.slice(0, voterCount);
-    const options = parseOptions({ commitNoticeMs: 0, ...given });
+    const options = parseOptions({ commitNoticeMs: 0, leaderNoOp: 'always', ...given });
     const random = seedRandom(seed, 'test');
     const checker = new RaftInvariantChecker(voters);
     super(raftServer, { ids, voters, options, checker, createStore, seedFor: () => nextInt(random, 1, 1e9) });

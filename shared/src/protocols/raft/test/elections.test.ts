@@ -42,7 +42,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('a candidate that sees a higher term becomes a follower', () => {
-    const server = createServer({ currentTerm: 1 }, { preVote: false });
+    const server = createServer({ currentTerm: 1 });
     server.fire('election');
     const effects = server.deliver('b', makeVoteResponse(7, false));
     expect(getNonDiagnosticEffects(effects)).toEqual([
@@ -81,7 +81,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('ignores a vote response from an earlier term', () => {
-    const server = createServer({ currentTerm: 5 }, { preVote: false });
+    const server = createServer({ currentTerm: 5 });
     server.fire('election');
     expect(server.deliver('b', makeVoteResponse(5))).toEqual([]);
     expect(server.state.role).toMatchObject({ name: 'candidate', votes: {} });
@@ -94,12 +94,12 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('does not count votes or pre-votes from non-voters', () => {
-    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     server.fire('election');
     server.completeWrite(1);
     server.deliver('stranger', makeVoteResponse(2));
     expect(server.state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
-    const asking = createServer({ voters: ['a', 'b', 'c'] });
+    const asking = createServer({ voters: ['a', 'b', 'c'] }, { preVote: true });
     asking.fire('election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(asking.deliver('stranger', yes)).toEqual([]);
@@ -109,7 +109,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
 describe('starting an election (5.2)', () => {
   it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
-    const server = createServer({ currentTerm: 2, terms: [1, 2] });
+    const server = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: true });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
     expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       electionTimer,
@@ -123,14 +123,14 @@ describe('starting an election (5.2)', () => {
     ['0', 0, 'pre-candidate'],
     ['b', 1, 'pre-candidate'],
   ])('after a PreVote request from %s with %d entries, the pre-candidate a is a %s', (from, last, role) => {
-    const server = createServer({ currentTerm: 1, terms: [1], voters: ['0', 'a', 'b'] });
+    const server = createServer({ currentTerm: 1, terms: [1], voters: ['0', 'a', 'b'] }, { preVote: true });
     server.fire('election');
     server.deliver(from, { type: 'requestPreVote', term: 1, lastLogIndex: last, lastLogTerm: last });
     expect(server.state.role.name).toBe(role);
   });
 
   it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
-    const server = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
+    const server = createServer({ currentTerm: 2, terms: [1, 2] });
     const message = makeVoteRequest(3, 2, 2);
     expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       electionTimer,
@@ -140,7 +140,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('does not send RequestVote until the candidate’s last log entry is on disk', () => {
-    const server = createServer({ currentTerm: 1 }, { preVote: false });
+    const server = createServer({ currentTerm: 1 });
     server.deliver('b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
     const { lastWrite } = server.state.durability;
     const effects = server.fire('election');
@@ -149,7 +149,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
-    const server = createServer({ currentTerm: 2 });
+    const server = createServer({ currentTerm: 2 }, { preVote: true });
     server.fire('election');
     const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
       server.deliver(from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
@@ -162,7 +162,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('does not start an election if the term is the largest safe integer', () => {
-    const server = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
+    const server = createServer({ currentTerm: Number.MAX_SAFE_INTEGER });
     const effects = server.fire('election');
     expect(getSentMessages(effects)).toEqual([]);
     expect(getTraceNotes(effects).map(({ code }) => code)).toContain('no-term-left');
@@ -178,11 +178,11 @@ describe('starting an election (5.2)', () => {
   });
 
   it('restarts the election timer after winning the PreVote (Figure 2)', () => {
-    const server = createServer({ voters: ['a', 'b', 'c'] });
+    const server = createServer({ voters: ['a', 'b', 'c'] }, { preVote: true });
     server.fire('election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(server.deliver('b', yes)).toContainEqual(electionTimer);
-    const cluster = new RaftCluster(3);
+    const cluster = new RaftCluster(3, { preVote: true });
     const begunAt = cluster.nowMs;
     cluster.delayMs = () => 70;
     cluster.advanceUntil(() => cluster.leader() !== null, 10_000);
@@ -190,7 +190,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('logs the vote counts of a failed PreVote at the next election timeout', () => {
-    const server = createServer({ currentTerm: 2 });
+    const server = createServer({ currentTerm: 2 }, { preVote: true });
     server.fire('election');
     server.deliver('b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
     expect(getTraceNotes(server.fire('election'))).toEqual([
@@ -288,7 +288,7 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('rejects pre-votes and ignores vote requests while a leader is active (dissertation 4.2.3)', () => {
-    const server = createServer({ currentTerm: 2 });
+    const server = createServer({ currentTerm: 2 }, { checkQuorum: true });
     server.deliver('e', heartbeat(2));
     const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
     expect(getSentMessages(server.deliver('b', ask, testNowMs + 149))[0]?.message).toMatchObject({
@@ -311,7 +311,7 @@ describe('voting (5.2, 5.4.1)', () => {
 
 describe('the outcome of an election (5.2)', () => {
   const candidate = () => {
-    const server = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
+    const server = createServer({ currentTerm: 1, terms: [1] });
     server.fire('election');
     server.completeWrite(1);
     return server;
@@ -361,7 +361,7 @@ describe('the outcome of an election (5.2)', () => {
   });
 
   it('split votes repeat indefinitely when timeouts are not randomised', () => {
-    const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, preVote: false };
+    const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150 };
     const cluster = new RaftCluster(4, fixed);
     // All timers fire before any message is delivered, so every node votes for itself.
     for (let round = 0; round < 30; round++) {
@@ -373,7 +373,7 @@ describe('the outcome of an election (5.2)', () => {
   });
 
   it('randomised timeouts resolve a split vote', () => {
-    const cluster = new RaftCluster(4, { preVote: false });
+    const cluster = new RaftCluster(4);
     for (const id of cluster.ids) cluster.fire(id, 'election');
     cluster.settle();
     cluster.advanceTime(5_000);
@@ -417,7 +417,7 @@ describe('a disruptive server', () => {
 
 describe('CheckQuorum (dissertation 6.2)', () => {
   it('an isolated leader steps down within an election timeout and asks its clients to retry', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createClusterWithLeader(3, { checkQuorum: true });
     const [request] = cluster.propose('s1', 'lost');
     cluster.advanceTime(400, isolating('s1'));
     expect(cluster.state('s1').role.name).not.toBe('leader');
@@ -431,27 +431,29 @@ describe('CheckQuorum (dissertation 6.2)', () => {
       [300, 'leader'],
       [301, 'follower'],
     ] as const) {
-      const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+      const server = electAsLeader(
+        createServer({ voters: ['a', 'b', 'c'] }, { ...options, checkQuorum: true }),
+      );
       server.fireAt('heartbeat', testNowMs + ms);
       expect(server.state.role.name).toBe(role);
     }
   });
 
   it('a leader stays in its role while a minority is unreachable', () => {
-    const cluster = createClusterWithLeader(5);
+    const cluster = createClusterWithLeader(5, { checkQuorum: true });
     const { currentTerm } = cluster.state('s1');
     cluster.advanceTime(5_000, isolating('s4', 's5'));
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
   it('a leader steps down immediately after its clock jumps', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createClusterWithLeader(3, { checkQuorum: true });
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
   });
 
   it('a follower stops treating the leader as active after its clock jumps', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createClusterWithLeader(3, { checkQuorum: true });
     expect(cluster.state('s2').leaderActiveUntil).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s2').leaderActiveUntil).toBe(0);
@@ -464,7 +466,10 @@ describe('the start and end of an election', () => {
   });
 
   it('a follower forgets its leader when it times out, and when the leader asks it to take over', () => {
-    const [timedOut, successor] = [createServer({ currentTerm: 1 }), createServer({ currentTerm: 1 })];
+    const [timedOut, successor] = [
+      createServer({ currentTerm: 1 }, { preVote: true }),
+      createServer({ currentTerm: 1 }, { preVote: true }),
+    ];
     for (const server of [timedOut, successor]) server.deliver('b', makeAppendEntries([]));
     expect(timedOut.state.leader).toBe('b');
     timedOut.fire('election', 150);
@@ -480,7 +485,7 @@ describe('the start and end of an election', () => {
   });
 
   it('a new leader notifies its own client', () => {
-    const server = createServer({ voters: ['a', 'b', 'c'] }, { preVote: false });
+    const server = createServer({ voters: ['a', 'b', 'c'] });
     server.fire('election');
     server.flush();
     const sent = extractSentMessages(server.deliver('b', makeVoteResponse(1)));

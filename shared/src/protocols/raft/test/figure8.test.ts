@@ -42,7 +42,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
    * replication, subject to the filter `copies`.
    */
   const upToC = (copies: (flight: InFlightRaftMessage) => boolean) => {
-    const cluster = new RaftCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
+    const cluster = new RaftCluster(5, { entriesPerMessageMax: 1, inflightMessagesMax: 1 });
     electIn(cluster, 1, 's1', () => true);
     cluster.crash('s1');
     cluster.restart('s1');

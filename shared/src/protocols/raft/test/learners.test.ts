@@ -25,7 +25,7 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
 
   it('do not count towards election or commit quorums', () => {
-    const server = createServerWithConfiguration(learning, { preVote: false });
+    const server = createServerWithConfiguration(learning);
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['d', 'e']) server.deliver(from, makeVoteResponse(2));
@@ -266,9 +266,7 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('is aborted at its deadline with an error that names the slow learner', () => {
-    const server = electAsLeader(
-      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
-    );
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }));
     for (const from of ['b', 'c']) server.deliver(from, makeAppendSuccess(1, 1));
     server.deliver('z', makeReconfigureRequest(7, 'a', 'd'));
     server.completeWrite(server.state.durability.lastWrite);
@@ -290,9 +288,7 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('is aborted with an error that names only the unresponsive voter', () => {
-    const server = electAsLeader(
-      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
-    );
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }));
     server.deliver('b', makeAppendSuccess(1, 1));
     server.deliver('z', makeReconfigureRequest(7, 'a', 'c'));
     expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 10))).toContainEqual({

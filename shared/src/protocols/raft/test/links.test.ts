@@ -8,7 +8,7 @@ describe('elections with partial connectivity', () => {
     ['a chain', ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1],
     ['a hub', ({ from, to }) => from === 's3' || to === 's3'],
   ])('five nodes connected as %s elect a stable leader', (_what, reaches) => {
-    const cluster = new RaftCluster(5);
+    const cluster = new RaftCluster(5, { preVote: true, checkQuorum: true });
     cluster.advanceTime(3_000, reaches);
     const leader = cluster.leader() ?? '';
     const { currentTerm } = cluster.state(leader);
@@ -19,7 +19,7 @@ describe('elections with partial connectivity', () => {
   });
 
   it('a leader keeps its role in a chain topology while it can reach a majority', () => {
-    const cluster = new RaftCluster(5);
+    const cluster = new RaftCluster(5, { preVote: true, checkQuorum: true });
     cluster.elect('s2');
     const { currentTerm } = cluster.state('s2');
     cluster.advanceTime(3_000, ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1);
@@ -27,7 +27,7 @@ describe('elections with partial connectivity', () => {
   });
 
   it('a follower that restarts repeatedly does not disrupt the leader', () => {
-    const cluster = createClusterWithLeader(3);
+    const cluster = createClusterWithLeader(3, { preVote: true, checkQuorum: true });
     const { currentTerm } = cluster.state('s1');
     for (let i = 0; i < 20; i++) {
       cluster.crash('s3');

@@ -127,7 +127,7 @@ describe('joint consensus', () => {
 
   it('a candidate needs majorities of both the old and the new voters', () => {
     const candidate = (): TestServer => {
-      const server = createServerWithConfiguration(passed, { preVote: false });
+      const server = createServerWithConfiguration(passed);
       server.fire('election');
       server.completeWrite(server.state.durability.lastWrite);
       return server;
@@ -145,7 +145,7 @@ describe('joint consensus', () => {
   });
 
   it('commits an entry only when majorities of both the old and the new voters have it', () => {
-    const server = createServerWithConfiguration(passed, { preVote: false });
+    const server = createServerWithConfiguration(passed);
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['b', 'd']) server.deliver(from, makeVoteResponse(2));
@@ -157,7 +157,7 @@ describe('joint consensus', () => {
   });
 
   it('confirms reads with a majority of the new voters once C_new is appended', () => {
-    const server = createServerWithConfiguration(passed, { preVote: false });
+    const server = createServerWithConfiguration(passed);
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['b', 'd']) server.deliver(from, makeVoteResponse(2));
@@ -172,7 +172,7 @@ describe('joint consensus', () => {
   });
 
   it('a leader steps down if only the old voters respond', () => {
-    const cluster = createClusterWithLeader(5, {}, { voterCount: 3 });
+    const cluster = createClusterWithLeader(5, { checkQuorum: true }, { voterCount: 3 });
     cluster.reconfigure('s1', 's1', 's4', 's5');
     const oldOnly = (flight: InFlightRaftMessage): boolean =>
       cluster.state('s1').configuration.incoming === null || isolating('s4', 's5')(flight);

@@ -48,7 +48,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('starts the round for held reads when its own disk write completes the first commit', () => {
-    const server = createServer({ voters: ['a', 'b', 'c'] }, { preVote: false });
+    const server = createServer({ voters: ['a', 'b', 'c'] });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('b', makeVoteResponse(1));
@@ -94,10 +94,11 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('does not count a learner’s response towards confirming a read', () => {
-    const server = createServerWithConfiguration(
-      { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
-      { preVote: false },
-    );
+    const server = createServerWithConfiguration({
+      voters: ['a', 'b', 'c'],
+      incoming: null,
+      learners: ['d', 'e'],
+    });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('b', makeVoteResponse(2));
@@ -196,7 +197,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('a leader in a minority partition serves no reads', () => {
-    const cluster = createClusterWithLeader(5);
+    const cluster = createClusterWithLeader(5, { checkQuorum: true });
     const split = ({ from, to }: { from: string; to: string }) =>
       (from === 's1' || from === 's2') === (to === 's1' || to === 's2');
     const request = cluster.read('s1');

@@ -41,7 +41,7 @@ describe('removing servers', () => {
   });
 
   it('a removed leader steps down after an election timeout if the transfer fails', () => {
-    const cluster = createClusterWithLeader(3, { checkQuorum: false });
+    const cluster = createClusterWithLeader(3);
     cluster.reconfigure('s1', 's2', 's3');
     const noTimeoutNow = ({ message }: InFlightRaftMessage): boolean => message.type !== 'timeoutNow';
     cluster.advanceTime(1_500, noTimeoutNow);
@@ -69,7 +69,7 @@ describe('removing servers', () => {
   it.each([true, false])(
     'a node that missed its own removal does not disrupt the leader (PreVote %s)',
     (preVote) => {
-      const cluster = createClusterWithLeader(4, { preVote });
+      const cluster = createClusterWithLeader(4, { preVote, checkQuorum: true });
       cluster.reconfigure('s1', 's1', 's2', 's3');
       cluster.advanceTime(1_000, isolating('s4'));
       expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
@@ -128,7 +128,7 @@ describe('removing servers', () => {
   });
 
   it('a four-server cluster commits nothing with two servers running, but elects a leader with three', () => {
-    const cluster = createClusterWithLeader(4);
+    const cluster = createClusterWithLeader(4, { checkQuorum: true });
     const [lost] = cluster.propose('s1', 'x');
     cluster.advanceTime(1_000, ({ from, to }) => from < 's3' === to < 's3');
     expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);

@@ -452,7 +452,7 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('sends only heartbeats to an unresponsive follower, and resumes entries when it responds', () => {
-    const server = leading({ checkQuorum: false });
+    const server = leading();
     server.deliver('z', requests(1));
     const later = testNowMs + 150;
     expect(appends(server.fireAt('heartbeat', later), 'b')).toMatchObject([{ prevLogIndex: 2, entries: [] }]);

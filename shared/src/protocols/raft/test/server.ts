@@ -16,6 +16,8 @@ export const deterministicOptions: Partial<RaftOptions> = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 150,
   commitNoticeMs: 0,
+  // Every term then starts with an entry, whatever a test has put in the log.
+  leaderNoOp: 'always',
 };
 
 export function commandEntry(term: Epoch, text = `${term}`): LogEntry {

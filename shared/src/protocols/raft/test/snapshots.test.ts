@@ -99,7 +99,7 @@ describe('installing snapshots (Figure 13)', () => {
     expect(server.fire('election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
     installed(server, 9);
     server.fireAt('election', testNowMs + 150);
-    expect(server.state.role.name).toBe('pre-candidate');
+    expect(server.state.role.name).toBe('candidate');
   });
 
   it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
@@ -260,7 +260,7 @@ describe('installing snapshots (Figure 13)', () => {
 });
 
 describe('a follower that needs compacted entries', () => {
-  const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2, checkQuorum: false };
+  const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 };
   /** Creates a cluster in which s1 has compacted far beyond the log of s3, which was unreachable. */
   const behind = () => {
     const cluster = createClusterWithLeader(3, options);

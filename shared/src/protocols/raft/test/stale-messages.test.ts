@@ -45,7 +45,7 @@ describe('stale messages and timers', () => {
   });
 
   it('counts a pre-vote only in the pre-candidate role and only from a voter', () => {
-    const server = createServer({ currentTerm: 1, voters });
+    const server = createServer({ currentTerm: 1, voters }, { preVote: true });
     expect(server.deliver('b', preVoteGranted(1))).toEqual([]);
     server.fire('election');
     expect(server.deliver('stranger', preVoteGranted(1))).toEqual([]);
@@ -53,7 +53,7 @@ describe('stale messages and timers', () => {
   });
 
   it('a candidate does not count its own vote until the disk write of that vote has completed', () => {
-    const server = createServer({ currentTerm: 1, voters }, { preVote: false });
+    const server = createServer({ currentTerm: 1, voters });
     server.deliver('b', makeAppendEntries([commandEntry(1)]), 0);
     server.fire('election');
     server.deliver('b', makeVoteResponse(2));
@@ -64,7 +64,7 @@ describe('stale messages and timers', () => {
   });
 
   it('a candidate becomes a follower after its clock jumps', () => {
-    const server = createServer({ currentTerm: 1, voters }, { preVote: false });
+    const server = createServer({ currentTerm: 1, voters });
     server.fire('election');
     server.step({ type: 'clockJumped', byMs: 60_000 });
     expect(server.state.role.name).toBe('follower');
@@ -95,7 +95,7 @@ describe('granting and rejecting votes', () => {
   });
 
   it('grants a vote despite an active leader when the `checkQuorum` option is off', () => {
-    const server = createServer({ currentTerm: 1, voters }, { checkQuorum: false });
+    const server = createServer({ currentTerm: 1, voters });
     server.deliver('b', heartbeat);
     server.deliver('c', vote(2));
     expect(server.state.votedFor).toBe('c');
@@ -110,7 +110,7 @@ describe('granting and rejecting votes', () => {
 
 describe('the diagnostic events that a server records about elections', () => {
   it('records each vote’s candidate and term, and the reason for a rejection', () => {
-    const server = createServer({ currentTerm: 1, voters });
+    const server = createServer({ currentTerm: 1, voters }, { checkQuorum: true });
     expect(getTraceNotes(server.deliver('b', vote(2)))).toEqual([
       { code: 'vote-granted', data: { to: 'b', term: 2 } },
     ]);
@@ -121,7 +121,7 @@ describe('the diagnostic events that a server records about elections', () => {
   });
 
   it('records the vote counts of a failed election', () => {
-    const server = createServer({ currentTerm: 1 }, { preVote: false });
+    const server = createServer({ currentTerm: 1 });
     server.fire('election');
     server.completeWrite(server.state.durability.lastWrite);
     server.deliver('b', makeVoteResponse(2));
@@ -144,7 +144,7 @@ describe('the diagnostic events that a server records about elections', () => {
   });
 
   it('a leader that steps down records the reason and cancels its timers', () => {
-    const server = electAsLeader(createServer({ voters }, { commitNoticeMs: 5 }));
+    const server = electAsLeader(createServer({ voters }, { commitNoticeMs: 5, checkQuorum: true }));
     server.deliver('b', makeAppendSuccess(1, 1));
     const effects = server.step({ type: 'clockJumped', byMs: 60_000 });
     expect(getTraceNotes(effects)).toEqual([

@@ -53,6 +53,7 @@ export function sampleRaftOptions(random: RandomState): RaftOptions {
     ...sampleClientOptions(random),
     preVote,
     checkQuorum,
+    leaderNoOp: pickRandom(random, optionSpecs.leaderNoOp),
   });
 }
 

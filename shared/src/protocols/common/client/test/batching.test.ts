@@ -25,7 +25,7 @@ const errorsOf = (effects: Effects): string[] =>
   effects.flatMap((each) => (each.type === 'refuse' ? each.error : []));
 
 function start(options: Partial<ClientOptions> = {}, encode = encodeOperation) {
-  const client = startClient(options, ['s1']);
+  const client = startClient({ oneEntryPerCommand: false, ...options }, ['s1']);
   const store = createStore();
   let request = 0;
   const submit = (commands: readonly Command[], mayBatch = true): Effects =>

@@ -120,7 +120,7 @@ test('the client’s retry options are rejected if they are inconsistent with ea
   const random = seedRandom(1, 'options');
   const samples = Array.from({ length: 300 }, () => sampleClientOptions(random));
   for (const options of samples) checkClientOptions({ ...defaults, ...options });
-  const spread = (name: keyof (typeof samples)[number]) => [
+  const spread = (name: Exclude<keyof (typeof samples)[number], 'oneEntryPerCommand'>) => [
     Math.min(...samples.map((options) => options[name])),
     Math.max(...samples.map((options) => options[name])),
   ];
