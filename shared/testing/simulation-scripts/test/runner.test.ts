@@ -227,7 +227,7 @@ describe('script steps', () => {
 
   test('includes sent messages in the transcript only for the kinds named in a `show` step', () => {
     const lines = lastTranscript('cluster 3 raft\nshow RequestVoteResponse\nfire election at 1\nrun 4ms');
-    expect(lines).toContain('3ms n2 n3 -> n1: RequestVoteResponse, yes, epoch 1');
+    expect(lines).toContain('4ms n2 n3 -> n1: RequestVoteResponse, yes, epoch 1');
     expect(lines.some((line) => line.includes('-> n2'))).toBe(false);
   });
 
