@@ -17,8 +17,10 @@ function forgetful(): SimulatedProtocol {
 
 function findViolation(): { options: SeedSimulationOptions; report: SeedSimulationReport } {
   const protocol = forgetful();
+  // A `control` fault can also restart a node, which would expose the bug without a crash.
+  const faults = new Set(faultKinds.filter((kind) => kind !== 'controls'));
   for (let seed = 1; seed <= 60; seed++) {
-    const options = { protocol, nodes: 3, seed, steps: 1_500, faults: new Set(faultKinds) };
+    const options = { protocol, nodes: 3, seed, steps: 1_500, faults };
     const report = runSeedSimulation(options);
     if (report.invariant === 'term-monotonic' && report.schedule.length > 5) return { options, report };
   }
