@@ -9,10 +9,11 @@ await runToolMain(async () => {
   rejectSwallowedOptions(() => listDeclaredOptions('e2e/bench', 'shared/cli/bench'));
   await ensureDependencies();
   const args = process.argv.slice(2);
-  // These need no browser, and are subcommands of the command line in `shared/cli`.
+  // These need no browser, and are subcommands of the simulator's or the grader's command line.
   if (['hall', 'groups', 'grader'].includes(args[0] ?? '')) {
     await compileTypeScript('shared');
-    return runProgramInThisNodeProcess('shared/dist/cli/main.js', ['bench', ...args]);
+    const program = args[0] === 'grader' ? 'grader' : 'simulator';
+    return runProgramInThisNodeProcess(`shared/dist/cli/${program}-main.js`, ['bench', ...args]);
   }
   await compileTypeScript('signaling-server', 'e2e');
   const needsBrowser = args[0] !== 'server-cluster' && !args.includes('--help') && !args.includes('-h');

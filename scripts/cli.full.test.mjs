@@ -30,7 +30,7 @@ it('ends a sweep at its deadline, and reports the jobs that it interrupted', () 
   ];
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' });
   expect(stdout).toMatch(/^simulator: 0 of \d+ targets covered/m);
-  expect(stdout).toMatch(/^ {2}interrupted: npm run cli -- sim --protocol /m);
+  expect(stdout).toMatch(/^ {2}interrupted: npm run sim -- --protocol /m);
   expect(stdout).toContain('sweep with --seed 7: 0 failed');
   expect(status).toBe(0);
 });

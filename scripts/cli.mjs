@@ -1,13 +1,14 @@
-// npm run cli: installs and compiles whatever is needed, then runs the command line in shared/cli.
+// Installs and compiles whatever is needed, then runs a command line. The first argument is `simulator` or `grader`.
 import process from 'node:process';
 import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
 import { listDeclaredOptions, rejectSwallowedOptions, runToolMain } from './process.mjs';
 import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 await runToolMain(async () => {
+  const [program, ...args] = process.argv.slice(2);
   requireSupportedNodeVersion();
   rejectSwallowedOptions(() => listDeclaredOptions('shared/cli'));
   await ensureDependencies();
   await compileTypeScript('shared');
-  await runProgramInThisNodeProcess('shared/dist/cli/main.js', process.argv.slice(2));
+  await runProgramInThisNodeProcess(`shared/dist/cli/${program}-main.js`, args);
 });

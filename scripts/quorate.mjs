@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The package's `quorate` command, which pack.mjs bundles. Without a subcommand, it starts the server.
 import process from 'node:process';
-import { readVersion } from '../shared/cli/version.js';
+import { quorateVersion } from '../shared/src/core/version.js';
 import { detectLaunchCommand } from '../signaling-server/src/launch-command.js';
 
 const [, script = '', first = ''] = process.argv;
@@ -17,7 +17,7 @@ else {
     .description(
       'The commands are for programming assignments. Without a command, Quorate starts its server.',
     )
-    .version(readVersion())
+    .version(quorateVersion)
     .addHelpText('before', () => createCommandLineParser('').name(name).helpInformation())
     .parseAsync();
 }

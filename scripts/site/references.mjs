@@ -22,7 +22,8 @@ const fence = (language, code) => `~~~~${language}\n${code}\n~~~~`;
 export async function generateReferences() {
   const { formatResults } = await importCompiled('shared/dist/testing/results.js');
   const results = Object.entries(JSON.parse(readSource('docs/results.json')));
-  const { program } = await importCompiled('shared/dist/cli/program.js');
+  const grader = await importCompiled('shared/dist/cli/grader-program.js');
+  const simulator = await importCompiled('shared/dist/cli/simulator-program.js');
   const { createCommandLineParser } = await importCompiled('signaling-server/dist/src/options.js');
   const apiFiles = ['types', 'polls', 'cluster', 'room', 'evidence', 'lessons'];
   return {
@@ -36,7 +37,8 @@ export async function generateReferences() {
       apiFiles.map((name) => readSource(`client/src/api/${name}.ts`)),
       ['QuorateApi', 'ClientApi', 'RunControlApi'],
     ),
-    cli: describeSubcommands(program, 2),
+    grader: describeSubcommands(grader.program, 3),
+    simulator: describeSubcommands(simulator.program, 3),
     server: describeParameters(createCommandLineParser('')),
     notices: mergeLicenses(['client/dist/licenses.md', 'client/dist/editor/licenses.md'].map(readSource)),
   };

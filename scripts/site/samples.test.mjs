@@ -7,7 +7,8 @@ import { fileExists, readSource } from './contents.mjs';
 
 /** @param {string} file */
 const load = (file) => import(path.join(repositoryRoot, file));
-const { program } = await load('shared/dist/cli/program.js');
+const { program: grader } = await load('shared/dist/cli/grader-program.js');
+const { program: simulator } = await load('shared/dist/cli/simulator-program.js');
 const { createCommandLineParser } = await load('signaling-server/src/options.ts');
 const { addBenchCommands } = await load('e2e/bench/options.ts');
 
@@ -50,9 +51,10 @@ function checkCommandLine(line) {
   expect(scripts).toHaveProperty([name]);
   const [runner, file, ...fixed] = scripts[name].split(' ');
   if (name === 'start') parse(createCommandLineParser(''), args);
-  else if (file === 'scripts/cli.mjs') parse(program, [...fixed, ...args]);
+  else if (file === 'scripts/cli.mjs')
+    parse(fixed[0] === 'grader' ? grader : simulator, [...fixed.slice(1), ...args]);
   else if (name === 'bench' && ['hall', 'groups', 'grader'].includes(args[0] ?? ''))
-    parse(program, [name, ...args]);
+    parse(args[0] === 'grader' ? grader : simulator, [name, ...args]);
   else if (name === 'bench') parse(addBenchCommands(new Command()), args);
   else if (runner === 'node') {
     // The other scripts do not export their parsers, so look for each option in the help text.

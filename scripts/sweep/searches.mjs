@@ -83,17 +83,38 @@ async function listTargets(search, seed) {
     return [0, 1].map((i) => createVitestTarget(`share ${i}`, [tablesTest, '-t', `share ${i}:`]));
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
+  if (search === 'corpus') {
+    const { listAssignments } = await import('@quorate/shared/assignments');
+    return listAssignments('en').map(({ id }) =>
+      createCliTarget('grader', id, (jobSeed) => `corpus ${id} --seed ${jobSeed} --workers 1`),
+    );
+  }
   const { cliSearches } = await import('@quorate/shared/searches');
-  return (new Map(Object.entries(cliSearches)).get(search) ?? []).map(({ name, formatCommand }) => ({
+  const targets = new Map(Object.entries(cliSearches)).get(search) ?? [];
+  return targets.map(({ name, formatCommand }) => createCliTarget('simulator', name, formatCommand));
+}
+
+/**
+ * @param {'simulator' | 'grader'} program
+ * @param {string} name
+ * @param {(seed: number) => string} formatCommand returns the subcommand and its options, separated by spaces
+ * @returns {Target}
+ */
+function createCliTarget(program, name, formatCommand) {
+  return {
     name,
-    run: (jobSeed, timeLimitMs) => {
-      const command = formatCommand(jobSeed);
-      const args = ['shared/dist/cli/main.js', ...command.split(' ')];
-      return runJob(`npm run cli -- ${command}`, path.join(logFolder, `${search}-${jobSeed}.log`), (output) =>
-        runProgram(process.execPath, args, { output, timeLimitMs }),
+    run: (seed, timeLimitMs) => {
+      const args = formatCommand(seed).split(' ');
+      const [script, ...options] = program === 'grader' ? ['cli', ...args] : args;
+      const log = path.join(logFolder, `${args[0]}-${seed}.log`);
+      return runJob(`npm run ${script} -- ${options.join(' ')}`, log, (output) =>
+        runProgram(process.execPath, [`shared/dist/cli/${program}-main.js`, ...args], {
+          output,
+          timeLimitMs,
+        }),
       );
     },
-  }));
+  };
 }
 
 /**

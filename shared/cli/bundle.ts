@@ -1,4 +1,5 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { applySourceEdit, type SourceEdit, SourceEditError } from '../mutants/index.js';
@@ -6,8 +7,10 @@ import { applySourceEdit, type SourceEdit, SourceEditError } from '../mutants/in
 /** A self-contained module for Node, in a temporary folder. */
 export type Bundle = { readonly moduleUrl: string; readonly remove: () => void };
 
-// The path is relative to shared/dist/cli, where the compiled file runs.
-export const repositoryRoot = path.join(import.meta.dirname, '../../..');
+export const repositoryRoot = path.join(
+  createRequire(import.meta.url).resolve('@quorate/shared/package.json'),
+  '../..',
+);
 
 /**
  * Bundles a TypeScript module and its imports, applying the edits to the copy. `entry` and the edits' files are

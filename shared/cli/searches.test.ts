@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { listMutants } from '../mutants/index.js';
 import { listProtocolNames } from '../src/manifest.js';
+import { loadRoomMutants } from './room-fuzzer.js';
 import { cliSearches } from './searches.js';
 
 test.each(['simulator', 'checkpoints', 'bytes'] as const)(
@@ -12,8 +13,8 @@ test.each(['simulator', 'checkpoints', 'bytes'] as const)(
   },
 );
 
-test('the search "mutants" names every mutant once, including those of the detector and the room', () => {
+test('the search "mutants" names every mutant once, including those of the detector and the room', async () => {
   const ids = cliSearches.mutants.flatMap(({ formatCommand }) => formatCommand(1).match(/\S+\/\S+/g) ?? []);
-  expect(ids).toEqual(listMutants().map(({ id }) => id));
+  expect(ids).toEqual(listMutants(await loadRoomMutants()).map(({ id }) => id));
   expect(ids).toEqual(expect.arrayContaining(['detector/watch-all-nodes', 'room/co-hosts-appoint']));
 });

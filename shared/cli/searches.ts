@@ -1,9 +1,9 @@
 // The searches of `npm run test:sweep` that this command line performs.
 import { fuzzTargetNames } from '../fuzz/index.js';
-import { listMutants } from '../mutants/index.js';
-import { listAssignments } from '../src/assignments/index.js';
+import { type ListedMutant, listMutants } from '../mutants/index.js';
 import { listProtocolNames } from '../src/manifest.js';
 import { listSimulatedProtocolNames } from '../src/simulator/index.js';
+import { loadRoomMutants } from './room-fuzzer.js';
 
 /** One part of a search. A run of it uses one thread, and should take well under a minute. */
 export type CliTarget = {
@@ -26,11 +26,7 @@ const mutantsPerTarget = 10;
 
 /** The targets of each search. */
 export const cliSearches = {
-  mutants: listMutantTargets(),
-  corpus: listAssignments('en').map(({ id }) => ({
-    name: id,
-    formatCommand: (seed) => `corpus ${id} --seed ${seed} --workers 1`,
-  })),
+  mutants: listMutantTargets(listMutants(await loadRoomMutants())),
   simulator: listSimulatedProtocolNames().map((name) => ({
     name,
     formatCommand: (seed) => {
@@ -55,8 +51,7 @@ function formatSimCommand(protocol: string, firstSeed: number, options: string):
   return `sim --protocol ${protocol} --from ${firstSeed} ${options} --workers 1 --no-shrink`;
 }
 
-function listMutantTargets(): readonly CliTarget[] {
-  const all = listMutants();
+function listMutantTargets(all: readonly ListedMutant[]): readonly CliTarget[] {
   return [...new Set(all.map(({ set }) => set))].flatMap((set) => {
     const ids = all.filter((mutant) => mutant.set === set).map(({ id }) => id);
     return Array.from({ length: Math.ceil(ids.length / mutantsPerTarget) }, (_, i) => {

@@ -1,11 +1,10 @@
 import { bestEffortMutants, gossipMutants, reliableMutants } from './broadcast/index.js';
 import { detectorMutants } from './detector.js';
 import { multiPaxosMutants } from './multi-paxos.js';
-import type { ListedMutant, Mutant, MutantList } from './mutant.js';
+import type { BaseMutant, ListedMutant, Mutant, MutantList } from './mutant.js';
 import { paxosMutants } from './paxos.js';
 import { pbftMutants } from './pbft/index.js';
 import { raftMutants } from './raft/index.js';
-import { roomMutants } from './room.js';
 import { zabMutants } from './zab.js';
 
 /** The mutant lists of the protocols that have mutants. */
@@ -32,8 +31,8 @@ export function listProtocolsWithMutants(): readonly string[] {
   return lists.map(({ protocol }) => protocol);
 }
 
-/** Returns the mutants of every protocol, the failure detector and the room. */
-export function listMutants(): readonly ListedMutant[] {
+/** Returns the mutants of every protocol and of the failure detector, followed by the given ones of the room. */
+export function listMutants(roomMutants: readonly BaseMutant[]): readonly ListedMutant[] {
   return [...lists, { protocol: 'room', mutants: roomMutants }].flatMap(({ protocol: set, mutants }) =>
     mutants.map((mutant) => ({ ...mutant, set, id: `${set}/${mutant.name}` })),
   );

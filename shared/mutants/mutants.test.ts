@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { repositoryRoot } from '../cli/bundle.js';
+import { loadRoomMutants } from '../cli/room-fuzzer.js';
 import { findSimulatedProtocol } from '../src/simulator/index.js';
 import { applySourceEdit } from './edits.js';
 import { getMutants, listProtocolsWithMutants } from './lists.js';
 import { type BaseMutant, simulatorInvariantNames } from './mutant.js';
-import { roomMutants } from './room.js';
 
 /** The minimum number of mutants in each set. */
 const counts: { readonly [protocol: string]: number } = {
@@ -22,7 +23,7 @@ const counts: { readonly [protocol: string]: number } = {
 };
 const sets: readonly { name: string; mutants: readonly BaseMutant[]; folder: string }[] = [
   ...listProtocolsWithMutants().map((name) => ({ name, mutants: getMutants(name), folder: 'shared/src' })),
-  { name: 'room', mutants: roomMutants, folder: 'client/src' },
+  { name: 'room', mutants: await loadRoomMutants(), folder: 'client/src' },
 ];
 
 test('every set with a minimum number of mutants is registered', () => {
@@ -30,7 +31,7 @@ test('every set with a minimum number of mutants is registered', () => {
 });
 
 describe.each(sets)('the mutants of $name', ({ name, mutants, folder }) => {
-  const sources = path.join(import.meta.dirname, '../..', folder);
+  const sources = path.join(repositoryRoot, folder);
 
   test('reach the required minimum number and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);

@@ -13,7 +13,7 @@ import { hostilePrograms } from '../../testing/hostile-programs.js';
 import { readExample } from '../../testing/programs.js';
 import { isFull } from '../../testing/suite.js';
 
-const main = path.join(import.meta.dirname, '../../dist/cli/main.js');
+const main = path.join(import.meta.dirname, '../../dist/cli/grader-main.js');
 let folder = '';
 
 beforeEach(() => {

@@ -1,10 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
-import type { ListedMutant } from '../../mutants/index.js';
+import { type ListedMutant, listMutants } from '../../mutants/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
 import { readDetectingSeed, writeDetectingSeed } from '../mutation/detecting-seeds.js';
 import { createSimulate, detectMutant } from '../mutation/runner.js';
 import { sampleMutants, selectMutants } from '../mutation/selection.js';
+import { loadRoomMutants } from '../room-fuzzer.js';
 import { runInOrder } from '../seed-pool.js';
 
 type Options = { readonly workers: number; readonly sample: boolean; readonly record: boolean };
@@ -28,12 +29,14 @@ export const mutantsCommand = new Command('mutants')
   .option('--sample', 'check at most one quickly detected mutant per invariant', false)
   .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .action(async (names: string[], { workers, sample, record }: Options, command: Command) => {
-    const selected = selectOrExit(names, command);
+    const all = listMutants(await loadRoomMutants());
+    const selected = selectOrExit(all, names, command);
     const mutants = sample ? sampleMutants(selected) : selected;
     const threads = Math.max(1, Math.floor(workers / mutants.length));
     const runners = Array.from(
       { length: workers },
-      () => (mutant: ListedMutant) => checkMutant(mutant, threads, record),
+      () => (mutant: ListedMutant) =>
+        checkMutant(mutant, threads, record ? (seed) => writeDetectingSeed(all, mutant, seed) : null),
     );
     let detected = 0;
     for await (const isDetected of runInOrder(mutants, runners)) if (isDetected) detected += 1;
@@ -41,9 +44,13 @@ export const mutantsCommand = new Command('mutants')
     if (detected < mutants.length) process.exitCode = 1;
   });
 
-function selectOrExit(names: readonly string[], command: Command): readonly ListedMutant[] {
+function selectOrExit(
+  all: readonly ListedMutant[],
+  names: readonly string[],
+  command: Command,
+): readonly ListedMutant[] {
   try {
-    return selectMutants(names);
+    return selectMutants(all, names);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return command.error(`error: ${error.message}`);
@@ -51,7 +58,11 @@ function selectOrExit(names: readonly string[], command: Command): readonly List
 }
 
 /** Simulates a mutant and prints the result. Resolves to whether the mutant was detected. */
-async function checkMutant(mutant: ListedMutant, threads: number, record: boolean): Promise<boolean> {
+async function checkMutant(
+  mutant: ListedMutant,
+  threads: number,
+  record: ((seed: number) => void) | null,
+): Promise<boolean> {
   const { id, description, maxSeeds } = mutant;
   const startedMs = performance.now();
   const recordedSeed = readDetectingSeed(mutant);
@@ -67,7 +78,7 @@ async function checkMutant(mutant: ListedMutant, threads: number, record: boolea
   const { seed, invariant } = detection;
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   console.log(`${id}: violates ${invariant} with seed ${seed} of ${maxSeeds} (${seconds} s)`);
-  if (record) writeDetectingSeed(mutant, seed);
+  if (record !== null) record(seed);
   else if (seed !== recordedSeed)
     console.log(
       `note: seed ${recordedSeed} is stale. To save the new one: npm run mutants -- ${id} --record`,

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
-import { type ListedMutant, listMutants } from '../../mutants/index.js';
+import type { ListedMutant } from '../../mutants/index.js';
 import { repositoryRoot } from '../bundle.js';
 
 /** A generated file with the seed that last detected each mutant, by set and by name. It omits seed 1. */
@@ -18,11 +18,15 @@ export function readDetectingSeed({ set, name }: ListedMutant): number {
   return readFile()[set]?.[name] ?? 1;
 }
 
-/** Saves the seed that detects a mutant, and deletes the seeds of mutants that no longer exist. */
-export function writeDetectingSeed(mutant: ListedMutant, detectingSeed: number): void {
+/** Saves the seed that detects a mutant, and deletes the seeds of mutants that are not among `all`. */
+export function writeDetectingSeed(
+  all: readonly ListedMutant[],
+  mutant: ListedMutant,
+  detectingSeed: number,
+): void {
   const before = readFile();
   const after: DetectingSeeds = {};
-  for (const { set, name, id } of listMutants()) {
+  for (const { set, name, id } of all) {
     const seed = id === mutant.id ? detectingSeed : (before[set]?.[name] ?? 1);
     if (seed !== 1) after[set] = { ...after[set], [name]: seed };
   }

@@ -1,4 +1,4 @@
-import { type ListedMutant, listMutants } from '../../mutants/index.js';
+import type { ListedMutant } from '../../mutants/index.js';
 
 /** A mutant with a higher seed limit can take minutes to detect once its recorded seed is stale. */
 const maxSampleSeeds = 200;
@@ -7,8 +7,10 @@ const maxSampleSeeds = 200;
  * Returns the mutants with these IDs or in these sets, or all mutants if `names` is empty. Throws a `RangeError`
  * that lists the alternatives to an unknown name.
  */
-export function selectMutants(names: readonly string[]): readonly ListedMutant[] {
-  const all = listMutants();
+export function selectMutants(
+  all: readonly ListedMutant[],
+  names: readonly string[],
+): readonly ListedMutant[] {
   if (names.length === 0) return all;
   return names.flatMap((name) => {
     const selected = all.filter(({ set, id }) => name === set || name === id);

@@ -1,0 +1,3 @@
+import { program } from './simulator-program.js';
+
+await program.parseAsync();
