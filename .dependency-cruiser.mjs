@@ -122,7 +122,7 @@ export default {
         path: '^(shared/src/(?:protocols/)?[^/]+|client/src|signaling-server/src)',
         pathNot: [tests, lessonDefinitions],
       },
-      to: { path: '^shared/src/[^/]+/', pathNot: ['^$1/', '^shared/src/protocols/common/', '/index\\.ts$'] },
+      to: { path: '^shared/src/[^/]+/', pathNot: ['^$1/', '^shared/protocols/src/common/', '/index\\.ts$'] },
     },
     // A lesson dynamically imports a protocol's source as text, in order to display it.
     {

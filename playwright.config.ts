@@ -3,7 +3,7 @@ import process from 'node:process';
 import { defineConfig } from '@playwright/test';
 import { chromiumArgs } from './e2e/support/chromium.js';
 import { findInstalledChromium } from './scripts/setup.mjs';
-import { isFull, sweepSeed } from './shared/testing/suite.js';
+import { isFull, sweepSeed } from './shared/protocols/testing/suite.js';
 
 register('./client/prose/node-hooks.mjs', import.meta.url);
 

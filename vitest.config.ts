@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { prosePlugin } from './client/prose/compile.mjs';
 import { isCompiled, redirectToCompiled } from './scripts/vitest-setup.mjs';
 
-// `shared/testing/suite.ts` gives tests the same two facts, but is not compiled yet when Vitest loads this file.
+// `shared/protocols/testing/suite.ts` gives tests the same two facts, but is not compiled yet when Vitest loads this file.
 const isSweep = Boolean(process.env['QUORATE_SWEEP_SEED']);
 const isFull = isSweep || process.env['QUORATE_FULL'] === '1';
 
@@ -10,7 +10,7 @@ const isFull = isSweep || process.env['QUORATE_FULL'] === '1';
 const isolated = [
   '**/*.isolated.*',
   // These tests measure retained memory, or use real sockets or processes whose events could arrive during a later file.
-  '{shared/fuzz,client/src/net/browser,signaling-server,e2e/bench/server-cluster,scripts}/**/*.test.{ts,mjs}',
+  '{shared/simulator/fuzzers,client/src/net/browser,signaling-server,e2e/bench/server-cluster,scripts}/**/*.test.{ts,mjs}',
 ];
 
 /** Files that stub browser globals. They can leave effects behind that fail without those globals. */
@@ -47,7 +47,7 @@ export default defineConfig({
     tags: [{ name: 'seeded', description: 'A sweep repeats these tests with fresh seeds.' }],
     globalSetup: 'scripts/vitest-setup.mjs',
     setupFiles: 'scripts/vitest-before-file.mjs',
-    server: { deps: { external: [/\/shared\/dist\//, /\/compiled-client\//] } },
+    server: { deps: { external: [/\/shared\/\w+\/dist\//, /\/compiled-client\//] } },
     pool: 'threads',
     maxWorkers: 2,
     testTimeout: isFull ? 600_000 : 60_000,

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 import { prosePlugin } from './prose/compile.mjs';
 
-// The 'source' condition resolves @quorate/shared/* to its TypeScript sources, so there is no stale
+// The 'source' condition resolves @quorate/* to its TypeScript sources, so there is no stale
 // intermediate build.
 const conditions = ['source', ...defaultClientConditions];
 
@@ -13,7 +13,7 @@ const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-pa
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 /** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/src\/(?:core|wire)\/|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:store\/command(?:-text)?|breakpoint|trace\/kinds|statement|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:store\/command(?:-text)?|breakpoint|trace\/kinds|statement|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules =
   /node_modules\/@?preact\/|client\/src\/(?:api\/(?:seating|request-errors)|room\/document\/(?:document|breakpoints|lesson)|room\/(?:done-callback|tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
@@ -213,7 +213,7 @@ const withoutUnusedCode: Plugin = {
  * The lessons only link to them, so their page gets an empty list.
  */
 function embedSolutions(): Plugin {
-  const folder = path.join(import.meta.dirname, '../shared/examples');
+  const folder = path.join(import.meta.dirname, '../shared/protocols/examples');
   let isOfflineFile = false;
   return {
     name: 'embed-solutions',

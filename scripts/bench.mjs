@@ -6,14 +6,16 @@ import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from '
 
 await runToolMain(async () => {
   requireSupportedNodeVersion();
-  rejectSwallowedOptions(() => listDeclaredOptions('e2e/bench', 'shared/cli/bench'));
+  rejectSwallowedOptions(() =>
+    listDeclaredOptions('e2e/bench', 'shared/simulator/cli/bench', 'shared/grader/cli/commands'),
+  );
   await ensureDependencies();
   const args = process.argv.slice(2);
   // These need no browser, and are subcommands of the simulator's or the grader's command line.
   if (['hall', 'groups', 'grader'].includes(args[0] ?? '')) {
     await compileTypeScript('shared');
     const program = args[0] === 'grader' ? 'grader' : 'simulator';
-    return runProgramInThisNodeProcess(`shared/dist/cli/${program}-main.js`, ['bench', ...args]);
+    return runProgramInThisNodeProcess(`shared/${program}/dist/cli/main.js`, ['bench', ...args]);
   }
   await compileTypeScript('signaling-server', 'e2e');
   const needsBrowser = args[0] !== 'server-cluster' && !args.includes('--help') && !args.includes('-h');

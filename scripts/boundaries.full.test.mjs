@@ -8,10 +8,10 @@ const files = {
   // Allowed imports.
   'client/src/app/main.ts': "import '../ui/Button.js';",
   'client/src/ui/Button.test.tsx': "import '../app/main.js';",
-  'shared/src/core/index.ts': "export * from './ids.js';",
-  'shared/src/core/ids.ts': 'export type Id = string;',
+  'shared/protocols/src/core/index.ts': "export * from './ids.js';",
+  'shared/protocols/src/core/ids.ts': 'export type Id = string;',
   'shared/src/protocols/common/index.ts': "import '../../core/index.js';",
-  'shared/src/protocols/zab/index.ts': "import '../common/index.js';",
+  'shared/protocols/src/zab/index.ts': "import '../common/index.js';",
   // Forbidden imports.
   'client/src/ui/Button.tsx':
     "export const Button = () => <a onClick={() => import('../workbench/home.js')} />;",
@@ -24,7 +24,7 @@ const files = {
   'client/src/course/raft/unit.ts': "import '../pbft/unit.js';",
   'client/src/course/pbft/unit.ts': '',
   'client/src/misc/helper.ts': "import '../cluster/a.js';",
-  'shared/src/protocols/raft/index.ts': "import '../zab/index.js'; import '../../core/ids.js';",
+  'shared/protocols/src/raft/index.ts': "import '../zab/index.js'; import '../../core/ids.js';",
 };
 
 it('reports an example of each kind of forbidden import, and no allowed import', async () => {
@@ -36,7 +36,7 @@ it('reports an example of each kind of forbidden import, and no allowed import',
   }
   expect(await findImportViolations(root, ['client', 'shared'])).toEqual([
     'folder-has-no-layer: client/src/misc/helper.ts -> client/src/cluster/a.ts',
-    'independent-protocols: shared/src/protocols/raft/index.ts -> shared/src/protocols/zab/index.ts',
+    'independent-protocols: shared/protocols/src/raft/index.ts -> shared/protocols/src/zab/index.ts',
     'layers: client/src/activities/lab/driver.ts -> client/src/course/raft/unit.ts',
     'layers: client/src/course/raft/unit.ts -> client/src/course/pbft/unit.ts',
     'layers: client/src/ui/Button.tsx -> client/src/workbench/home.ts',
@@ -44,6 +44,6 @@ it('reports an example of each kind of forbidden import, and no allowed import',
     'no-cycles: client/src/cluster/b.ts -> client/src/cluster/a.ts',
     'no-test-code-in-src: client/src/editor/groups/group.ts -> client/src/editor/groups/test/fixture.ts',
     'no-unresolved-imports: client/src/workbench/home.ts -> ./missing.js',
-    'shared-modules-only-through-index: shared/src/protocols/raft/index.ts -> shared/src/core/ids.ts',
+    'shared-modules-only-through-index: shared/protocols/src/raft/index.ts -> shared/protocols/src/core/ids.ts',
   ]);
 });

@@ -23,10 +23,12 @@ import { logToStderr, readJsonIfValid, repositoryRoot, runPackageCommand, ToolEr
 export async function compileTypeScript(...projects) {
   const record = path.join(repositoryRoot, '.cache', 'compiled.json');
   const listOutputs = () =>
-    ['shared', 'signaling-server', 'e2e'].flatMap((workspace) => {
-      const dist = path.join(repositoryRoot, workspace, 'dist');
-      return listFiles(dist).map((file) => path.join(dist, file));
-    });
+    readJsonIfValid(path.join(repositoryRoot, 'package.json'))
+      .workspaces.filter((/** @type {string} */ workspace) => workspace !== 'client')
+      .flatMap((/** @type {string} */ workspace) => {
+        const dist = path.join(repositoryRoot, workspace, 'dist');
+        return listFiles(dist).map((file) => path.join(dist, file));
+      });
   deleteBuildInfoIfOutputMissing(readJsonIfValid(record) ?? [], listOutputs());
   const code = await runPackageCommand('typescript', 'tsc', ['-b', ...projects], { output: 'stderr' });
   if (code !== 0) throw new ToolError(`${projects.join(', ')} failed to compile: see the errors above`);
@@ -78,7 +80,7 @@ export async function bundleAppForTests() {
 }
 
 function hashClientSources() {
-  const sources = ['client', 'shared/src', 'shared/examples', 'shared/package.json', 'package-lock.json'];
+  const sources = ['client', 'shared', 'package-lock.json'];
   return hashFiles(sources.map((source) => path.join(repositoryRoot, source)));
 }
 

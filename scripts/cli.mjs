@@ -7,8 +7,8 @@ import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 await runToolMain(async () => {
   const [program, ...args] = process.argv.slice(2);
   requireSupportedNodeVersion();
-  rejectSwallowedOptions(() => listDeclaredOptions('shared/cli'));
+  rejectSwallowedOptions(() => listDeclaredOptions(`shared/${program}/cli`));
   await ensureDependencies();
   await compileTypeScript('shared');
-  await runProgramInThisNodeProcess(`shared/dist/cli/${program}-main.js`, args);
+  await runProgramInThisNodeProcess(`shared/${program}/dist/cli/main.js`, args);
 });

@@ -86,7 +86,7 @@ it('every file and folder mentioned in the documentation exists', () => {
 });
 
 it('the site lists every page in docs and every protocol guide', () => {
-  const pages = files.filter((file) => /^docs\/(?!ko\/)|^shared\/src\/protocols\/[^/]+\/README/.test(file));
+  const pages = files.filter((file) => /^docs\/(?!ko\/)|^shared\/protocols\/src\/[^/]+\/README/.test(file));
   expect(pages.filter((file) => !sidebarFiles.includes(file) && !isClassPlan(file))).toEqual([]);
   expect(sidebarFiles.filter((file) => !files.includes(file))).toEqual([]);
 });

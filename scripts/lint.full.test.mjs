@@ -95,7 +95,9 @@ const forbidden = [
 ];
 
 const pureFolders = [
-  ...['check', 'core', 'protocols/raft', 'runtime'].map((folder) => `shared/src/${folder}`),
+  ...['checkers/src/traces', 'protocols/src/core', 'protocols/src/raft', 'runtime/src/node'].map(
+    (folder) => `shared/${folder}`,
+  ),
   ...['net', 'node/worker', 'room', 'room/api'].map((folder) => `client/src/${folder}`),
   'client/testing/simulated-room',
 ];
@@ -121,7 +123,9 @@ describe('lint rules for folders whose code must be deterministic', () => {
       export const asyncReader = () => Math.max(1, 2 ** 3);
       export class Reader { async = 1; read() { return this.async; } }
     `;
-    expect(lint({ 'shared/src/core/right.ts': code }).get('shared/src/core/right.ts')).toEqual(new Set());
+    expect(
+      lint({ 'shared/protocols/src/core/right.ts': code }).get('shared/protocols/src/core/right.ts'),
+    ).toEqual(new Set());
   });
 
   it('allow promises but not browser globals in the code that implements the `window.quorate` API', () => {
@@ -135,7 +139,7 @@ describe('lint rules for folders whose code must be deterministic', () => {
   it('do not apply to tests or to other folders', () => {
     const code = 'export const at = async () => [Date.now(), Math.random(), await Promise.resolve(1)];';
     const files = {
-      'shared/src/core/some.test.ts': code,
+      'shared/protocols/src/core/some.test.ts': code,
       'client/src/app/some.ts': code,
       'client/src/net/browser/some.ts': code,
       'client/src/node/worker/main.ts': code,

@@ -19,8 +19,8 @@ const outDir = path.join(repositoryRoot, 'signaling-server/dist/bundle');
 const packagedFiles = {
   name: 'packaged-files',
   transform: {
-    filter: { id: /shared\/testing\/programs\.ts$/ },
-    handler: (code) => code.replace(engine, './engine.wasm').replace('@quorate/shared/', '../../../shared/'),
+    filter: { id: /shared\/grader\/testing\/programs\.ts$/ },
+    handler: (code) => code.replace(engine, './engine.wasm').replace('@quorate/', '../../../shared/'),
   },
 };
 
@@ -38,7 +38,7 @@ async function bundleCommand() {
       outDir,
       license: { fileName: 'licenses.md' },
       rolldownOptions: {
-        input: ['scripts/quorate.mjs', 'shared/cli/assignments/worker.ts'],
+        input: ['scripts/quorate.mjs', 'shared/grader/cli/assignments/worker.ts'],
         output: { chunkFileNames: '[name]-[hash].js' },
       },
     },
@@ -49,7 +49,10 @@ async function bundleCommand() {
 /** Copies the compiled module that a protocol imports as `quorate`, and its declarations. */
 function copySdk() {
   for (const extension of ['js', 'd.ts']) {
-    const code = readFileSync(path.join(repositoryRoot, `shared/dist/src/sdk/api.${extension}`), 'utf8');
+    const code = readFileSync(
+      path.join(repositoryRoot, `shared/grader/dist/src/sdk/api.${extension}`),
+      'utf8',
+    );
     writeFileSync(path.join(outDir, `sdk.${extension}`), code.replace(/^\/\/# sourceMappingURL=.*/m, ''));
   }
 }

@@ -11,7 +11,7 @@ const { workspaces } = JSON.parse(read('package.json'));
 
 /** The folders that have their own package.json, with the names that docs/dependencies.md uses for them. */
 const users = [
-  ...workspaces.map((folder) => ({ name: folder, folder })),
+  ...workspaces.map((folder) => ({ name: path.posix.basename(folder), folder })),
   { name: 'tools', folder: '.' },
   { name: 'boundaries', folder: 'scripts/boundaries' },
 ];
@@ -34,8 +34,8 @@ function directDependencies() {
 }
 
 it('every package.json has the same version as `quorateVersion`', () => {
-  const [, named] = /quorateVersion = '(.*)'/.exec(read('shared/src/core/version.ts')) ?? [];
-  const packages = ['.', 'shared', 'client', 'signaling-server'];
+  const [, named] = /quorateVersion = '(.*)'/.exec(read('shared/runtime/src/util/version.ts')) ?? [];
+  const packages = ['.', ...workspaces.filter((folder) => folder !== 'e2e')];
   expect(new Set(packages.map((folder) => JSON.parse(read(`${folder}/package.json`)).version))).toEqual(
     new Set([named]),
   );

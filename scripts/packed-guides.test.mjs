@@ -23,7 +23,7 @@ it('links the packed guides only to packed files and served pages, and then rest
   const original = read();
 
   rewriteGuides(root);
-  for (const href of ['grading.md#the-mark', '../shared/examples/raft.ts', 'docs/main-scene.png'])
+  for (const href of ['grading.md#the-mark', '../shared/protocols/examples/raft.ts', 'docs/main-scene.png'])
     expect(read()).toContain(`](${href})`);
   const pages = read().match(/(?<=\]\(http:\/\/localhost:3000\/docs\/)[^#)]+/g) ?? [];
   expect(pages).toContain('reference/sdk.html');

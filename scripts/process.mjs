@@ -126,7 +126,7 @@ export function runProgram(
 export function runPackageCommand(packageName, command, args, options) {
   const folder = [
     repositoryRoot,
-    ...['client', 'e2e', 'signaling-server', 'shared'].map((part) => path.join(repositoryRoot, part)),
+    ...['client', 'e2e', 'signaling-server'].map((part) => path.join(repositoryRoot, part)),
   ]
     .map((base) => path.join(base, 'node_modules', packageName))
     .find((candidate) => existsSync(path.join(candidate, 'package.json')));

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The package's `quorate` command, which pack.mjs bundles. Without a subcommand, it starts the server.
 import process from 'node:process';
-import { quorateVersion } from '../shared/src/core/version.js';
+import { quorateVersion } from '../shared/runtime/src/util/version.js';
 import { detectLaunchCommand } from '../signaling-server/src/launch-command.js';
 
 const [, script = '', first = ''] = process.argv;
@@ -11,7 +11,7 @@ const isServerOption = first.startsWith('-') && !['--help', '-h', '--version', '
 
 if (first === '' || isServerOption) await import('../signaling-server/src/main.js');
 else {
-  const { createAssignmentProgram } = await import('../shared/cli/assignment-program.js');
+  const { createAssignmentProgram } = await import('../shared/grader/cli/assignment-program.js');
   const { createCommandLineParser } = await import('../signaling-server/src/options.js');
   await createAssignmentProgram(name)
     .description(

@@ -116,12 +116,12 @@ describe('checking whether the packages in the lockfile are installed', () => {
     packages: {
       '': {},
       shared: { version: '0.1.0' },
-      'node_modules/@quorate/shared': { link: true },
+      'node_modules/@quorate/protocols': { link: true },
       'node_modules/vite': { version: '8.3.8', integrity: 'sha512-a' },
       'node_modules/fsevents': { version: '2.3.3', integrity: 'sha512-b', optional: true },
     },
   };
-  const shared = { 'node_modules/@quorate/shared': { link: true } };
+  const shared = { 'node_modules/@quorate/protocols': { link: true } };
 
   it("accepts a complete installation that lacks other platforms' optional packages", () => {
     const packages = { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-a' } };

@@ -30,7 +30,10 @@ await runToolMain(async () => {
   if (!wantsHelp) await bundleClient({ keepPrevious: !hidesSolutions });
   // Neither the scripts nor the documentation of an older build may be served, because they can contain solutions.
   if (!wantsHelp && hidesSolutions)
-    rmSync(path.join(repositoryRoot, 'client/dist/docs/shared/examples'), { recursive: true, force: true });
+    rmSync(path.join(repositoryRoot, 'client/dist/docs/shared/protocols/examples'), {
+      recursive: true,
+      force: true,
+    });
   await runProgramInThisNodeProcess('signaling-server/dist/src/main.js', [
     '--static',
     path.join(repositoryRoot, 'client', 'dist'),

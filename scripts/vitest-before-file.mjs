@@ -1,6 +1,6 @@
 // Vitest runs this before each test file.
 import { Buffer } from 'node:buffer';
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import fc from 'fast-check';
 import { expect, TestRunner, vi } from 'vitest';
 

@@ -30,21 +30,24 @@ export async function setup() {
  */
 export function redirectToCompiled(workspace) {
   const root = normalizePath(path.join(repositoryRoot, workspace));
-  const output = workspace === 'client' ? compiledClientFolder : `${root}/dist`;
   return {
     name: `compiled-${workspace}`,
     enforce: 'pre',
     resolveId(source, importer) {
       if (importer === undefined || !source.startsWith('.')) return null;
       const file = path.posix.relative(root, path.posix.join(importer, '..', source));
-      return /^(?:src|testing)\/.+\.js$/.test(file) && !file.includes('/test/') ? `${output}/${file}` : null;
+      if (file.includes('/test/')) return null;
+      if (workspace === 'client')
+        return /^(?:src|testing)\/.+\.js$/.test(file) ? `${compiledClientFolder}/${file}` : null;
+      const [, name, module] = /^(\w+)\/((?:src|testing|simulation-scripts)\/.+\.js)$/.exec(file) ?? [];
+      return module === undefined ? null : `${root}/${name}/dist/${module}`;
     },
   };
 }
 
 /** Compiles the client's modules and test helpers, unless they are up to date. tsc cannot, because some use Vite's features. */
 async function compileClient() {
-  const sources = ['client/src', 'client/testing', 'shared/src', 'shared/examples', 'package-lock.json'];
+  const sources = ['client/src', 'client/testing', 'shared', 'package-lock.json'];
   const sourceHash = hashFiles(
     [...sources, 'client/prose', 'scripts/vitest-setup.mjs'].map((source) =>
       path.join(repositoryRoot, source),

@@ -1,5 +1,5 @@
-import { emptyLogObservation } from '@quorate/shared/core';
-import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { emptyLogObservation } from '@quorate/protocols/core';
+import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 import type { TabInfo } from '../src/api/types.js';
 
 /** Creates a `TabInfo` for tests. By default the tab is present, directly linked and visible. */

@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { protocols } from '@quorate/shared/registry';
-import { ClusterHistory, createSimulatedIdentity, rewindBranch } from '@quorate/shared/simulator';
+import {
+  ClusterHistory,
+  createSimulatedIdentity,
+  rewindBranch,
+  simulatedProtocols,
+} from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { Stage } from '../src/activities/stage/stage.js';
 import { SimulatedCluster } from '../src/cluster/simulated/simulated-cluster.js';
@@ -63,14 +67,12 @@ test('the simulated room sample elects a leader', async () => {
 test('the history sample returns to the original branch', async () => {
   const identities = ['Ada', 'Minji', 'Jun'].map(createSimulatedIdentity);
   const voters = identities.map(({ id }) => id);
-  const raft = { protocol: protocols.raft, protocolOptions: protocols.raft.parseOptions({}) };
+  const raft = {
+    protocol: simulatedProtocols.raft,
+    protocolOptions: simulatedProtocols.raft.parseOptions({}),
+  };
   const options = { ...raft, room: 'room', run: 'run', identities, voters, seed: 1 };
   const variables = { ClusterHistory, rewindBranch, options, node: voters[0], onTrace: () => undefined };
-  const actions = await runSample(
-    'shared/src/simulator/README.md',
-    'new',
-    variables,
-    'history.branch.actions',
-  );
+  const actions = await runSample('shared/simulator/README.md', 'new', variables, 'history.branch.actions');
   expect(actions).toMatchObject([{ action: { type: 'crash' } }]);
 });

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { TestMember } from '@quorate/shared/testing/member';
+import { TestMember } from '@quorate/runtime/testing/member.js';
 import { SimulatedTab } from '../bench/server-cluster/tab.js';
 import { test } from '../support/live.js';
 import { startServer } from '../support/server.js';

@@ -1,5 +1,5 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { type ByzantineStrategy, byzantineStrategies } from '../../shared/src/faults/strategies.js';
+import { type ByzantineStrategy, byzantineStrategies } from '../../shared/runtime/src/faults/strategies.js';
 import { broadcast, getDeliveredMessages } from '../support/broadcasts.js';
 import { closeConnectionBetween, getDtlsFingerprints, recordConnections } from '../support/connections.js';
 import { reducedMotionOptions, test } from '../support/live.js';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import { encodeCourseFragment } from '@quorate/shared/assignments';
-import { createAssignmentFile, hostileAssignments } from '../../shared/testing/course-assignments.js';
+import { encodeCourseFragment } from '@quorate/grader/assignments';
+import { createAssignmentFile, hostileAssignments } from '../../shared/grader/testing/course-assignments.js';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { getCodeEditor, pasteCode } from '../support/screens/editor.js';

@@ -5,11 +5,11 @@ import {
   encodeReplayFragment,
   listAssignments,
   Tester,
-} from '@quorate/shared/assignments';
-import type { ProgramErrorKind } from '@quorate/shared/sdk';
+} from '@quorate/grader/assignments';
+import type { ProgramErrorKind } from '@quorate/grader/sdk';
 import type { WorkerMessage } from '../../client/src/editor/runner/messages.js';
-import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
-import { loadEngine, readExample } from '../../shared/testing/programs.js';
+import { hostilePrograms } from '../../shared/grader/testing/hostile-programs.js';
+import { loadEngine, readExample } from '../../shared/grader/testing/programs.js';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { getFailurePane, runCode } from '../support/screens/editor.js';

@@ -1,8 +1,10 @@
-import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
-import { generateMalformedBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
-import { findProtocol } from '@quorate/shared/registry';
-import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
-import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
+import { encodeEnvelope } from '@quorate/protocols/commands';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
+import { WireError } from '@quorate/protocols/encoding';
+import { findProtocol } from '@quorate/runtime/registry';
+import { encodeOperation } from '@quorate/runtime/store';
+import { decodeFrame, encodeFrame, type Frame } from '@quorate/runtime/wire';
+import { generateMalformedBytes, mutateBytes, randomBytes } from '@quorate/simulator/fuzz';
 import { type HostileTab, readSentFrames } from '../support/hostile.js';
 import type { Tab } from '../support/tabs.js';
 

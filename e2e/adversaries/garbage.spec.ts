@@ -1,8 +1,7 @@
 import { expect } from '@playwright/test';
-import type { ProtocolKind } from '@quorate/shared/core';
-import type { ProtocolName } from '@quorate/shared/manifest';
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
-import { sweepSeed } from '../../shared/testing/suite.js';
+import type { ProtocolKind } from '@quorate/protocols/core';
+import { findManifest, listProtocolNames, type ProtocolName } from '@quorate/protocols/manifest';
+import { sweepSeed } from '../../shared/protocols/testing/suite.js';
 import { broadcast } from '../support/broadcasts.js';
 import { HostileTab, recordDataChannels } from '../support/hostile.js';
 import { test } from '../support/live.js';

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type APIRequestContext, expect } from '@playwright/test';
-import { sweepSeed } from '../../shared/testing/suite.js';
+import { sweepSeed } from '../../shared/protocols/testing/suite.js';
 import { test as base } from '../support/live.js';
 import {
   getHostTab,

@@ -1,5 +1,5 @@
 import type { BrowserContext } from '@playwright/test';
-import { majority } from '@quorate/shared/core';
+import { majority } from '@quorate/protocols/core';
 import type { QuorumLatencyHarness } from '../pages/quorum/harness.js';
 import { frameKinds } from '../pages/quorum/protocol.js';
 import {

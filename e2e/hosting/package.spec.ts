@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { readExample } from '../../shared/testing/programs.js';
+import { readExample } from '../../shared/grader/testing/programs.js';
 import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 import { searchForSolutions } from './solutions.js';

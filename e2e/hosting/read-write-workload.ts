@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { checkLinearizability } from '@quorate/shared/check';
-import type { Command } from '@quorate/shared/store';
+import { checkLinearizability } from '@quorate/checkers/linearizability';
+import type { Command } from '@quorate/protocols/commands';
 import { HistoryRecorder } from '../support/recorder.js';
 import { type Tab, waitForStoresToAgree } from '../support/tabs.js';
 

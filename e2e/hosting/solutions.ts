@@ -1,8 +1,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { listAssignments } from '@quorate/shared/assignments';
-import { readExample } from '../../shared/testing/programs.js';
+import { listAssignments } from '@quorate/grader/assignments';
+import { readExample } from '../../shared/grader/testing/programs.js';
 
 /** Keeps only letters, so that code is recognised in a string literal, a source map or highlighted HTML. */
 const normalise = (text: string) =>

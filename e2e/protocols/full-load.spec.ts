@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { checkLinearizability, type HistoryLine } from '@quorate/shared/check';
+import { checkLinearizability, type HistoryLine } from '@quorate/checkers/linearizability';
 import { test } from '../support/live.js';
 import {
   generousRaftTimeouts,

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { type BrowserContext, expect } from '@playwright/test';
-import { checkLinearizability } from '@quorate/shared/check';
-import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
-import type { Command } from '@quorate/shared/store';
+import { checkLinearizability } from '@quorate/checkers/linearizability';
+import type { Command } from '@quorate/protocols/commands';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import type { Json } from '../../client/src/api/types.js';
-import { sweepSeed } from '../../shared/testing/suite.js';
+import { sweepSeed } from '../../shared/protocols/testing/suite.js';
 import { test } from '../support/live.js';
 import { HistoryRecorder } from '../support/recorder.js';
 import {

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
 import type { computeFuzzFingerprint } from '../../client/testing/room-fuzzer/room-fuzzer.js';
-import { listSeeds } from '../../shared/testing/seeds.js';
+import { listSeeds } from '../../shared/protocols/testing/seeds.js';
 import { startFirefox } from '../support/firefox.js';
 
 type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };

@@ -1,9 +1,9 @@
 import { type Browser, expect } from '@playwright/test';
-import { checkLinearizability, type HistoryLine } from '@quorate/shared/check';
-import { readStyle } from '../../shared/corpus/corpus.js';
-import { correctElectionPrograms, doubleVoter } from '../../shared/corpus/election/programs.js';
-import { hostilePrograms } from '../../shared/testing/hostile-programs.js';
-import { readExample } from '../../shared/testing/programs.js';
+import { checkLinearizability, type HistoryLine } from '@quorate/checkers/linearizability';
+import { readStyle } from '../../shared/grader/corpus/corpus.js';
+import { correctElectionPrograms, doubleVoter } from '../../shared/grader/corpus/election/programs.js';
+import { hostilePrograms } from '../../shared/grader/testing/hostile-programs.js';
+import { readExample } from '../../shared/grader/testing/programs.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { showCluster } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { exampleAssignment, exampleSolution } from '../../shared/testing/course-assignments.js';
+import { exampleAssignment, exampleSolution } from '../../shared/grader/testing/course-assignments.js';
 import { test } from '../support/live.js';
 import { chooseFromFileMenu, getCodeEditor, getFailurePane, runCode } from '../support/screens/editor.js';
 

@@ -3,7 +3,8 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { deflate, encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate } from '@quorate/runtime/wire';
 import {
   decodeSavedRun,
   encodeSavedRun,

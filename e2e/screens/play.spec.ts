@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
-import { readExample } from '../../shared/testing/programs.js';
+import { readExample } from '../../shared/grader/testing/programs.js';
 import { test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
 import { getNodeRows } from '../support/screens/cluster-view.js';

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { byzantineStrategies } from '@quorate/shared/faults';
+import { byzantineStrategies } from '@quorate/runtime/faults';
 import { byzantineStateText } from '../../client/src/workbench/text.js';
 import { byzantineState as koreanByzantineState } from '../../client/src/workbench/text.ko.js';
 import {

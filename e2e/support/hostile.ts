@@ -1,6 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import { maxCounter } from '@quorate/shared/core';
-import { deflate, encodeValue } from '@quorate/shared/wire';
+import { maxCounter } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate } from '@quorate/runtime/wire';
 import { isTransportSwitchFrame } from '../../client/src/net/paths/transport-switch.js';
 import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
 import { type Tab, waitForJoin } from './tabs.js';

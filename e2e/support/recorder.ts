@@ -1,5 +1,5 @@
-import type { HistoryLine } from '@quorate/shared/check';
-import type { Command } from '@quorate/shared/store';
+import type { HistoryLine } from '@quorate/checkers/linearizability';
+import type { Command } from '@quorate/protocols/commands';
 import type { CommandResult, Json } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 

@@ -11,9 +11,9 @@ const homePage = 'docs/README.md';
 
 export const protocolGuides = [
   ...['raft', 'paxos', 'multi-paxos', 'zab', 'pbft', 'best-effort', 'reliable', 'gossip'].map(
-    (name) => `shared/src/protocols/${name}/README.md`,
+    (name) => `shared/protocols/src/${name}/README.md`,
   ),
-  'shared/src/detector/README.md',
+  'shared/protocols/src/detector/README.md',
 ];
 
 /** The sections of the sidebar, one for each audience. A page's title is its first heading. */
@@ -91,7 +91,8 @@ export const isClassPlan = (file) => file.startsWith(`${getFolder(getLanguage(fi
 export function getSitePath(file) {
   const name = file
     .replace(/\/README\.md$/, '/index.md')
-    .replace(/^(?:docs|shared\/src)\//, '')
+    .replace(/^docs\//, '')
+    .replace(/^shared\/(\w+)\/src\//, '$1/')
     .toLowerCase();
   return /\.(?:md|png|svg)$/.test(name) && !isClassPlan(file) ? name : `${name}.txt`;
 }

@@ -42,7 +42,9 @@ export function rewriteLinks(file, source) {
  */
 function unlinkSolutions(file, source) {
   return source.replaceAll(/\[([^[\]]+)\]\(([^)\s]+)\)/g, (link, label, href) =>
-    /^shared\/(?:examples\/[\w-]+\.ts|.*\bcorpus\b(?!.*\.md))/.test(path.posix.join(file, '..', href))
+    /^shared\/(?:protocols\/examples\/[\w-]+\.ts|.*\bcorpus\b(?!.*\.md))/.test(
+      path.posix.join(file, '..', href),
+    )
       ? label
       : link,
   );

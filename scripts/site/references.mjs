@@ -20,17 +20,17 @@ const fence = (language, code) => `~~~~${language}\n${code}\n~~~~`;
  * @returns {Promise<Record<string, string>>}
  */
 export async function generateReferences() {
-  const { formatResults } = await importCompiled('shared/dist/testing/results.js');
+  const { formatResults } = await importCompiled('shared/simulator/dist/cli/results.js');
   const results = Object.entries(JSON.parse(readSource('docs/results.json')));
-  const grader = await importCompiled('shared/dist/cli/grader-program.js');
-  const simulator = await importCompiled('shared/dist/cli/simulator-program.js');
+  const grader = await importCompiled('shared/grader/dist/cli/program.js');
+  const simulator = await importCompiled('shared/simulator/dist/cli/program.js');
   const { createCommandLineParser } = await importCompiled('signaling-server/dist/src/options.js');
   const apiFiles = ['types', 'polls', 'cluster', 'room', 'evidence', 'lessons'];
   return {
     ...Object.fromEntries(results.map(([name, table]) => [name, formatResults(table)])),
     ...(await describeProtocolOptions()),
     sdk: describeExports(
-      [readSource('shared/src/sdk/api.ts')],
+      [readSource('shared/grader/src/sdk/api.ts')],
       ['defineProtocol', 'ProtocolDefinition', 'Node'],
     ),
     api: describeExports(
@@ -61,9 +61,9 @@ export function describeExports(sources, first) {
 
 /** @param {string} source */
 function listSharedImports(source) {
-  return [...source.matchAll(/import type \{([^}]+)\} from '@quorate\/shared\/(.+)'/g)].flatMap(
-    ([, names = '', folder]) =>
-      (names.match(/\w+/g) ?? []).flatMap((name) => describeType(`shared/src/${folder}`, name)),
+  return [...source.matchAll(/import type \{([^}]+)\} from '@quorate\/(\w+)(.*)'/g)].flatMap(
+    ([, names = '', workspace, folder]) =>
+      (names.match(/\w+/g) ?? []).flatMap((name) => describeType(`shared/${workspace}/src${folder}`, name)),
   );
 }
 
@@ -129,8 +129,8 @@ export async function describeProtocolOptions() {
   const tables = {};
   for (const guide of protocolGuides.filter((file) => readSource(file).includes('\n## Options\n'))) {
     const folder = path.posix.dirname(guide);
-    const { optionSpecs } = await importCompiled(`${folder.replace('shared', 'shared/dist')}/options.js`);
-    const meanings = new Map(['shared/src/protocols/common/client', folder].flatMap(listOptionComments));
+    const { optionSpecs } = await importCompiled(`${folder.replace('/src/', '/dist/src/')}/options.js`);
+    const meanings = new Map(['shared/protocols/src/common/client', folder].flatMap(listOptionComments));
     const rows = Object.entries(optionSpecs).map(([name, spec]) => {
       if (!meanings.get(name)) throw new Error(`the option ${name} in ${folder} has no doc comment`);
       return `| \`${name}\` | ${formatDefaultAndRange(spec)} | ${meanings.get(name)} |`;

@@ -5,7 +5,7 @@ import { describeExports, describeProtocolOptions, mergeLicenses } from './refer
 it.each([
   ['../../SECURITY.md#threat-model', '(./../security.md#threat-model)'],
   ['README.md', '(./../ko/index.md)'],
-  ['../../shared/src/sdk/api.ts', '(./../sdk/api.ts.txt)'],
+  ['../../shared/grader/src/sdk/api.ts', '(./../grader/sdk/api.ts.txt)'],
   ['http://localhost:3000/playground/?tabs=5', '(./../../playground/?tabs=5){target="_self"}'],
 ])('rewrites the link %s to %s', (link, target) => {
   expect(rewriteLinks('docs/ko/lessons.md', `[a](${link})`).markdown).toBe(`[a]${target}`);
@@ -17,7 +17,7 @@ it.each(['[a](javascript:b)', '[a](gone.md)', '[a](../..)'])('rejects %s, except
 });
 
 it('links a file name in a protocol guide to that file', () => {
-  const folder = 'shared/src/protocols/raft';
+  const folder = 'shared/protocols/src/raft';
   expect(rewriteLinks(`${folder}/README.md`, '`leader.ts`').linkedFiles).toEqual([`${folder}/leader.ts`]);
 });
 
@@ -35,7 +35,7 @@ it('documents exported declarations and their members, without function bodies',
 });
 
 it('documents a type that is imported from shared, and the types that it refers to', () => {
-  const page = describeExports(["import type { Command } from '@quorate/shared/store';"], []);
+  const page = describeExports(["import type { Command } from '@quorate/protocols/commands';"], []);
   expect(page.match(/(?<=^## ).*/gm)).toEqual(['Command', 'Json']);
 });
 

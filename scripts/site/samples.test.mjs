@@ -7,8 +7,8 @@ import { fileExists, readSource } from './contents.mjs';
 
 /** @param {string} file */
 const load = (file) => import(path.join(repositoryRoot, file));
-const { program: grader } = await load('shared/dist/cli/grader-program.js');
-const { program: simulator } = await load('shared/dist/cli/simulator-program.js');
+const { program: grader } = await load('shared/grader/dist/cli/program.js');
+const { program: simulator } = await load('shared/simulator/dist/cli/program.js');
 const { createCommandLineParser } = await load('signaling-server/src/options.ts');
 const { addBenchCommands } = await load('e2e/bench/options.ts');
 

@@ -84,12 +84,12 @@ async function listTargets(search, seed) {
   if (search === 'browser') return listBrowserTargets(seed);
   // A static import would fail before `shared` has been compiled.
   if (search === 'corpus') {
-    const { listAssignments } = await import('@quorate/shared/assignments');
+    const { listAssignments } = await import('@quorate/grader/assignments');
     return listAssignments('en').map(({ id }) =>
       createCliTarget('grader', id, (jobSeed) => `corpus ${id} --seed ${jobSeed} --workers 1`),
     );
   }
-  const { cliSearches } = await import('@quorate/shared/searches');
+  const { cliSearches } = await import('@quorate/simulator/cli/searches.js');
   const targets = new Map(Object.entries(cliSearches)).get(search) ?? [];
   return targets.map(({ name, formatCommand }) => createCliTarget('simulator', name, formatCommand));
 }
@@ -108,7 +108,7 @@ function createCliTarget(program, name, formatCommand) {
       const [script, ...options] = program === 'grader' ? ['cli', ...args] : args;
       const log = path.join(logFolder, `${args[0]}-${seed}.log`);
       return runJob(`npm run ${script} -- ${options.join(' ')}`, log, (output) =>
-        runProgram(process.execPath, [`shared/dist/cli/${program}-main.js`, ...args], {
+        runProgram(process.execPath, [`shared/${program}/dist/cli/main.js`, ...args], {
           output,
           timeLimitMs,
         }),

@@ -1,5 +1,5 @@
-import { TestMember } from '@quorate/shared/testing/member';
-import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import { TestMember } from '@quorate/runtime/testing/member.js';
+import { signalingLimits, signalingVersion } from '@quorate/runtime/wire';
 import { Namespace } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { RoomRegistry } from './rooms/rooms.js';

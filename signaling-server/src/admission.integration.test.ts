@@ -1,5 +1,5 @@
-import { TestMember } from '@quorate/shared/testing/member';
-import type { AdmissionRules } from '@quorate/shared/wire';
+import { TestMember } from '@quorate/runtime/testing/member.js';
+import type { AdmissionRules } from '@quorate/runtime/wire';
 import { describe, expect, it } from 'vitest';
 import { deriveRoomCode } from './rooms/codes.js';
 import {

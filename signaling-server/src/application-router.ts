@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type AdmissionDecision, AdmissionDecisionSchema, type Applicant } from '@quorate/shared/wire';
+import { type AdmissionDecision, AdmissionDecisionSchema, type Applicant } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { RoomRegistry } from './rooms/rooms.js';
 import type { ConnectedClient, Room } from './rooms/state.js';

@@ -1,4 +1,4 @@
-import { type Refusal, signalingVersion } from '@quorate/shared/wire';
+import { type Refusal, signalingVersion } from '@quorate/runtime/wire';
 import type { RefusalReason } from './bounds/logs.js';
 
 /** Returns the normalised origin of an HTTP or HTTPS URL, or undefined if `text` is not such a URL. */

@@ -1,9 +1,8 @@
 // @module-tag seeded
 
-import { seedRandom } from '@quorate/shared/core';
-import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
-import { TestMember } from '@quorate/shared/testing/member';
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { seedRandom } from '@quorate/protocols/core';
+import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { TestMember } from '@quorate/runtime/testing/member.js';
 import {
   ApplyRequestSchema,
   JoinRequestSchema,
@@ -11,7 +10,8 @@ import {
   RoomPolicySchema,
   SignalRequestSchema,
   signalingVersion,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
+import { mutateBytes, mutateValue, randomBytes } from '@quorate/simulator/fuzz';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { sendRawWebSocketData } from './testing/raw-websocket.js';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { signalingVersion } from '@quorate/shared/wire';
+import { signalingVersion } from '@quorate/runtime/wire';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SignalingServer } from './server.js';

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname } from 'node:path';
-import { type ServerConfig, signalingVersion } from '@quorate/shared/wire';
+import { type ServerConfig, signalingVersion } from '@quorate/runtime/wire';
 import { serveFileWithoutSolutions } from './solutions.js';
 import { hasFile, serveFile } from './static-files.js';
 

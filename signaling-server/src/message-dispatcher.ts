@@ -13,7 +13,7 @@ import {
   type RoomResponse,
   SignalRequestSchema,
   signalingLimits,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import type { Logger } from 'pino';
 import * as v from 'valibot';
 import type { SendBacklog } from './bounds/backlog.js';

@@ -1,4 +1,4 @@
-import type { AckResponse } from '@quorate/shared/wire';
+import type { AckResponse } from '@quorate/runtime/wire';
 import { type RelayDropReason, type RelayLimiter, relayPacketOverheadBytes } from './bounds/relay.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
 import type { RoomRegistry } from './rooms/rooms.js';

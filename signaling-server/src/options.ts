@@ -4,7 +4,7 @@ import {
   IceServerSchema,
   IceServersSchema,
   signalingLimits,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import * as v from 'valibot';
 import { parseOrigin } from './handshake-checks.js';

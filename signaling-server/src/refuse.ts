@@ -1,4 +1,4 @@
-import { type RefusalCode, type RefusedResponse, signalingLimits } from '@quorate/shared/wire';
+import { type RefusalCode, type RefusedResponse, signalingLimits } from '@quorate/runtime/wire';
 
 /** Builds an error reply with a machine-readable code and a human-readable message. */
 export function createRefusal(code: RefusalCode, message: string, retryAfterMs?: number): RefusedResponse {

@@ -1,6 +1,6 @@
-import { TestMember } from '@quorate/shared/testing/member';
-import { isFull } from '@quorate/shared/testing/suite';
-import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import { isFull } from '@quorate/protocols/testing/suite.js';
+import { TestMember } from '@quorate/runtime/testing/member.js';
+import { signalingLimits, signalingVersion } from '@quorate/runtime/wire';
 import { describe, expect, it, vi } from 'vitest';
 import {
   createSocket,

@@ -15,7 +15,7 @@ import {
   type RoomResponse,
   signalingLimits,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import type { Logger } from 'pino';
 import { ApplicationRouter } from './application-router.js';
 import { ApplicationLimiter, JoinAttemptLimiter } from './bounds/join-limiters.js';

@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { signalingVersion } from '@quorate/shared/wire';
+import { signalingVersion } from '@quorate/runtime/wire';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {

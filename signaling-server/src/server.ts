@@ -1,7 +1,7 @@
 import { createServer, type Server as HttpServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, connect, type Socket as NetSocket } from 'node:net';
-import type { IceServer } from '@quorate/shared/wire';
+import type { IceServer } from '@quorate/runtime/wire';
 import { type Logger, pino } from 'pino';
 import { findReachableHost, getLocalUrl, LanAddressMonitor, type ListenAddress } from './addresses.js';
 import { SendBacklog } from './bounds/backlog.js';

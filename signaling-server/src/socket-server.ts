@@ -4,7 +4,7 @@ import {
   type Refusal,
   type ServerToClientEvents,
   signalingLimits,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { Server, type Socket } from 'socket.io';
 import { ConnectionShares } from './bounds/connection-shares.js';
 import type { RefusalLog } from './bounds/logs.js';

@@ -1,7 +1,7 @@
-import type { InvariantReport } from '@quorate/shared/check';
-import type { Observation, SafetyRule } from '@quorate/shared/core';
-import type { ByzantineBehaviourName, FaultWithId, ManualPlay } from '@quorate/shared/faults';
-import type { PauseTrigger } from '@quorate/shared/runtime';
+import type { InvariantReport } from '@quorate/checkers/traces';
+import type { Observation, SafetyRule } from '@quorate/protocols/core';
+import type { PauseTrigger } from '@quorate/runtime';
+import type { ByzantineBehaviourName, FaultWithId, ManualPlay } from '@quorate/runtime/faults';
 
 /* What can be observed about a cluster, whether or not it runs in a room. */
 

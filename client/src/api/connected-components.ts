@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 /**
  * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves

@@ -1,4 +1,4 @@
-import type { Json } from '@quorate/shared/store';
+import type { Json } from '@quorate/protocols/commands';
 
 /** A signed protocol statement. Binary fields are hex-encoded; docs/evidence.md shows how to verify one. */
 export type SignedStatement = {

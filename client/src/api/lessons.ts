@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 
 /**
  * The values from a run that are inserted into a lesson step's text. Node ids are displayed as the nodes'

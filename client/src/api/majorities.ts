@@ -1,5 +1,5 @@
-import { majority } from '@quorate/shared/core';
-import { affectsLink, type FaultWithId } from '@quorate/shared/faults';
+import { majority } from '@quorate/protocols/core';
+import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
 import type { ClusterStatus } from './types.js';
 
 /**

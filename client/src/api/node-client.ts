@@ -1,17 +1,22 @@
-import type { BroadcastId, NodeId, ProtocolKind, RunId } from '@quorate/shared/core';
-import { decodeBroadcastReply } from '@quorate/shared/protocols/common/broadcast';
-import { decodeDecision } from '@quorate/shared/protocols/paxos';
-import type { RequestResult } from '@quorate/shared/runtime';
 import {
   CommandError,
   decodeResult,
   encodeChatCommand,
-  encodeOperation,
   isJson,
   isReadCommand,
-} from '@quorate/shared/store';
-import { maxPayloadPreviewLength } from '@quorate/shared/trace';
-import { decodePayloadForDisplay, decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
+} from '@quorate/protocols/commands';
+import { decodeBroadcastReply } from '@quorate/protocols/common/broadcast';
+import type { BroadcastId, NodeId, ProtocolKind, RunId } from '@quorate/protocols/core';
+import {
+  decodePayloadForDisplay,
+  decodeValue,
+  encodeValue,
+  maxPayloadPreviewLength,
+  WireError,
+} from '@quorate/protocols/encoding';
+import { decodeDecision } from '@quorate/protocols/paxos';
+import type { RequestResult } from '@quorate/runtime';
+import { encodeOperation } from '@quorate/runtime/store';
 import { mapError, QuorateError } from './error.js';
 import { OperationHistory } from './operation-history.js';
 import { toResultBytesOrError } from './request-errors.js';

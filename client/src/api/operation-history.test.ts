@@ -1,4 +1,4 @@
-import { checkLinearizability } from '@quorate/shared/check';
+import { checkLinearizability } from '@quorate/checkers/linearizability';
 import { describe, expect, test } from 'vitest';
 import { OperationHistory } from './operation-history.js';
 

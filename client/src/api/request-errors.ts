@@ -1,4 +1,4 @@
-import type { RequestResult } from '@quorate/shared/runtime';
+import type { RequestResult } from '@quorate/runtime';
 import { QuorateError } from './error.js';
 
 /** The error message for each code with which a request to the cluster can fail. */

@@ -1,5 +1,5 @@
-import type { AnyProtocolManifest } from '@quorate/shared/core';
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
+import type { AnyProtocolManifest } from '@quorate/protocols/core';
+import { findManifest, listProtocolNames } from '@quorate/protocols/manifest';
 import { QuorateError } from './error.js';
 
 /**

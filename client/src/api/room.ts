@@ -1,5 +1,5 @@
-import type { QuotaOverrun } from '@quorate/shared/core';
-import type { Submission } from '@quorate/shared/protocols/custom';
+import type { QuotaOverrun } from '@quorate/protocols/core';
+import type { Submission } from '@quorate/protocols/custom';
 import type { ByzantineNodeInfo, NodeInfo } from './cluster.js';
 import type { CurrentGroup, GroupWork } from './groups.js';
 import type { LessonInfo } from './lessons.js';

@@ -1,5 +1,8 @@
-import type { HistoryLine } from '@quorate/shared/check';
-import type { BroadcastId } from '@quorate/shared/core';
+import type { HistoryLine } from '@quorate/checkers/linearizability';
+import type { Command, CommandResult, Json } from '@quorate/protocols/commands';
+import type { BroadcastId } from '@quorate/protocols/core';
+import type { Submission } from '@quorate/protocols/custom';
+import type { Breakpoint, PauseTrigger } from '@quorate/runtime';
 import type {
   ByzantineBehaviourName,
   ByzantineFaultInput,
@@ -7,11 +10,8 @@ import type {
   ContestedSlot,
   FaultInput,
   ManualChoice,
-} from '@quorate/shared/faults';
-import type { Submission } from '@quorate/shared/protocols/custom';
-import type { Breakpoint, PauseTrigger } from '@quorate/shared/runtime';
-import type { Command, CommandResult, Json } from '@quorate/shared/store';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, SafetyReport } from './cluster.js';
 import type { EquivocationEvidence } from './evidence.js';
 import type { GroupsApi } from './groups.js';

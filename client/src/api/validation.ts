@@ -1,4 +1,12 @@
-import { minClusterSpeed, type NodeId, OptionsError, serverInstanceName } from '@quorate/shared/core';
+import { minClusterSpeed, type NodeId, OptionsError, serverInstanceName } from '@quorate/protocols/core';
+import {
+  type Breakpoint,
+  breakpointSchema,
+  type ManualStep,
+  messageStepKinds,
+  type PauseTrigger,
+  pauseTriggers,
+} from '@quorate/runtime';
 import {
   anyNodeWildcard,
   type ByzantineFault,
@@ -12,15 +20,7 @@ import {
   maxFaults,
   parseByzantineFault,
   parseFault,
-} from '@quorate/shared/faults';
-import {
-  type Breakpoint,
-  breakpointSchema,
-  type ManualStep,
-  messageStepKinds,
-  type PauseTrigger,
-  pauseTriggers,
-} from '@quorate/shared/runtime';
+} from '@quorate/runtime/faults';
 import * as v from 'valibot';
 import { mapError, QuorateError } from './error.js';
 import { maxVoters } from './limits.js';

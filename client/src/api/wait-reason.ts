@@ -1,6 +1,6 @@
-import { byzantineQuorumSize, majority, type NodeId } from '@quorate/shared/core';
-import { affectsLink } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
+import { byzantineQuorumSize, majority, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { affectsLink } from '@quorate/runtime/faults';
 import { isNodeUp } from './availability.js';
 import { findConnectedComponents } from './connected-components.js';
 import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';

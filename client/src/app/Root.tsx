@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { JoinForm } from '../classroom/home/JoinForm.js';

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { normaliseRoomCode, type RoomPolicy } from '@quorate/shared/wire';
+import { normaliseRoomCode, type RoomPolicy } from '@quorate/runtime/wire';
 import {
   type NetworkCheckAddresses,
   resolveNetworkCheckAddresses,

@@ -1,4 +1,5 @@
-import { type AnyProtocol, quorateVersion } from '@quorate/shared/core';
+import type { AnyProtocol } from '@quorate/protocols/core';
+import { quorateVersion } from '@quorate/runtime/util';
 import { h } from 'preact';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';

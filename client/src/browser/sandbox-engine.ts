@@ -1,6 +1,6 @@
 /// <reference types="vite/client" />
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
-import { compileEngine, type Engine } from '@quorate/shared/sdk';
+import { compileEngine, type Engine } from '@quorate/grader/sdk';
 
 /** Returns a function that calls `load` once, and again only after it has failed. */
 function loadOnce<Result>(load: () => Promise<Result>): () => Promise<Result> {

@@ -1,8 +1,8 @@
 import type { ReadonlySignal } from '@preact/signals';
-import type { ProtocolKind } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TimedAction } from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { ProtocolKind } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import type { TimedAction } from '@quorate/simulator';
 import { QuorateError } from '../api/error.js';
 import type {
   ActiveFault,

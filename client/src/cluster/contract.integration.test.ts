@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 import type { ClientApi } from '../api/types.js';

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { RoomSignals } from '../room/index.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import { idleStatus, ObservedRuns } from '../room/monitor/observed-run.js';

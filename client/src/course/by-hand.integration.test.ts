@@ -1,5 +1,5 @@
-import { assert } from '@quorate/shared/core';
-import { isFull } from '@quorate/shared/testing/suite';
+import { assert } from '@quorate/protocols/core';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, it } from 'vitest';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../testing/labs/solo-lab.js';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { listAssignments } from '@quorate/shared/assignments';
+import { listAssignments } from '@quorate/grader/assignments';
 import { describe, expect, it } from 'vitest';
 import { getModel } from '../../testing/lab-fuzzer/models.js';
 import { solutions } from '../../testing/labs/solutions.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { Lab } from '../activities/lab/lab.js';
 import type { CourseEntry } from '../activities/lesson/lesson.js';
 import type { Curriculum } from '../classroom/curriculum.js';

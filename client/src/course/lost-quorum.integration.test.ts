@@ -1,4 +1,4 @@
-import { assert, majority } from '@quorate/shared/core';
+import { assert, majority } from '@quorate/protocols/core';
 import { expect, it } from 'vitest';
 import { findRoles } from '../../testing/labs/players.js';
 import { playSoloRound } from '../../testing/labs/solo-lab.js';

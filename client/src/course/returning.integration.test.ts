@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { labTimeoutMs, startRoomLab } from '../../testing/labs/room-lab.js';
 import { getSolution } from '../../testing/labs/solutions.js';

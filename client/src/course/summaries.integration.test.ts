@@ -1,4 +1,4 @@
-import { measureSingleCommandCost } from '@quorate/shared/simulator';
+import { measureSingleCommandCost } from '@quorate/simulator';
 import { afterEach, expect, it } from 'vitest';
 import { languageCodes, setLanguage } from '../ui/text/language.js';
 import { findLesson, summaryNames } from './curriculum.js';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { countTaps, labTimeoutMs, startRoomLab } from '../../testing/labs/room-lab.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';

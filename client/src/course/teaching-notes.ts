@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { findProse } from '../ui/text/prose.js';
 
 /** What a teacher's sheet adds to the text that the students see. */

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { expect, it } from 'vitest';
 import { startRoomLab } from '../../testing/labs/room-lab.js';
 import { followRoom, teachLesson } from '../../testing/lessons/teach-lesson.js';

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import { assignmentsText, toAssignmentLanguage } from '@quorate/shared/assignments';
+import { assignmentsText, toAssignmentLanguage } from '@quorate/grader/assignments';
 import { language } from '../ui/text/language.js';
 
 /** The language in which the page shows the assignments. */

@@ -5,7 +5,7 @@ import {
   decodeCourseFragment,
   encodeCourseFragment,
   type Violation,
-} from '@quorate/shared/assignments';
+} from '@quorate/grader/assignments';
 import * as v from 'valibot';
 import { listOtherDrafts, readDraft } from '../browser/drafts.js';
 import { loadPreference, savePreference } from '../preferences.js';

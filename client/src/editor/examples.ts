@@ -1,5 +1,5 @@
-const folder = '../../../shared/examples/starters/';
-const files = import.meta.glob<string>('../../../shared/examples/starters/*.js', {
+const folder = '../../../shared/protocols/examples/starters/';
+const files = import.meta.glob<string>('../../../shared/protocols/examples/starters/*.js', {
   query: '?raw',
   import: 'default',
   eager: true,

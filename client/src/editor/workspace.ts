@@ -14,8 +14,8 @@ import {
   replayFragmentPrefix,
   type Stage,
   type Violation,
-} from '@quorate/shared/assignments';
-import { programLimits } from '@quorate/shared/sdk';
+} from '@quorate/grader/assignments';
+import { programLimits } from '@quorate/grader/sdk';
 import { writePlaygroundScript } from '../browser/drafts.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
 import { assignmentLanguage } from './assignment-text.js';

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { ClusterStatus } from '../api/types.js';

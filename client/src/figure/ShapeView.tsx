@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { Component } from 'preact';
 import { getEpochColourCssVar } from '../ui/theme.js';
 import { type LinkLine, measureDistance, type Shape, type Subject, type Tone } from './shapes.js';

@@ -1,4 +1,4 @@
-import { splitGraphemes } from '@quorate/shared/core';
+import { splitGraphemes } from '@quorate/protocols/core';
 import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 import { redact } from '../ui/redaction/redact.js';
 

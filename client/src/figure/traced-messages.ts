@@ -1,5 +1,5 @@
-import { clientInstanceName, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { clientInstanceName, type MessageDisplayInfo, type NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { getContentKey } from '../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../cluster/state/view-state/state.js';
 

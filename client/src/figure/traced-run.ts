@@ -1,5 +1,5 @@
-import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { hasCrashed } from '../api/availability.js';
 import type { CrashedNode, Scene } from '../api/lessons.js';
 import type { ActiveFault } from '../api/types.js';

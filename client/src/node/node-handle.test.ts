@@ -1,4 +1,4 @@
-import type { AdminAction } from '@quorate/shared/core';
+import type { AdminAction } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../testing/net/virtual-network.js';
 import { createChannelPair, createFakeKeyPair } from '../../testing/node/virtual-ports.js';

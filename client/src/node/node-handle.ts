@@ -1,6 +1,6 @@
-import type { AdminAction, NodeId, QuotaOverrun, RunId } from '@quorate/shared/core';
-import type { BreakpointHit, ManualStep, ManualStepError, RequestResult } from '@quorate/shared/runtime';
-import type { WireErrorCode } from '@quorate/shared/wire';
+import type { AdminAction, NodeId, QuotaOverrun, RunId } from '@quorate/protocols/core';
+import type { WireErrorCode } from '@quorate/protocols/encoding';
+import type { BreakpointHit, ManualStep, ManualStepError, RequestResult } from '@quorate/runtime';
 import type { Scheduler } from '../net/index.js';
 import type { StoredKeys } from './keys/index.js';
 import { NodeSettings } from './node-settings.js';

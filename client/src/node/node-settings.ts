@@ -1,6 +1,6 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec } from '@quorate/shared/faults';
-import type { Membership } from '@quorate/shared/runtime';
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import type { Membership } from '@quorate/runtime';
+import type { ByzantineSpec } from '@quorate/runtime/faults';
 import type { NodeAdmission, RunConfig, ToWorkerMessage } from './worker/messages.js';
 
 /**

@@ -1,4 +1,4 @@
-import { nextFloat, seedRandom } from '@quorate/shared/core';
+import { nextFloat, seedRandom } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
 

@@ -1,9 +1,9 @@
 // @module-tag seeded
 
-import { isLeader, type NodeId, type Observation } from '@quorate/shared/core';
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
-import { isFull } from '@quorate/shared/testing/suite';
+import { isLeader, type NodeId, type Observation } from '@quorate/protocols/core';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/node-appearance.js';

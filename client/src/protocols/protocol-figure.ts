@@ -1,4 +1,4 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import type { ActiveFault } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { NodeView, TrackedMessage, ViewState } from '../cluster/state/view-state/state.js';

@@ -1,5 +1,5 @@
 import type { ReadonlySignal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { TraceRules } from '../cluster/state/trace-rules.js';

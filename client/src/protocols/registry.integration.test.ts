@@ -1,6 +1,6 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { toEventLogItem } from '../cluster/state/view-state/event-log.js';
 import { getProtocolView, protocolViews } from './registry.js';

@@ -1,4 +1,4 @@
-import { isProtocolName, type ProtocolName } from '@quorate/shared/manifest';
+import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
 import { bestEffortView } from './best-effort/view.js';
 import { customView } from './custom/view.js';
 import { gossipView } from './gossip/view.js';

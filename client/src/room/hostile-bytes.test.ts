@@ -1,11 +1,12 @@
 // @module-tag seeded
 
 import { constants, deflateRawSync } from 'node:zlib';
-import { seedRandom } from '@quorate/shared/core';
-import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
-import { parseTraceEvent } from '@quorate/shared/trace';
-import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
+import { seedRandom } from '@quorate/protocols/core';
+import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding';
+import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { parseTraceEvent } from '@quorate/runtime/trace';
+import { inflate } from '@quorate/runtime/wire';
+import { generateMalformedBytes, mutateBytes, mutateValue } from '@quorate/simulator/fuzz';
 import { describe, expect, test } from 'vitest';
 import { createFakeTicket, createForwardedSignal } from '../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../testing/net/virtual-network.js';

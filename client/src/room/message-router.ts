@@ -1,4 +1,5 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
 import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
 import type { RoomComponents } from './room-components.js';
 import type { TabRecord } from './tabs/roster.js';

@@ -1,11 +1,11 @@
+import { encodeValue } from '@quorate/protocols/encoding';
 import {
   decodeTraceEvents,
   deflate,
-  encodeValue,
   MemberJoinedSchema,
   TicketSchema,
   traceCompressionDictionary,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { createFakeTicket } from '../../testing/net/virtual-identity.js';

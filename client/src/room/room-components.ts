@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { Listeners } from '../net/index.js';
 import { AdmittedMembers } from './admission/admitted-members.js';
 import { ByzantineController } from './byzantine/byzantine-controller.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { QuorateError } from '../api/error.js';
 import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';

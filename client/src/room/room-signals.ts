@@ -1,6 +1,6 @@
 import { batch, type Signal, signal } from '@preact/signals';
-import { Throttle } from '@quorate/shared/core';
-import { indicatesBusyNode, maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
+import { indicatesBusyNode, maxTraceDelayMs, type TraceEvent } from '@quorate/runtime/trace';
+import { Throttle } from '@quorate/runtime/util';
 import type {
   ActiveFault,
   ClusterStatus,

@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { Submission } from '@quorate/shared/protocols/custom';
-import type { Member } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import type { Submission } from '@quorate/protocols/custom';
+import type { Member } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';

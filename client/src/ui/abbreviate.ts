@@ -1,4 +1,4 @@
-import { splitGraphemes } from '@quorate/shared/core';
+import { splitGraphemes } from '@quorate/protocols/core';
 
 /** Names and commands of up to this many characters are not abbreviated. */
 const maxFullLength = 16;

@@ -1,4 +1,4 @@
-import { splitGraphemes } from '@quorate/shared/core';
+import { splitGraphemes } from '@quorate/protocols/core';
 
 /** Returns the first grapheme of a name in upper case. */
 export function getNameInitial(name: string): string {

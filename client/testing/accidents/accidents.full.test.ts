@@ -1,5 +1,5 @@
 // @module-tag seeded
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { describe, test } from 'vitest';
 import { offlinePresses } from './offline.js';
 import { reloadingAuthors } from './reloads.js';

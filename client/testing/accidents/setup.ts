@@ -1,4 +1,4 @@
-import { assert, nextFloat, seedRandom } from '@quorate/shared/core';
+import { assert, nextFloat, seedRandom } from '@quorate/protocols/core';
 import { onTestFinished } from 'vitest';
 import type { LabDriver } from '../../src/activities/lab/driver.js';
 import { initialProgress, type LabProgress } from '../../src/api/labs.js';

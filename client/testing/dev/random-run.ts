@@ -1,4 +1,4 @@
-import { type AnyProtocol, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { type AnyProtocol, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import { QuorateError } from '../../src/api/error.js';
 import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import type { Stage } from '../../src/activities/stage/stage.js';
 import type { PollsApi } from '../../src/api/types.js';

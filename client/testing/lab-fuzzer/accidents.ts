@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { byzantineStrategies } from '@quorate/shared/faults';
+import type { NodeId } from '@quorate/protocols/core';
+import { byzantineStrategies } from '@quorate/runtime/faults';
 import { without } from '../../src/activities/stage/nodes.js';
 import { type ClusterControl, requireControl } from '../../src/cluster/cluster.js';
 import { createBidirectionalFaults, createClockFault } from '../../src/cluster/state/faults/node-faults.js';

@@ -1,4 +1,4 @@
-import { assert, nextInt, seedRandom } from '@quorate/shared/core';
+import { assert, nextInt, seedRandom } from '@quorate/protocols/core';
 import { onTestFinished, vi } from 'vitest';
 import { findGoal, findOutcome } from '../../src/activities/lab/progress.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import type { Round } from '../../src/activities/lab/lab.js';
 import type { RoundModel, RoundModels } from './round-model.js';
 import { agreeWithPaxos } from './rounds/agree-with-paxos.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { LabMove } from '../../src/activities/lab/lab.js';
 import { labSpeed } from '../../src/activities/lab/round-parts.js';
 import { requireControl } from '../../src/cluster/cluster.js';

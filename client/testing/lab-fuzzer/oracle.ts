@@ -1,6 +1,6 @@
-import { getEpochAtIndex, type NodeId, serverInstanceName } from '@quorate/shared/core';
-import { Runtime } from '@quorate/shared/runtime';
-import { type TraceEventBody, TraceRecorder } from '@quorate/shared/trace';
+import { getEpochAtIndex, type NodeId, serverInstanceName } from '@quorate/protocols/core';
+import { Runtime } from '@quorate/runtime';
+import { type TraceEventBody, TraceRecorder } from '@quorate/runtime/trace';
 import { type LabProgress, noAttempt } from '../../src/api/labs.js';
 import type { PhoneRoom } from './phone-room.js';
 

@@ -1,4 +1,4 @@
-import { nextFloat, seedRandom } from '@quorate/shared/core';
+import { nextFloat, seedRandom } from '@quorate/protocols/core';
 import { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualServerConnection } from '../simulated-room/simulated-signaling-server.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

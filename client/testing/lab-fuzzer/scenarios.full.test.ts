@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { without } from '../../src/activities/stage/nodes.js';
 import { requireControl } from '../../src/cluster/cluster.js';

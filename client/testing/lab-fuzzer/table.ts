@@ -1,4 +1,4 @@
-import { nextBoolean, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { nextBoolean, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import type { LabDriver } from '../../src/activities/lab/driver.js';
 import type { Lab } from '../../src/activities/lab/lab.js';
 import { StageCancelledError } from '../../src/activities/stage/stage.js';

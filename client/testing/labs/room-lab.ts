@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { LabDriver } from '../../src/activities/lab/driver.js';
 import type { Lab } from '../../src/activities/lab/lab.js';
 import { createGroupStore } from '../../src/classroom/lab/group-store.js';

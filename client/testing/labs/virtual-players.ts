@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import type { Task } from '../../src/activities/lab/by-hand/task.js';
 import type { LabDriver, LabScheduler } from '../../src/activities/lab/driver.js';
 import type { RoundContext } from '../../src/activities/lab/lab.js';

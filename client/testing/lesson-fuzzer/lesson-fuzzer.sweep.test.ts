@@ -1,4 +1,4 @@
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { test } from 'vitest';
 import { fuzzCases } from './fuzz-lesson.js';
 

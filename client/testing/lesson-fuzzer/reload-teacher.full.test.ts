@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { describe, it } from 'vitest';
 import { course } from '../../src/course/curriculum.js';
 import { reloadCases, reloadTeacher } from './reload-teacher.js';

@@ -1,5 +1,5 @@
-import { assert, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { byzantineStrategies } from '@quorate/shared/faults';
+import { assert, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/protocols/core';
+import { byzantineStrategies } from '@quorate/runtime/faults';
 import { QuorateError } from '../../src/api/error.js';
 import { encodeBroadcast, encodeProposal } from '../../src/api/node-client.js';
 import { requireProtocol } from '../../src/api/require-protocol.js';

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { setCurriculum } from '../../src/classroom/curriculum.js';
 import { answerQuestion, createPrimaryAction } from '../../src/classroom/lesson/actions.js';
 import type { ClassLesson } from '../../src/classroom/lesson/class-lesson.js';

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { isLastStep, isPollOpen, resolveClassLesson } from '../../src/classroom/lesson/class-lesson.js';
 import { leaveLesson } from '../../src/classroom/lesson/teaching-session.js';
 import { findLesson } from '../../src/course/curriculum.js';

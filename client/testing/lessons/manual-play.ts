@@ -1,5 +1,4 @@
-import { manualPhases } from '@quorate/shared/core';
-import type { ManualChoice } from '@quorate/shared/faults';
+import { type ManualChoice, manualPhases } from '@quorate/runtime/faults';
 import { expect } from 'vitest';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import { Stage } from '../../src/activities/stage/stage.js';

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import type { CourseEntry } from '../../src/activities/lesson/lesson.js';
 import type { StageClock } from '../../src/activities/stage/stage.js';
 import { setCurriculum } from '../../src/classroom/curriculum.js';

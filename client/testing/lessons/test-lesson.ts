@@ -1,7 +1,7 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
-import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
-import { isFull } from '@quorate/shared/testing/suite';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId, Observation } from '@quorate/protocols/core';
+import { forEachSeed, isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { isFull } from '@quorate/protocols/testing/suite.js';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
 import { ExperimentTrial } from '../../src/activities/lesson/experiment-trial.js';
 import type {

@@ -1,5 +1,5 @@
-import { type RandomState, seedRandom } from '@quorate/shared/core';
-import { forEachSeed, listSeeds } from '@quorate/shared/testing/seeds';
+import { type RandomState, seedRandom } from '@quorate/protocols/core';
+import { forEachSeed, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { expect, it } from 'vitest';
 
 type Options<Name, Situation> = {

@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import type { RealCluster, RealNode } from './real-cluster.js';
 
 /** The parts of a sentence that vary. `nodes` has the named nodes in order, and `n` is the first number. */

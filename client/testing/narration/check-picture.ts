@@ -1,4 +1,4 @@
-import type { MultiPaxosState } from '../../../shared/src/protocols/multi-paxos/state.js';
+import type { MultiPaxosState } from '@quorate/protocols/multi-paxos/state.js';
 import type { Picture } from '../../src/workbench/picture/use-picture.js';
 import type { RealCluster, RealEntry, RealNode } from './real-cluster.js';
 

@@ -1,6 +1,6 @@
-import { pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
-import { getSupportedStrategies } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
+import { pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { getSupportedStrategies } from '@quorate/runtime/faults';
 import { expect, vi } from 'vitest';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';

@@ -1,7 +1,7 @@
 // @module-tag seeded
 
-import { listSeeds } from '@quorate/shared/testing/seeds';
-import { isFull } from '@quorate/shared/testing/suite';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { beforeEach, test } from 'vitest';
 import { stubBrowser } from '../live/virtual-browser.js';
 import { fuzzNarration } from './fuzz-narration.js';

@@ -4,19 +4,19 @@ import {
   type Observation,
   serverInstanceName,
   truncateText,
-} from '@quorate/shared/core';
-import { affectsLink, type Fault } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
-import type { Runtime } from '@quorate/shared/runtime';
-import { describeEntry } from '@quorate/shared/store';
-import { maxCommandTextLength, type TraceEvent } from '@quorate/shared/trace';
-import { formatPayloadPreview } from '@quorate/shared/wire';
+} from '@quorate/protocols/core';
+import { formatPayloadPreview } from '@quorate/protocols/encoding';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { MultiPaxosState } from '@quorate/protocols/multi-paxos/state.js';
+import type { PaxosState } from '@quorate/protocols/paxos/state.js';
+import type { PbftState } from '@quorate/protocols/pbft/state.js';
+import type { RaftState } from '@quorate/protocols/raft/state.js';
+import type { ZabState } from '@quorate/protocols/zab/state.js';
+import type { Runtime } from '@quorate/runtime';
+import { affectsLink, type Fault } from '@quorate/runtime/faults';
+import { describeEntry } from '@quorate/runtime/store';
+import { maxCommandTextLength, type TraceEvent } from '@quorate/runtime/trace';
 import { expect } from 'vitest';
-import type { MultiPaxosState } from '../../../shared/src/protocols/multi-paxos/state.js';
-import type { PaxosState } from '../../../shared/src/protocols/paxos/state.js';
-import type { PbftState } from '../../../shared/src/protocols/pbft/state.js';
-import type { RaftState } from '../../../shared/src/protocols/raft/state.js';
-import type { ZabState } from '../../../shared/src/protocols/zab/state.js';
 import type { RandomRun } from '../dev/random-run.js';
 
 /** A log entry, a PBFT batch, a delivery or an output. `author` is absent if it holds no command. */

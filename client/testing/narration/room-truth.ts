@@ -1,7 +1,7 @@
-import { serverInstanceName } from '@quorate/shared/core';
-import type { Fault } from '@quorate/shared/faults';
-import { Runtime } from '@quorate/shared/runtime';
-import { type TraceEvent, TraceRecorder } from '@quorate/shared/trace';
+import { serverInstanceName } from '@quorate/protocols/core';
+import { Runtime } from '@quorate/runtime';
+import type { Fault } from '@quorate/runtime/faults';
+import { type TraceEvent, TraceRecorder } from '@quorate/runtime/trace';
 import { expect, onTestFinished } from 'vitest';
 import type { ExplainedSentence } from '../../src/protocols/protocol-view.js';
 import type { PhoneRoom } from '../lab-fuzzer/phone-room.js';

@@ -1,12 +1,12 @@
-import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import {
   faultKinds,
   findSimulatedProtocol,
   runSeedSimulation,
   type SeedSimulationOptions,
   simulatedRunId,
-} from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/simulator';
 import type { QuorumConfig } from '../../src/cluster/state/membership/voters.js';
 import { applyTraceEvent, markNodeCrashed } from '../../src/cluster/state/narration/narration.js';
 import type { Narration } from '../../src/cluster/state/narration/narration-state.js';

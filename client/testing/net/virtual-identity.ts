@@ -1,6 +1,7 @@
 import { sha512 } from '@noble/hashes/sha2.js';
-import { nextInt, seedRandom } from '@quorate/shared/core';
-import { encodeValue, type Ticket } from '@quorate/shared/wire';
+import { nextInt, seedRandom } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import type { Ticket } from '@quorate/runtime/wire';
 import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
 import { encodeSignalStatement, type ForwardedSignal } from '../../src/net/signaling/forwarding-messages.js';
 

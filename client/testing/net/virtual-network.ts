@@ -1,4 +1,4 @@
-import { TimerQueue } from '@quorate/shared/core';
+import { TimerQueue } from '@quorate/runtime/util';
 import type { ChannelName } from '../../src/net/framing/index.js';
 import type { Connection, ConnectionEvents, ConnectionFactory } from '../../src/net/mesh/connection.js';
 import type { CertificateFingerprints } from '../../src/net/mesh/fingerprint.js';

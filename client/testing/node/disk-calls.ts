@@ -1,4 +1,4 @@
-import type { Disk, EncodedDiskOp } from '@quorate/shared/runtime';
+import type { Disk, EncodedDiskOp } from '@quorate/runtime';
 
 const area = 'server';
 

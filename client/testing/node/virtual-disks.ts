@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import { DiskError } from '@quorate/shared/runtime';
-import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/shared/simulator';
+import type { NodeId } from '@quorate/protocols/core';
+import { DiskError } from '@quorate/runtime';
+import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/simulator';
 import type { OpenDiskOptions, OpenedDisk } from '../../src/node/disk/index.js';
 
 /** A worker's handle on an open simulated disk. Only the handle with the highest `generation` may write. */

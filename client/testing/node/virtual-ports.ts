@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { equalBytes } from '@quorate/shared/core';
-import { deriveNodeId, encodeTicket } from '@quorate/shared/wire';
+import { equalBytes } from '@quorate/protocols/core';
+import { deriveNodeId, encodeTicket } from '@quorate/runtime/wire';
 import type { Scheduler } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import type { NodeAdmission } from '../../src/node/worker/messages.js';

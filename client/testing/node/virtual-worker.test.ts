@@ -1,9 +1,10 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { getProcessNamesForNode, type NodeId, nextFloat, seedRandom } from '@quorate/shared/core';
-import { findProtocol } from '@quorate/shared/registry';
-import { type Command, decodeResult, encodeOperation } from '@quorate/shared/store';
-import type { TraceEvent } from '@quorate/shared/trace';
-import { decodeTraceEvents, deriveNodeId } from '@quorate/shared/wire';
+import { type Command, decodeResult } from '@quorate/protocols/commands';
+import { getProcessNamesForNode, type NodeId, nextFloat, seedRandom } from '@quorate/protocols/core';
+import { findProtocol } from '@quorate/runtime/registry';
+import { encodeOperation } from '@quorate/runtime/store';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { decodeTraceEvents, deriveNodeId } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from '../../src/node/node-handle.js';
 import type { RunConfig } from '../../src/node/worker/messages.js';

@@ -1,7 +1,7 @@
-import type { AnyProtocol } from '@quorate/shared/core';
-import type { CustomOptions } from '@quorate/shared/protocols/custom';
-import { DiskError } from '@quorate/shared/runtime';
-import { encodeTraceEvents } from '@quorate/shared/wire';
+import type { AnyProtocol } from '@quorate/protocols/core';
+import type { CustomOptions } from '@quorate/protocols/custom';
+import { DiskError } from '@quorate/runtime';
+import { encodeTraceEvents } from '@quorate/runtime/wire';
 import type { Scheduler } from '../../src/net/index.js';
 import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../../src/node/node-handle.js';
 import type { FromWorkerMessage, ToWorkerMessage } from '../../src/node/worker/messages.js';

@@ -1,5 +1,5 @@
-import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
-import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import { nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
 import { createTabRecord } from '../room/fixtures.js';

@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import type { RoomDocument } from '../../src/room/index.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory, ActionOutcome, PerformedAction } from './action-history.js';

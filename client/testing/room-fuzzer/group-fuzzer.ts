@@ -5,7 +5,7 @@ import {
   pickRandom,
   type RandomState,
   seedRandom,
-} from '@quorate/shared/core';
+} from '@quorate/protocols/core';
 import { QuorateError } from '../../src/api/error.js';
 import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';

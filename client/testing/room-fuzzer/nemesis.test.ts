@@ -1,4 +1,4 @@
-import { seedRandom } from '@quorate/shared/core';
+import { seedRandom } from '@quorate/protocols/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { RoomNemesis } from './nemesis.js';

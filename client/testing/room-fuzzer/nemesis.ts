@@ -1,5 +1,5 @@
-import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
-import { deriveNodeId } from '@quorate/shared/wire';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { deriveNodeId } from '@quorate/runtime/wire';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

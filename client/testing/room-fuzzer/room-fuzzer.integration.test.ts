@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fuzzGroups } from './group-fuzzer.js';
 import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';

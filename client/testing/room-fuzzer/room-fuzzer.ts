@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { ActionHistory } from './action-history.js';

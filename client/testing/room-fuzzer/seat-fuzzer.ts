@@ -1,4 +1,4 @@
-import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import { listGroupTabs, returnWithoutStorage } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

@@ -1,6 +1,6 @@
-import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
-import { byzantineStrategies } from '@quorate/shared/faults';
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
+import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { findManifest, listProtocolNames } from '@quorate/protocols/manifest';
+import { byzantineStrategies } from '@quorate/runtime/faults';
 import type { Fault, QuorateApi } from '../../src/api/types.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { RequiredPermission } from './permissions.js';

@@ -1,5 +1,5 @@
 import { sha512 } from '@noble/hashes/sha2.js';
-import { equalBytes, type NodeId } from '@quorate/shared/core';
+import { equalBytes, type NodeId } from '@quorate/protocols/core';
 import { Listeners } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';

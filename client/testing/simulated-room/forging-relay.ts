@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import { parseGossipMessage } from '@quorate/shared/protocols/gossip';
-import { decodeValue } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { decodeValue } from '@quorate/protocols/encoding';
+import { parseGossipMessage } from '@quorate/protocols/gossip';
 import {
   type ControlMessage,
   encodeControlMessage,

@@ -1,10 +1,10 @@
-import { type NodeId, nextFloat, nextInt, type RandomState } from '@quorate/shared/core';
+import { type NodeId, nextFloat, nextInt, type RandomState } from '@quorate/protocols/core';
 import {
   type Credentials,
   deriveNodeId,
   encodeTraceEvents,
   encodeTraceEventsUncompressed,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import {
   type ConnectionEvents,
   createMesh,

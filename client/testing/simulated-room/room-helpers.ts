@@ -1,4 +1,4 @@
-import { encodeFrame } from '@quorate/shared/wire';
+import { encodeFrame } from '@quorate/runtime/wire';
 import type { SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

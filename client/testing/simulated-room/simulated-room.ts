@@ -1,5 +1,5 @@
-import { nextFloat, seedRandom } from '@quorate/shared/core';
-import { deriveNodeId } from '@quorate/shared/wire';
+import { nextFloat, seedRandom } from '@quorate/protocols/core';
+import { deriveNodeId } from '@quorate/runtime/wire';
 import { getHostFingerprint } from '../../src/room/index.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../net/virtual-network.js';
 import { VirtualRelayServer } from '../net/virtual-relay.js';

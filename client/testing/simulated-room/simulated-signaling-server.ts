@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import {
   type AdmissionDecision,
   type Applicant,
@@ -10,7 +10,7 @@ import {
   isTicketRevoked,
   type Member,
   type RoomPolicy,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import type { RoomInfo } from '../../src/api/types.js';
 import type { Scheduler } from '../../src/net/index.js';
 

@@ -1,4 +1,4 @@
-import { type NodeId, nextFloat, type RandomState, seedRandom } from '@quorate/shared/core';
+import { type NodeId, nextFloat, type RandomState, seedRandom } from '@quorate/protocols/core';
 import {
   type AdmissionDecision,
   type Applicant,
@@ -7,7 +7,7 @@ import {
   deriveNodeId,
   isTicketRevoked,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';

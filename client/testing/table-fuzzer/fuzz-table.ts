@@ -1,5 +1,5 @@
-import { assert } from '@quorate/shared/core';
-import { findManifest, getFreeClusterOptions } from '@quorate/shared/manifest';
+import { assert } from '@quorate/protocols/core';
+import { findManifest, getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { onTestFinished } from 'vitest';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { getMinFaultTolerantVoterCount } from '../../src/cluster/state/membership/voters.js';
 import type { Table } from '../lab-fuzzer/table.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

@@ -1,4 +1,4 @@
-import { getFreeClusterOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { describe, expect, test } from 'vitest';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';

@@ -1,4 +1,4 @@
-import { nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
+import { nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
 import type { ConnectionTarget } from './transports.js';
 
 /** The resources available to one attack. All of its choices come from `random`. */

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nextInt, seedRandom } from '@quorate/shared/core';
+import { nextInt, seedRandom } from '@quorate/protocols/core';
 import { httpAttacks } from './http-attacks.js';
 import { socketAttacks } from './socket-attacks.js';
 import { stunAttack } from './stun-attack.js';

@@ -1,8 +1,8 @@
 import { mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { METHODS } from 'node:http';
 import path from 'node:path';
-import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/shared/core';
-import { mutateBytes, randomBytes } from '@quorate/shared/fuzz';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { mutateBytes, randomBytes } from '@quorate/simulator/fuzz';
 import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 import {
   buildEngineIoPath,

@@ -1,7 +1,7 @@
-import { nextBoolean, nextInt, nextUint32, pickRandom, type RandomState } from '@quorate/shared/core';
-import { mutateBytes, mutateValue, randomBytes } from '@quorate/shared/fuzz';
-import { TestMember } from '@quorate/shared/testing/member';
-import { type Credentials, signalingLimits, signalingVersion } from '@quorate/shared/wire';
+import { nextBoolean, nextInt, nextUint32, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { TestMember } from '@quorate/runtime/testing/member.js';
+import { type Credentials, signalingLimits, signalingVersion } from '@quorate/runtime/wire';
+import { mutateBytes, mutateValue, randomBytes } from '@quorate/simulator/fuzz';
 import { type AttackContext, type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 import { generateUnusualHeaders, sendRawHttpRequest } from './http-attacks.js';
 import {

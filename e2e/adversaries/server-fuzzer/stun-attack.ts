@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram';
-import { nextInt, pickRandom } from '@quorate/shared/core';
-import { mutateBytes, randomBytes } from '@quorate/shared/fuzz';
+import { nextInt, pickRandom } from '@quorate/protocols/core';
+import { mutateBytes, randomBytes } from '@quorate/simulator/fuzz';
 import { type FuzzAttack, generateOneOf, generateSeveral } from './attack.js';
 
 /** A binding request (RFC 8489, section 5) with `length` bytes of attributes. */

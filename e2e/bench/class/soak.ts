@@ -1,4 +1,4 @@
-import { formatResults } from '@quorate/shared/testing/results';
+import { formatResults } from '@quorate/simulator/cli/results.js';
 import type { CDPSession, Page } from 'puppeteer-core';
 import { startServer } from '../../support/server.js';
 import { generousRaftTimeouts, getItemOrThrow } from '../../support/tabs.js';

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { TestMember } from '@quorate/shared/testing/member';
+import { TestMember } from '@quorate/runtime/testing/member.js';
 import {
   type ClientToServerEvents,
   type Credentials,
   type RoomResponse,
   type ServerToClientEvents,
   signalingVersion,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { io, type Socket } from 'socket.io-client';
 
 const name = 'Annabelle';

@@ -1,4 +1,4 @@
-import { formatResults } from '@quorate/shared/testing/results';
+import { formatResults } from '@quorate/simulator/cli/results.js';
 import { expect, test } from 'vitest';
 import { collectRuns, tabulateTargets } from './samples.js';
 

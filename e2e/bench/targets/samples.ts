@@ -1,4 +1,4 @@
-import type { ResultTable } from '@quorate/shared/testing/results';
+import type { ResultTable } from '@quorate/simulator/cli/results.js';
 import { log } from '../report-parts.js';
 import { median } from '../statistics.js';
 

@@ -1,6 +1,9 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { hasStoredDisk, removeStoredDisk } from '../../../client/src/node/disk/index.js';
-import { type DiskUnderTest, diskConformanceTests } from '../../../shared/testing/disk-conformance.js';
+import {
+  type DiskUnderTest,
+  diskConformanceTests,
+} from '../../../shared/runtime/testing/disk-conformance.js';
 import type { DiskBackendKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
 

@@ -1,4 +1,4 @@
-import type { DiskAreaContents, DiskErrorCode, DiskStats, EncodedDiskOp } from '@quorate/shared/runtime';
+import type { DiskAreaContents, DiskErrorCode, DiskStats, EncodedDiskOp } from '@quorate/runtime';
 
 export type DiskBackendKind = 'opfs' | 'indexeddb' | 'any';
 

@@ -1,4 +1,4 @@
-import { type Disk, type DiskAreaContents, DiskError, type EncodedDiskOp } from '@quorate/shared/runtime';
+import { type Disk, type DiskAreaContents, DiskError, type EncodedDiskOp } from '@quorate/runtime';
 import type {
   DiskBackendKind,
   DiskRequest,

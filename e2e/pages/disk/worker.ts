@@ -1,4 +1,4 @@
-import { type Disk, DiskError, type DiskStats } from '@quorate/shared/runtime';
+import { type Disk, DiskError, type DiskStats } from '@quorate/runtime';
 import { openDisk, openIndexedDbDisk, openOpfsDisk } from '../../../client/src/node/disk/index.js';
 import type { DiskRequest, DiskResponse, MessageFromDiskWorker, MessageToDiskWorker } from './protocol.js';
 

@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { removeStoredDisk } from '../../../client/src/node/disk/index.js';
 import {
   type ClaimIdentityOptions,

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { evictOldest } from '@quorate/shared/core';
-import { isListed, type RefusedResponse, type RoomPolicy } from '@quorate/shared/wire';
+import { evictOldest } from '@quorate/protocols/core';
+import { isListed, type RefusedResponse, type RoomPolicy } from '@quorate/runtime/wire';
 import type { ServerLimits } from '../limits.js';
 import { createRateLimitRefusal } from '../refuse.js';
 import type { ConnectedClient } from '../rooms/state.js';

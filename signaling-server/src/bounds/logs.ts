@@ -1,4 +1,4 @@
-import type { RefusalCode } from '@quorate/shared/wire';
+import type { RefusalCode } from '@quorate/runtime/wire';
 import type { Logger } from 'pino';
 import type { ServerLimits } from '../limits.js';
 import { RateLimiter } from './rate-limiter.js';

@@ -1,4 +1,4 @@
-import { signalingLimits } from '@quorate/shared/wire';
+import { signalingLimits } from '@quorate/runtime/wire';
 import { describe, expect, it } from 'vitest';
 import { defaultServerLimits } from '../limits.js';
 import {

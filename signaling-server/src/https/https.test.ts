@@ -3,7 +3,7 @@ import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { signalingVersion } from '@quorate/shared/wire';
+import { signalingVersion } from '@quorate/runtime/wire';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../testing/tabs.js';

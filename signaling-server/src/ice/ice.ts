@@ -1,4 +1,4 @@
-import { type IceServer, signalingLimits } from '@quorate/shared/wire';
+import { type IceServer, signalingLimits } from '@quorate/runtime/wire';
 import type { ConnectedClient } from '../rooms/state.js';
 import { createTurnCredentials, type TurnConfig } from './turn.js';
 

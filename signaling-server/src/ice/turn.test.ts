@@ -1,4 +1,4 @@
-import type { IceServer } from '@quorate/shared/wire';
+import type { IceServer } from '@quorate/runtime/wire';
 import { expect, it } from 'vitest';
 import {
   fetchIceServers,

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import type { IceServer } from '@quorate/shared/wire';
+import type { IceServer } from '@quorate/runtime/wire';
 
 /** The URLs of a TURN server and the secret shared with it, as used by coturn's `use-auth-secret`. */
 export type TurnConfig = { readonly urls: readonly string[]; readonly secret: string };

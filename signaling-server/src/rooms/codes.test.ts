@@ -1,4 +1,4 @@
-import { normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
+import { normaliseRoomCode, RoomCodeSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { deriveRoomCode } from './codes.js';

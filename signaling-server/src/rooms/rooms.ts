@@ -6,7 +6,7 @@ import {
   type MemberLeftEvent,
   type RoomPolicy,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { RateMeter } from '../bounds/relay.js';
 import type { ServerLimits } from '../limits.js';
 import type { ConnectedClient, Membership, ReplicatedJoinRecord, Room } from './state.js';

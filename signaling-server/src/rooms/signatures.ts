@@ -9,7 +9,7 @@ import {
   type RoomPolicy,
   type SignatureCheck,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { deriveRoomCode } from './codes.js';
 
 function isValidSignature([publicKey, bytes, signature]: SignatureCheck): boolean {

@@ -1,4 +1,4 @@
-import type { ClientToServerEvents, RoomPolicy, ServerToClientEvents, Ticket } from '@quorate/shared/wire';
+import type { ClientToServerEvents, RoomPolicy, ServerToClientEvents, Ticket } from '@quorate/runtime/wire';
 import type { DefaultEventsMap, Socket } from 'socket.io';
 import type { SendQueue } from '../bounds/backlog.js';
 import type { RateMeter } from '../bounds/relay.js';

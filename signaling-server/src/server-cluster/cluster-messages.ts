@@ -1,4 +1,4 @@
-import type { AdmissionDecision, Applicant, MemberLeftEvent, RoomPolicy } from '@quorate/shared/wire';
+import type { AdmissionDecision, Applicant, MemberLeftEvent, RoomPolicy } from '@quorate/runtime/wire';
 import type { ReplicatedJoinRecord } from '../rooms/state.js';
 
 type Route = { readonly host: string; readonly from: string; readonly to: string };

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { comparePolicies, type RoomPolicy } from '@quorate/shared/wire';
+import { comparePolicies, type RoomPolicy } from '@quorate/runtime/wire';
 import type { Logger } from 'pino';
 import type { DefaultEventsMap, Server } from 'socket.io';
 import type { MessageRouter } from '../message-router.js';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { signalingVersion } from '@quorate/shared/wire';
+import { signalingVersion } from '@quorate/runtime/wire';
 import { createAdapter } from '@socket.io/redis-streams-adapter';
 import { type Command, Redis } from 'ioredis';
 import type { Logger } from 'pino';

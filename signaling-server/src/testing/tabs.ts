@@ -1,4 +1,4 @@
-import { TestMember } from '@quorate/shared/testing/member';
+import { TestMember } from '@quorate/runtime/testing/member.js';
 import {
   type Applicant,
   type ApplyResponse,
@@ -13,7 +13,7 @@ import {
   type ServerToClientEvents,
   type SignalEvent,
   signalingVersion,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished, vi } from 'vitest';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from '../server.js';

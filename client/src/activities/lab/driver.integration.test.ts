@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { findRoles } from '../../../testing/labs/players.js';
 import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../../testing/labs/room-lab.js';

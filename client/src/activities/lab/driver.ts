@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
-import { majority, type NodeId, Throttle } from '@quorate/shared/core';
+import { majority, type NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
 import { isKnownToBeDown, isTabResponding } from '../../api/availability.js';
 import type { GroupAnswer } from '../../api/groups.js';
 import { identifyProgress, type LabProgress } from '../../api/labs.js';

@@ -1,5 +1,5 @@
 import type { ReadonlySignal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { FunctionComponent } from 'preact';
 import type { Facts, StepText } from '../lesson/lesson.js';
 import type { Stage } from '../stage/stage.js';

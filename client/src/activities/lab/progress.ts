@@ -1,4 +1,4 @@
-import { assert, getOwn, type NodeId } from '@quorate/shared/core';
+import { assert, getOwn, type NodeId } from '@quorate/protocols/core';
 import type { GroupAnswer } from '../../api/groups.js';
 import { initialProgress, type LabProgress, type LabSetback, noAttempt } from '../../api/labs.js';
 import { without } from '../stage/nodes.js';

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
 import type { Facts } from '../lesson/lesson.js';

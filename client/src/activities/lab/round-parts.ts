@@ -1,4 +1,4 @@
-import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/shared/core';
+import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protocols/core';
 import { isKnownToBeDown } from '../../api/availability.js';
 import type { NodeSummary } from '../../api/types.js';
 import { requireControl } from '../../cluster/cluster.js';

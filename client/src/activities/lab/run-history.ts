@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId, serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, type NodeId, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { isKnownToBeDown } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 

@@ -1,5 +1,5 @@
 import { batch, signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { ExperimentTrial } from './experiment-trial.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { hasCrashed } from '../../api/availability.js';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';

@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { minCanvases, type Places } from '../../figure/figure.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { NodeId } from '@quorate/protocols/core';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { Stage } from '../stage/stage.js';
 import type { Lesson, Scene, StudentTask } from './lesson.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { LessonWording } from '../../api/types.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';

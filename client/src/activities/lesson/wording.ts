@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { createContext } from 'preact';
 import type { LessonWording, RoomInfo } from '../../api/types.js';
 import { appendKoreanParticle, particlePairs } from '../../ui/text/josa.js';

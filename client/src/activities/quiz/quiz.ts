@@ -1,5 +1,5 @@
 import type { ReadonlySignal } from '@preact/signals';
-import { pickRandom, type RandomState, seedRandom, shuffled } from '@quorate/shared/core';
+import { pickRandom, type RandomState, seedRandom, shuffled } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import type { Stage } from '../stage/stage.js';
 import { createQuizStage } from './set-up.js';

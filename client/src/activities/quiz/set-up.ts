@@ -6,10 +6,10 @@ import {
   type RandomState,
   serverInstanceName,
   shuffled,
-} from '@quorate/shared/core';
-import type { FaultInput } from '@quorate/shared/faults';
-import { createSimulatedIdentity } from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/protocols/core';
+import type { FaultInput } from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { createSimulatedIdentity } from '@quorate/simulator';
 import type { Json } from '../../api/types.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';

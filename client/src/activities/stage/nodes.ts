@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 /** A list of exactly `Count` nodes. */
 export type Nodes<Count extends number, List extends NodeId[] = []> = List['length'] extends Count

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /** The events after which a node usually sends a message. */
 const localCauses: ReadonlySet<TraceEvent['type']> = new Set(['timerFired', 'persisted', 'delivery']);

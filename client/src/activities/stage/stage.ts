@@ -1,8 +1,8 @@
-import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
-import type { FaultInput } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
-import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/runtime';
+import type { FaultInput } from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { ClusterStatus, Command, NodeInfo, Scene, StartOptions } from '../../api/types.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { isTabResponding } from '../../api/availability.js';
 import type { NodeInfo, StartOptions } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';

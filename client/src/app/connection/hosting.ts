@@ -1,5 +1,5 @@
-import { getFreeClusterOptions } from '@quorate/shared/manifest';
-import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/shared/wire';
+import { getFreeClusterOptions } from '@quorate/protocols/manifest';
+import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroupMembers } from '../../api/seating.js';

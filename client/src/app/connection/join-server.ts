@@ -1,4 +1,4 @@
-import type { Credentials, RoomPolicy, Ticket } from '@quorate/shared/wire';
+import type { Credentials, RoomPolicy, Ticket } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';

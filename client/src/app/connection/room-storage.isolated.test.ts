@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
 import { createSigner, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { type Ticket, TicketSchema } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { type Ticket, TicketSchema } from '@quorate/runtime/wire';
 import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../../browser/index.js';

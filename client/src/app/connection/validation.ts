@@ -1,4 +1,4 @@
-import { describeValidationIssues, normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
+import { describeValidationIssues, normaliseRoomCode, RoomCodeSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';

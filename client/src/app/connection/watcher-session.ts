@@ -1,5 +1,5 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import { type Credentials, CredentialsSchema } from '@quorate/shared/wire';
+import { type Credentials, CredentialsSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
 

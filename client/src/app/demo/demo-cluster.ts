@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { type Cluster, withoutControl } from '../../cluster/cluster.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';

@@ -6,7 +6,7 @@ import { useStores } from '../../workbench/stores/index.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';
-import { messageStepKinds } from '@quorate/shared/runtime';
+import { messageStepKinds } from '@quorate/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { Notice } from '../../ui/Notice.js';
 import { outOfOrderDisabledReason, stepMessage } from '../../workbench/inspector/node-actions.js';

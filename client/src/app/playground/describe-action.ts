@@ -1,8 +1,9 @@
-import { clipText, getOwn } from '@quorate/shared/core';
-import { affectsLink, anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
-import type { SimulationAction } from '@quorate/shared/simulator';
-import { formatCommandForDisplay, formatValueText, tryDecodeOperation } from '@quorate/shared/store';
-import { decodePayloadForDisplay } from '@quorate/shared/wire';
+import { tryDecodeOperation } from '@quorate/protocols/commands';
+import { clipText, getOwn } from '@quorate/protocols/core';
+import { decodePayloadForDisplay } from '@quorate/protocols/encoding';
+import { affectsLink, anyNodeWildcard, type FaultWithId } from '@quorate/runtime/faults';
+import { formatCommandForDisplay, formatValueText } from '@quorate/runtime/store';
+import type { SimulationAction } from '@quorate/simulator';
 import type { Json } from '../../api/types.js';
 import { type Cluster, type ClusterBranch, getProtocolKind } from '../../cluster/cluster.js';
 import { groupFaultsForDisplay, type LinkFaultListItem } from '../../cluster/state/faults/fault-lines.js';

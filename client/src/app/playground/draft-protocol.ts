@@ -1,6 +1,6 @@
-import type { AnyProtocol } from '@quorate/shared/core';
-import { createCustomProtocol } from '@quorate/shared/programs';
-import { customManifest } from '@quorate/shared/protocols/custom';
+import { createCustomProtocol } from '@quorate/grader/programs';
+import type { AnyProtocol } from '@quorate/protocols/core';
+import { customManifest } from '@quorate/protocols/custom';
 import { loadEngine } from '../../browser/sandbox-engine.js';
 
 /** Returns the protocol that runs the user's compiled draft of an assignment. */

@@ -1,4 +1,4 @@
-import type { MessageStepKind } from '@quorate/shared/runtime';
+import type { MessageStepKind } from '@quorate/runtime';
 import { requireControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { createMessageStep } from '../../workbench/inspector/node-actions.js';

@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';

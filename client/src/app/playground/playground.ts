@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals';
-import type { AnyProtocol } from '@quorate/shared/core';
+import type { AnyProtocol } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import {

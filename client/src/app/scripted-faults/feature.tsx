@@ -1,5 +1,4 @@
-import { manualPhases } from '@quorate/shared/core';
-import type { ContestedSlot } from '@quorate/shared/faults';
+import { type ContestedSlot, manualPhases } from '@quorate/runtime/faults';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import { getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
 import { startContestedSlot } from '../../course/pbft/contested-slot.js';

@@ -1,7 +1,7 @@
 // @module-tag seeded
 
-import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { nextInt, pickRandom, seedRandom } from '@quorate/protocols/core';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { test } from 'vitest';
 import { type CollusionPlan, runCollusion } from '../../../testing/live/collusion.js';
 

@@ -1,5 +1,5 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { isFull } from '@quorate/shared/testing/suite';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { beforeEach, expect, test } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';

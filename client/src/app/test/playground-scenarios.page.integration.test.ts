@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { without } from '../../activities/stage/nodes.js';

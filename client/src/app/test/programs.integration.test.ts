@@ -1,7 +1,7 @@
-import { createCustomProtocol } from '@quorate/shared/programs';
+import { createCustomProtocol } from '@quorate/grader/programs';
 import { expect, it } from 'vitest';
-import { correctElectionPrograms, doubleVoter } from '../../../../shared/corpus/election/programs.js';
-import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
+import { correctElectionPrograms, doubleVoter } from '../../../../shared/grader/corpus/election/programs.js';
+import { loadEngine, readExample } from '../../../../shared/grader/testing/programs.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { loadAssignments } from '../../room/monitor/assignment-check.js';

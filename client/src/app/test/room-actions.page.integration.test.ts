@@ -1,4 +1,4 @@
-import { isFull } from '@quorate/shared/testing/suite';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { leaveQuorumWithOneAcceptance } from '../../../testing/dev/ui-fixtures.js';

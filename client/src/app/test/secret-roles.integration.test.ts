@@ -1,5 +1,5 @@
-import { manualPhases } from '@quorate/shared/core';
-import { isSecrecyHold } from '@quorate/shared/runtime';
+import { isSecrecyHold } from '@quorate/runtime';
+import { manualPhases } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';

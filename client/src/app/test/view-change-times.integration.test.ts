@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { PhoneRoom } from '../../../testing/lab-fuzzer/phone-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';

@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import type { Lab } from '../../activities/lab/lab.js';
 import type { GroupActivity, GroupReport } from '../../api/types.js';
 import { getMinFaultTolerantVoterCount } from '../../cluster/state/membership/voters.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
-import { maxCounter, type NodeId } from '@quorate/shared/core';
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import { maxCounter, type NodeId } from '@quorate/protocols/core';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import { nextStepShortcut, previousStepShortcut } from '../../activities/lesson/actions.js';
 import { type CourseEntry, experimentStep } from '../../activities/lesson/lesson.js';
 import { describeStepFigure } from '../../activities/lesson/step-figure.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { maxCounter, type NodeId } from '@quorate/shared/core';
+import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { without } from '../../activities/stage/nodes.js';
 import { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed } from '../../activities/stage/start.js';

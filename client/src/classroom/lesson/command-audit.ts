@@ -1,6 +1,6 @@
-import { clientInstanceName, type NodeId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { clientInstanceName, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { Command } from '../../api/types.js';
 
 type TracedCommand = readonly [author: NodeId, id: string];

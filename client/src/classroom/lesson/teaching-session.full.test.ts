@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { forEachSeed, isSweep, listSeeds } from '@quorate/shared/testing/seeds';
+import { forEachSeed, isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { describe, expect, it } from 'vitest';
 import { teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';

@@ -1,4 +1,4 @@
-import { maxCounter } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/protocols/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { teachLesson } from '../../../testing/lessons/teach-lesson.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';

@@ -1,5 +1,5 @@
 import { effect, type Signal, signal, untracked } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { CourseEntry, Scene } from '../../activities/lesson/lesson.js';
 import { LessonRunner } from '../../activities/lesson/lesson-runner.js';
 import type { PlaybackClock } from '../../activities/lesson/playback-clock.js';

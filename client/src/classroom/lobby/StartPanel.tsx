@@ -1,4 +1,4 @@
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
+import { findManifest, listProtocolNames } from '@quorate/protocols/manifest';
 import type { StartOptions } from '../../api/types.js';
 import { canControl, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {

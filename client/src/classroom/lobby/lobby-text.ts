@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import { getLobbyProtocol } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { broadcastLobbyText, lobbyText } from './text.js';

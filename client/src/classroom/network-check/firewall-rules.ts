@@ -1,4 +1,4 @@
-import type { IceServer } from '@quorate/shared/wire';
+import type { IceServer } from '@quorate/runtime/wire';
 import type { NetworkCheckAddresses } from './addresses.js';
 
 /** Traffic from the students' devices that a firewall must allow. */

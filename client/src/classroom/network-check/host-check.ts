@@ -1,5 +1,5 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { IceServer, RoomPolicy } from '@quorate/shared/wire';
+import type { IceServer, RoomPolicy } from '@quorate/runtime/wire';
 import type { SignalingClient } from '../../net/index.js';
 import type { NetworkCheckAddresses } from './addresses.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';

@@ -1,4 +1,4 @@
-import type { Member } from '@quorate/shared/wire';
+import type { Member } from '@quorate/runtime/wire';
 
 /** The member names used in a network check room. Phones identify the host by its name. */
 export const networkCheckMemberNames = { host: 'Check: host', phone: 'Check: phone' } as const;

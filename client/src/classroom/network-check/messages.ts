@@ -1,5 +1,5 @@
-import { KeyedTokenBuckets } from '@quorate/shared/core';
-import { type Json, NodeIdSchema } from '@quorate/shared/wire';
+import { KeyedTokenBuckets } from '@quorate/protocols/core';
+import { type Json, NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners, type SignalingClient } from '../../net/index.js';
 import { NetworkCheckResultsSchema } from './findings.js';

@@ -1,4 +1,4 @@
-import { type Json, signalingLimits } from '@quorate/shared/wire';
+import { type Json, signalingLimits } from '@quorate/runtime/wire';
 import { expect, it } from 'vitest';
 import { Listeners } from '../../net/index.js';
 import type { PartialNetworkCheckResults } from './findings.js';

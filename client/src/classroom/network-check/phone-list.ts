@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { signalingLimits } from '@quorate/shared/wire';
+import { signalingLimits } from '@quorate/runtime/wire';
 import type { PartialNetworkCheckResults } from './findings.js';
 import type { PhoneReport } from './messages.js';
 

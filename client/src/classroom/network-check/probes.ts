@@ -1,5 +1,5 @@
-import { KeyedTokenBuckets } from '@quorate/shared/core';
-import type { IceServer } from '@quorate/shared/wire';
+import { KeyedTokenBuckets } from '@quorate/protocols/core';
+import type { IceServer } from '@quorate/runtime/wire';
 import {
   type Connection,
   type ConnectionEvents,

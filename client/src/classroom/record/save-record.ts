@@ -1,4 +1,4 @@
-import { quoteCsvField } from '@quorate/shared/core';
+import { quoteCsvField } from '@quorate/runtime/util';
 import { saveLines } from '../../ui/platform/save.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import type { Action } from '../../workbench/actions/action.js';

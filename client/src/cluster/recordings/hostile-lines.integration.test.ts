@@ -1,5 +1,5 @@
-import { seedRandom } from '@quorate/shared/core';
-import { mutateValue } from '@quorate/shared/fuzz';
+import { seedRandom } from '@quorate/protocols/core';
+import { mutateValue } from '@quorate/simulator/fuzz';
 import { expect, it } from 'vitest';
 import { buildFinishedRun } from '../../workbench/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';

@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { describe, expect, it } from 'vitest';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
 import type { RecordedRun } from './recorded-run.js';

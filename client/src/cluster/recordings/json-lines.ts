@@ -1,6 +1,7 @@
-import { maxCounter, OptionsError, quorateVersion, type RunId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import { parseTraceEvent } from '@quorate/shared/trace';
+import { maxCounter, OptionsError, type RunId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { parseTraceEvent } from '@quorate/runtime/trace';
+import { quorateVersion } from '@quorate/runtime/util';
 import * as v from 'valibot';
 import type { RecordedRun } from './recorded-run.js';
 

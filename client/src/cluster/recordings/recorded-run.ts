@@ -1,5 +1,5 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /**
  * Records that a node went down or came back. An observer adds these events, because a node cannot report its

@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import { describeTraceEventBody } from '@quorate/shared/simulator';
-import type { MessageId } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { MessageId } from '@quorate/runtime/trace';
+import { describeTraceEventBody } from '@quorate/simulator';
 import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 
 /**

@@ -1,4 +1,4 @@
-import { createSeedOptions, formatSeedQuery, runSeedSimulation } from '@quorate/shared/simulator';
+import { createSeedOptions, formatSeedQuery, runSeedSimulation } from '@quorate/simulator';
 import { describe, expect, it } from 'vitest';
 import { buildFinishedRun } from '../../workbench/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';

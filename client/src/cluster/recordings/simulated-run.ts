@@ -1,4 +1,6 @@
-import { type NodeId, quorateVersion, type Violation } from '@quorate/shared/core';
+import type { NodeId, Violation } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { quorateVersion } from '@quorate/runtime/util';
 import {
   createSeedOptions,
   describeInvariant,
@@ -6,8 +8,7 @@ import {
   runSeedSimulation,
   type SeedSimulationOptions,
   simulatedRunId,
-} from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/simulator';
 import type { PresenceEvent, RecordedRun } from './index.js';
 
 /**

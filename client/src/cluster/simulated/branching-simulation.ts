@@ -6,7 +6,7 @@ import {
   rewindBranch,
   type TimedAction,
   undoLastAction,
-} from '@quorate/shared/simulator';
+} from '@quorate/simulator';
 import type { ClusterBranch, ClusterRewind } from '../cluster.js';
 import { SimulatedCluster } from './simulated-cluster.js';
 import { type RunSetup, type SimulatedNodes, SimulatedRun } from './simulated-run.js';

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { NodeId, ProtocolKind } from '@quorate/shared/core';
-import { type Fault, type FaultWithId, getSupportedStrategies } from '@quorate/shared/faults';
-import { maxBreakpoints, type RequestResult } from '@quorate/shared/runtime';
-import type { SimulationAction } from '@quorate/shared/simulator';
+import type { NodeId, ProtocolKind } from '@quorate/protocols/core';
+import { maxBreakpoints, type RequestResult } from '@quorate/runtime';
+import { type Fault, type FaultWithId, getSupportedStrategies } from '@quorate/runtime/faults';
+import type { SimulationAction } from '@quorate/simulator';
 import { createNotPlayerError, QuorateError } from '../../api/error.js';
 import {
   type EncodedRequest,

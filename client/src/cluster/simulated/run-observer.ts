@@ -1,7 +1,7 @@
-import { type Index, type NodeId, omitLimits, serverInstanceName } from '@quorate/shared/core';
-import { isPauseTriggerEvent } from '@quorate/shared/runtime';
-import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { type Index, type NodeId, omitLimits, serverInstanceName } from '@quorate/protocols/core';
+import { isPauseTriggerEvent } from '@quorate/runtime';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/simulator';
 import type {
   ActiveFault,
   ClusterStatus,

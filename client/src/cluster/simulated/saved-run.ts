@@ -1,5 +1,6 @@
-import { type Branch, simulationActionSchema } from '@quorate/shared/simulator';
-import { decodeValue, deflate, encodeValue, inflate } from '@quorate/shared/wire';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
+import { deflate, inflate } from '@quorate/runtime/wire';
+import { type Branch, simulationActionSchema } from '@quorate/simulator';
 import { base64urlnopad } from '@scure/base';
 import * as v from 'valibot';
 import type { RunSetup } from './simulated-run.js';

@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.js';
 

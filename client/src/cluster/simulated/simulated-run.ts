@@ -1,4 +1,4 @@
-import { type AnyProtocol, type NodeId, parsePublicOptions, type RunId } from '@quorate/shared/core';
+import { type AnyProtocol, type NodeId, parsePublicOptions, type RunId } from '@quorate/protocols/core';
 import {
   ClusterHistory,
   createSimulatedIdentity,
@@ -6,7 +6,7 @@ import {
   type SimulatedIdentity,
   type SimulatedProtocol,
   withoutVerification,
-} from '@quorate/shared/simulator';
+} from '@quorate/simulator';
 import { QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { checkProtocolOptions, parseSpeed, validateVoters } from '../../api/validation.js';

@@ -1,13 +1,13 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { RequestResult } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import type { RequestResult } from '@quorate/runtime';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import {
   createSimulatedIdentity,
   type InteractiveCluster,
   type SimulatedIdentity,
   type SimulationAction,
   simulationActionSchema,
-} from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/simulator';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages } from '../../api/request-errors.js';

@@ -1,4 +1,4 @@
-import { formatCommandText, formatValueText } from '@quorate/shared/store';
+import { formatCommandText, formatValueText } from '@quorate/runtime/store';
 import { describe, expect, it } from 'vitest';
 import { parseCommand } from './parse-command.js';
 

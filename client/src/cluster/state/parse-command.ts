@@ -1,4 +1,4 @@
-import { parseValueText } from '@quorate/shared/store';
+import { parseValueText } from '@quorate/runtime/store';
 import type { Command } from '../../api/types.js';
 
 /** The reason why a line is not a valid command. `unknown` means that it starts with no command's verb. */

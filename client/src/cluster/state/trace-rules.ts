@@ -1,5 +1,5 @@
-import type { MessageDisplayInfo, Observation } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { MessageDisplayInfo, Observation } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { CommandLogEntry } from './narration/command-entry.js';
 import type { Narration } from './narration/narration-state.js';
 import type { EventTime } from './timeline/timeline-events.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { without } from '../../activities/stage/nodes.js';
 import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';

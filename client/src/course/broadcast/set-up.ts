@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { type Nodes, takeNodes, without } from '../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { areConnected, closeUpSpeed, startRun } from '../../activities/stage/start.js';

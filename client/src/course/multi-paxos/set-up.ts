@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { MultiPaxosOptions } from '@quorate/shared/protocols/multi-paxos';
+import type { NodeId } from '@quorate/protocols/core';
+import type { MultiPaxosOptions } from '@quorate/protocols/multi-paxos';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { startRun, watchingSpeed } from '../../activities/stage/start.js';

@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { PaxosOptions } from '@quorate/shared/protocols/paxos';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { PaxosOptions } from '@quorate/protocols/paxos';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected, startRun } from '../../activities/stage/start.js';

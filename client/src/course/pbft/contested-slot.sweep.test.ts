@@ -1,4 +1,4 @@
-import { forEachSeed, listSeeds } from '@quorate/shared/testing/seeds';
+import { forEachSeed, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { test } from 'vitest';
 import { expectAttackToFail, listCombinations } from '../../../testing/lessons/manual-play.js';
 

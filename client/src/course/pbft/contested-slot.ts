@@ -1,6 +1,6 @@
-import { manualPhases, type NodeId } from '@quorate/shared/core';
-import { anyNodeWildcard, type ContestedSlot } from '@quorate/shared/faults';
-import type { HoldableEvent } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import type { HoldableEvent } from '@quorate/runtime';
+import { anyNodeWildcard, type ContestedSlot, manualPhases } from '@quorate/runtime/faults';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected } from '../../activities/stage/start.js';

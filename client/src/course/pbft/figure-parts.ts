@@ -1,4 +1,4 @@
-import { byzantineQuorumSize, type NodeId } from '@quorate/shared/core';
+import { byzantineQuorumSize, type NodeId } from '@quorate/protocols/core';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';
 import type { Figure } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';

@@ -3,8 +3,8 @@ import {
   type Observation,
   type SequenceNumberProgress,
   serverInstanceName,
-} from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { SafetyReport } from '../../api/types.js';
 
 /** Returns a replica's progress at a sequence number, or undefined if it has accepted no PRE-PREPARE for it. */

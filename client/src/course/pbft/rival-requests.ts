@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { ManualChoice } from '@quorate/shared/faults';
+import type { NodeId } from '@quorate/protocols/core';
+import type { ManualChoice } from '@quorate/runtime/faults';
 import { takeNodes, without } from '../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../activities/stage/start.js';

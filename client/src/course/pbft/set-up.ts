@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { startRun, watchingSpeed } from '../../activities/stage/start.js';

@@ -1,5 +1,5 @@
-import { type NodeId, serverInstanceName } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { type NodeId, serverInstanceName } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { type Nodes, takeNodes, without } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed, startRun, watchingSpeed } from '../../activities/stage/start.js';

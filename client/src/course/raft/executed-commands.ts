@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /** Returns the commands that a node has executed, in log order. Replaying an entry after a restart does not count. */
 export function listExecutedCommands(events: readonly TraceEvent[], node: NodeId): readonly string[] {

@@ -1,4 +1,4 @@
-import { getEpochAtIndex, majority, type NodeId } from '@quorate/shared/core';
+import { getEpochAtIndex, majority, type NodeId } from '@quorate/protocols/core';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { voteCount } from '../../figure/parts/details.js';

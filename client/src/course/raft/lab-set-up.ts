@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { findSummary, labSpeed, shortcutMs } from '../../activities/lab/round-parts.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';

@@ -1,4 +1,4 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import { type Nodes, takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected, setUpSpeed, startRun } from '../../activities/stage/start.js';

@@ -1,4 +1,4 @@
-import { getEpochAtIndex, majority, type NodeId, type Observation } from '@quorate/shared/core';
+import { getEpochAtIndex, majority, type NodeId, type Observation } from '@quorate/protocols/core';
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';

@@ -1,5 +1,5 @@
-import { compareIds, type NodeId } from '@quorate/shared/core';
-import { formatCommandText } from '@quorate/shared/store';
+import { compareIds, type NodeId } from '@quorate/protocols/core';
+import { formatCommandText } from '@quorate/runtime/store';
 import { type Nodes, takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed, startRun } from '../../activities/stage/start.js';

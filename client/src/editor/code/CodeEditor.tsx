@@ -1,4 +1,4 @@
-import type { Violation } from '@quorate/shared/assignments';
+import type { Violation } from '@quorate/grader/assignments';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { mapLine } from '../source-lines.js';
 import { editorText } from '../text.js';

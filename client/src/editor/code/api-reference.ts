@@ -1,4 +1,4 @@
-import type { Node, ProtocolDefinition, Tagged } from '@quorate/shared/sdk';
+import type { Node, ProtocolDefinition, Tagged } from '@quorate/grader/sdk';
 
 /** Maps each member of a protocol definition to the signature shown after its name, such as `()`. */
 export const definitionMembers: Record<keyof ProtocolDefinition<object, object, Tagged, Tagged>, string> = {

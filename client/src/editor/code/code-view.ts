@@ -23,7 +23,7 @@ import {
   type ViewUpdate,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import type { Formats } from '@quorate/shared/assignments';
+import type { Formats } from '@quorate/grader/assignments';
 import type { LineMark } from '../replay/run-replay.js';
 import type { EditorText } from '../text.js';
 import { getProtocolCompletions } from './completion.js';

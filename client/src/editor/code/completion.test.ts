@@ -1,6 +1,6 @@
 import { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState } from '@codemirror/state';
-import { defineFormat, naturalNumber } from '@quorate/shared/assignments';
+import { defineFormat, naturalNumber } from '@quorate/grader/assignments';
 import { expect, it } from 'vitest';
 import { getProtocolCompletions } from './completion.js';
 

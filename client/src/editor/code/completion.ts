@@ -4,7 +4,7 @@ import {
   type CompletionResult,
   snippetCompletion,
 } from '@codemirror/autocomplete';
-import { describeFormat, type Format, type Formats } from '@quorate/shared/assignments';
+import { describeFormat, type Format, type Formats } from '@quorate/grader/assignments';
 import { editorText } from '../text.js';
 import { type ApiMember, definitionMembers, describeMembers, nodeMembers } from './api-reference.js';
 

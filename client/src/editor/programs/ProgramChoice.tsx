@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { customManifest } from '@quorate/shared/protocols/custom';
+import { customManifest } from '@quorate/protocols/custom';
 import type { CodeOffer } from '../../api/types.js';
 import { Button } from '../../ui/Button.js';
 import { chooseOptions, getChosenOptions } from '../../workbench/setup/run-choices.js';

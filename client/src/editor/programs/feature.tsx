@@ -1,4 +1,4 @@
-import { customManifest } from '@quorate/shared/protocols/custom';
+import { customManifest } from '@quorate/protocols/custom';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import type { Feature } from '../../workbench/feature.js';

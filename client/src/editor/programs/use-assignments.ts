@@ -1,4 +1,4 @@
-import type { Assignment } from '@quorate/shared/assignments';
+import type { Assignment } from '@quorate/grader/assignments';
 import { useEffect, useMemo } from 'preact/hooks';
 import { assignmentCode, loadAssignments } from '../../room/monitor/assignment-check.js';
 import { language } from '../../ui/text/language.js';

@@ -7,8 +7,8 @@ import {
   type RunEvent,
   type StateField,
   type StepEvent,
-} from '@quorate/shared/assignments';
-import { clipText } from '@quorate/shared/core';
+} from '@quorate/grader/assignments';
+import { clipText } from '@quorate/protocols/core';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { useIsNarrow } from '../../ui/hooks/media-queries.js';

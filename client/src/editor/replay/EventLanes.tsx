@@ -1,5 +1,5 @@
-import type { RunEvent } from '@quorate/shared/assignments';
-import { listNodeIds } from '@quorate/shared/sdk';
+import type { RunEvent } from '@quorate/grader/assignments';
+import { listNodeIds } from '@quorate/grader/sdk';
 import { useMemo } from 'preact/hooks';
 import { drawActor } from '../../figure/parts/actor.js';
 import { drawEvent, drawLifeline, drawMessage } from '../../figure/parts/lanes.js';

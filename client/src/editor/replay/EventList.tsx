@@ -1,5 +1,5 @@
-import { describeEvent, formatValue, type RunEvent } from '@quorate/shared/assignments';
-import { listNodeIds } from '@quorate/shared/sdk';
+import { describeEvent, formatValue, type RunEvent } from '@quorate/grader/assignments';
+import { listNodeIds } from '@quorate/grader/sdk';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';

@@ -1,5 +1,5 @@
-import { describeExample, describeStep, formatValue, type Stall } from '@quorate/shared/assignments';
-import { clipText } from '@quorate/shared/core';
+import { describeExample, describeStep, formatValue, type Stall } from '@quorate/grader/assignments';
+import { clipText } from '@quorate/protocols/core';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { PanelView } from '../../figure/FigureView.js';
 import { clusterLogs } from '../../figure/parts/cluster-logs.js';

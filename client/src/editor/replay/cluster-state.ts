@@ -1,6 +1,6 @@
-import type { Recording, StepEvent } from '@quorate/shared/assignments';
-import { clipText } from '@quorate/shared/core';
-import { listNodeIds, type NodeState } from '@quorate/shared/sdk';
+import type { Recording, StepEvent } from '@quorate/grader/assignments';
+import { listNodeIds, type NodeState } from '@quorate/grader/sdk';
+import { clipText } from '@quorate/protocols/core';
 
 export type ReplayedNode = {
   readonly id: string;

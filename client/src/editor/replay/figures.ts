@@ -1,5 +1,5 @@
-import type { RunEvent } from '@quorate/shared/assignments';
-import type { NodeState } from '@quorate/shared/sdk';
+import type { RunEvent } from '@quorate/grader/assignments';
+import type { NodeState } from '@quorate/grader/sdk';
 import type { Panel } from '../../figure/figure.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { type ClusterActor, cluster } from '../../figure/parts/cluster.js';

@@ -1,4 +1,4 @@
-import type { Recording, StepEvent } from '@quorate/shared/assignments';
+import type { Recording, StepEvent } from '@quorate/grader/assignments';
 import { expect, it } from 'vitest';
 import { getClusterState } from './cluster-state.js';
 import { listLogs } from './figures.js';

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
-import { compareStates, type Recording, type RunEvent, type StepEvent } from '@quorate/shared/assignments';
-import { stringifyState } from '@quorate/shared/sdk';
+import { compareStates, type Recording, type RunEvent, type StepEvent } from '@quorate/grader/assignments';
+import { stringifyState } from '@quorate/grader/sdk';
 import { type MessagePath, traceMessages } from './space-time.js';
 
 /** A source line that made a call in the current step, or that sent the message which the step handles. */

@@ -1,4 +1,4 @@
-import type { Envelope, Recording, RunEvent } from '@quorate/shared/assignments';
+import type { Envelope, Recording, RunEvent } from '@quorate/grader/assignments';
 
 /** The path of one copy of a message. Positions are indexes of events. */
 export type MessagePath = Envelope & {

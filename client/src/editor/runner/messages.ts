@@ -6,7 +6,7 @@ import type {
   TestProgress,
   TestResult,
   Violation,
-} from '@quorate/shared/assignments';
+} from '@quorate/grader/assignments';
 
 export type TestTask = {
   /** The id of a built-in assignment, or a course's assignment file. */

@@ -1,4 +1,4 @@
-import type { Violation } from '@quorate/shared/assignments';
+import type { Violation } from '@quorate/grader/assignments';
 import { loadEngineBytes } from '../../browser/sandbox-engine.js';
 import { assignmentLanguage } from '../assignment-text.js';
 import { editorText } from '../text.js';

@@ -1,5 +1,5 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Failure, RunSpec, TestProgress, TestResult, Violation } from '@quorate/shared/assignments';
+import type { Failure, RunSpec, TestProgress, TestResult, Violation } from '@quorate/grader/assignments';
 import { RunReplay } from '../replay/run-replay.js';
 import type { TestTask, WorkerMessage } from './messages.js';
 import { runJob } from './run-job.js';

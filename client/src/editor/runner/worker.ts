@@ -9,8 +9,8 @@ import {
   type RunSpec,
   Tester,
   type TestResult,
-} from '@quorate/shared/assignments';
-import { compileEngine, compileProgram, type Engine, ProgramError } from '@quorate/shared/sdk';
+} from '@quorate/grader/assignments';
+import { compileEngine, compileProgram, type Engine, ProgramError } from '@quorate/grader/sdk';
 import type { Job, TestTask, WorkerMessage } from './messages.js';
 
 const post = (message: WorkerMessage): void => postMessage(message);

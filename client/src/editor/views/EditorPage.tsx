@@ -1,4 +1,5 @@
-import { programLimits } from '@quorate/shared/sdk';
+import { listStages, type Stage } from '@quorate/grader/assignments';
+import { programLimits } from '@quorate/grader/sdk';
 import { useEffect } from 'preact/hooks';
 import { homeText } from '../../classroom/home/text.js';
 import { Button } from '../../ui/Button.js';
@@ -17,7 +18,6 @@ import { ApiPane, ProblemStatementPane } from './ReadingPanes.js';
 import { TestsPane } from './TestsPane.js';
 import { Toolbar } from './Toolbar.js';
 import './editor-page.css';
-import { listStages, type Stage } from '@quorate/shared/assignments';
 import { readDraft } from '../../browser/drafts.js';
 import { Menu } from '../../ui/Menu.js';
 import { listRecentCourses } from '../course.js';

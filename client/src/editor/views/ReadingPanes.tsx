@@ -1,4 +1,4 @@
-import { describeFormat, type Formats } from '@quorate/shared/assignments';
+import { describeFormat, type Formats } from '@quorate/grader/assignments';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';

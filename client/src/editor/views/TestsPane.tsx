@@ -1,4 +1,4 @@
-import type { AssignmentTest } from '@quorate/shared/assignments';
+import type { AssignmentTest } from '@quorate/grader/assignments';
 import { PlayIcon } from '../../ui/icons.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';

@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import type { Arrow } from './arrow.js';
 import type { LocalEvent } from './lanes.js';
 import { markDepartures, type Row } from './sequence.js';

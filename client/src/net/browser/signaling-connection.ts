@@ -5,7 +5,7 @@ import {
   type Member,
   type RefusedResponse,
   signalingVersion,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
 import {

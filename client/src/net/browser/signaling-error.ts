@@ -1,4 +1,9 @@
-import { createValidationRefusal, type Refusal, type RefusalCode, RefusalSchema } from '@quorate/shared/wire';
+import {
+  createValidationRefusal,
+  type Refusal,
+  type RefusalCode,
+  RefusalSchema,
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 
 /** The server's refusal codes, plus the errors that the client detects itself. */

@@ -1,4 +1,4 @@
-import { type ClientToServerEvents, NodeIdSchema, type ServerToClientEvents } from '@quorate/shared/wire';
+import { type ClientToServerEvents, NodeIdSchema, type ServerToClientEvents } from '@quorate/runtime/wire';
 import type { Socket } from 'socket.io-client';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';

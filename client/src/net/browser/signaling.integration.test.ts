@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer } from 'node:net';
-import { TestMember } from '@quorate/shared/testing/member';
-import type { Credentials } from '@quorate/shared/wire';
+import { TestMember } from '@quorate/runtime/testing/member.js';
+import type { Credentials } from '@quorate/runtime/wire';
 import {
   createSignalingServer,
   type SignalingServer,

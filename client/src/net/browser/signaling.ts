@@ -21,7 +21,7 @@ import {
   RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
 import type { RelayPacketTransport } from '../relay/ports.js';

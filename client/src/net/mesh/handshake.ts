@@ -1,4 +1,4 @@
-import { equalBytes } from '@quorate/shared/core';
+import { equalBytes } from '@quorate/protocols/core';
 import { PeerProtocolViolation } from '../framing/index.js';
 import type { AuthFailureReason } from '../types.js';
 import type { CertificateFingerprints } from './fingerprint.js';

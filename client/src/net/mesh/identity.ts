@@ -1,4 +1,4 @@
-import type { Ticket } from '@quorate/shared/wire';
+import type { Ticket } from '@quorate/runtime/wire';
 
 /**
  * Provides this tab's identity and verifies the identities of peers. It returns results through callbacks,

@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createFakeTicket } from '../../../testing/net/virtual-identity.js';

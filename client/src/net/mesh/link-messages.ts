@@ -1,4 +1,5 @@
-import { decodeValue, encodeValue, TicketSchema } from '@quorate/shared/wire';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
+import { TicketSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { linkViolationCodes, PeerProtocolViolation } from '../framing/index.js';
 import { authFailureReasons, linkDownReasons } from '../types.js';

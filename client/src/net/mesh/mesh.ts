@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { KeyedTokenBuckets } from '@quorate/shared/core';
+import { KeyedTokenBuckets } from '@quorate/protocols/core';
 import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
 import { isForwardingFrame } from '../signaling/forwarding-messages.js';
 import { SignalForwarder } from '../signaling/signal-forwarder.js';

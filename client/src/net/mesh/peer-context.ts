@@ -1,4 +1,4 @@
-import type { KeyedTokenBuckets } from '@quorate/shared/core';
+import type { KeyedTokenBuckets } from '@quorate/protocols/core';
 import type { MessageWriter } from '../framing/index.js';
 import type { MeshSignalingMessage } from '../signaling/signals.js';
 import type { MeshListener, Scheduler } from '../types.js';

@@ -1,6 +1,6 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { equalBytes } from '@quorate/shared/core';
-import { decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
+import { equalBytes } from '@quorate/protocols/core';
+import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
 import type { AuthFailureReason } from '../types.js';
 import { LINK_PROTOCOL_VERSION } from './link-messages.js';

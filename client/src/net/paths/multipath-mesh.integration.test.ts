@@ -1,4 +1,4 @@
-import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
+import { nextInt, pickRandom, seedRandom } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import {
   createMultipathHarness,

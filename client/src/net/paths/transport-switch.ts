@@ -1,5 +1,5 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
 import { PeerProtocolViolation } from '../framing/index.js';
 import { MESH_FRAME_TAG } from '../signaling/forwarding-messages.js';

@@ -2,7 +2,7 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { equalBytes } from '@quorate/shared/core';
+import { equalBytes } from '@quorate/protocols/core';
 import type { PacketTamperingKind } from '../types.js';
 
 /*

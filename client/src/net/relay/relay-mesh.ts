@@ -1,6 +1,7 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { evictOldest } from '@quorate/shared/core';
-import { encodeValue, signalingLimits } from '@quorate/shared/wire';
+import { evictOldest } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { signalingLimits } from '@quorate/runtime/wire';
 import type { ConnectionFactory } from '../mesh/connection.js';
 import { createMesh, type MeshOptions } from '../mesh/mesh.js';
 import { decodeSignal } from '../signaling/signals.js';

@@ -1,6 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { nextInt, seedRandom } from '@quorate/shared/core';
-import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire';
+import { nextInt, seedRandom } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
+import { signalingLimits } from '@quorate/runtime/wire';
 import { describe, expect, it } from 'vitest';
 import { ignoredConnectionEvents } from '../../../testing/net/attackers.js';
 import {

@@ -1,6 +1,6 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import { evictOldest } from '@quorate/shared/core';
-import { signalingLimits } from '@quorate/shared/wire';
+import { evictOldest } from '@quorate/protocols/core';
+import { signalingLimits } from '@quorate/runtime/wire';
 import { PacketCipher } from './packets.js';
 import type { EphemeralKeyPair, SignalKeyDirectory } from './ports.js';
 

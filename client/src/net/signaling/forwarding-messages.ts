@@ -1,6 +1,6 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { CounterSchema } from '@quorate/shared/core';
-import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
 import { PeerProtocolViolation } from '../framing/index.js';
 import { LinkTicketSchema } from '../mesh/link-messages.js';

@@ -1,5 +1,5 @@
-import { KeyedTokenBuckets } from '@quorate/shared/core';
-import type { Ticket } from '@quorate/shared/wire';
+import { KeyedTokenBuckets } from '@quorate/protocols/core';
+import type { Ticket } from '@quorate/runtime/wire';
 import type { MeshIdentityProvider } from '../mesh/identity.js';
 
 /** The failed verifications that one neighbour may cause. Beyond them, what it relays is dropped unverified. */

@@ -1,4 +1,4 @@
-import { evictOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/protocols/core';
 
 /** Maximum number of destinations in the routing table. */
 const MAX_TARGETS = 256;

@@ -1,6 +1,6 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { evictOldest, KeyedTokenBuckets } from '@quorate/shared/core';
-import { encodeValue } from '@quorate/shared/wire';
+import { evictOldest, KeyedTokenBuckets } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { PeerProtocolViolation } from '../framing/index.js';
 import { FairTaskQueue } from '../mesh/fair-task-queue.js';
 import type { MeshIdentityProvider } from '../mesh/identity.js';

@@ -1,5 +1,5 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { decodeValue, WireError } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { decodeValue, WireError } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
 import { PeerProtocolViolation } from '../framing/index.js';
 

@@ -1,5 +1,5 @@
-import { type DiskBatch, DiskError } from '@quorate/shared/runtime';
-import { decodeTrustedValue } from '@quorate/shared/wire';
+import { decodeTrustedValue } from '@quorate/protocols/encoding';
+import { type DiskBatch, DiskError } from '@quorate/runtime';
 
 /**
  * Decodes a stored record into the batches of disk writes that it holds. Throws a `DiskError` with the code

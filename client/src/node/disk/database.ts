@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { retryOnce } from '../../browser/index.js';
 

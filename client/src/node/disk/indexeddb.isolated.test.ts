@@ -1,4 +1,4 @@
-import type { Disk } from '@quorate/shared/runtime';
+import type { Disk } from '@quorate/runtime';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { appendEntry, largeEntryBytes, openLog, writeBatch } from '../../../testing/node/disk-calls.js';
 import { openIndexedDbDisk } from './indexeddb.js';

@@ -1,3 +1,4 @@
+import { encodeValue } from '@quorate/protocols/encoding';
 import {
   type DiskArea,
   type DiskBatch,
@@ -6,8 +7,7 @@ import {
   type FullDiskContents,
   GroupCommitDisk,
   replayStoredBatch,
-} from '@quorate/shared/runtime';
-import { encodeValue } from '@quorate/shared/wire';
+} from '@quorate/runtime';
 import { type IDBPDatabase, unwrap } from 'idb';
 import { decodeDiskBatches } from './batch-codec.js';
 import { type DiskOwnerRecord, type DiskSchema, openDatabase } from './database.js';

@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openDisk } from './open.js';
 import { hasStoredDisk } from './stored-disks.js';

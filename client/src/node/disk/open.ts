@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { hasIndexedDbDisk } from './database.js';
 import { openIndexedDbDisk } from './indexeddb.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';

@@ -1,4 +1,4 @@
-import type { Disk, DiskStats } from '@quorate/shared/runtime';
+import type { Disk, DiskStats } from '@quorate/runtime';
 
 /** A browser-backed disk that this worker has opened for exclusive use. */
 export type OpenedDisk = {

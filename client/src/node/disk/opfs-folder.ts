@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/runtime';
+import { DiskError } from '@quorate/runtime';
 import { readWalHeader, walHeaderBytes } from './wal-header.js';
 
 /* The location of this origin's OPFS disks, and the operations that do not open them. */

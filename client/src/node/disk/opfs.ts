@@ -1,4 +1,4 @@
-import { DiskError, GroupCommitDisk } from '@quorate/shared/runtime';
+import { DiskError, GroupCommitDisk } from '@quorate/runtime';
 import { retryOnce, withTimeout } from '../../browser/index.js';
 import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';

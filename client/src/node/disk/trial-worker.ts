@@ -1,5 +1,5 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { DiskAreaContents } from '@quorate/shared/runtime';
+import type { DiskAreaContents } from '@quorate/runtime';
 import { openDisk } from './open.js';
 import { removeStoredDisk } from './stored-disks.js';
 

@@ -1,11 +1,11 @@
+import { encodedValueLimits, encodeValue } from '@quorate/protocols/encoding';
 import {
   DiskArea,
   type DiskBatch,
   DiskError,
   type EncodedDiskOp,
   type FullDiskContents,
-} from '@quorate/shared/runtime';
-import { encodedValueLimits, encodeValue } from '@quorate/shared/wire';
+} from '@quorate/runtime';
 import { describe, expect, it } from 'vitest';
 import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';

@@ -1,11 +1,11 @@
+import { encodeValue } from '@quorate/protocols/encoding';
 import {
   type DiskArea,
   type DiskBatch,
   DiskError,
   type FullDiskContents,
   replayStoredBatch,
-} from '@quorate/shared/runtime';
-import { encodeValue } from '@quorate/shared/wire';
+} from '@quorate/runtime';
 import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
 import { encodeWalHeader, readWalHeader, type WalHeader, walHeaderBytes } from './wal-header.js';

@@ -1,5 +1,5 @@
-import { clipTextToCodePoints, type NodeId } from '@quorate/shared/core';
-import { signalingLimits } from '@quorate/shared/wire';
+import { clipTextToCodePoints, type NodeId } from '@quorate/protocols/core';
+import { signalingLimits } from '@quorate/runtime/wire';
 import { retryOnce } from '../../browser/index.js';
 import { hasStoredDisk, removeStoredDisk } from '../disk/index.js';
 import {

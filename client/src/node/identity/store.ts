@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { DBSchema } from 'idb';
 import { Database } from '../../browser/index.js';
 import { removeStoredDisk } from '../disk/index.js';

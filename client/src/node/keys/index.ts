@@ -1,4 +1,4 @@
-export { deriveNodeId } from '@quorate/shared/wire';
+export { deriveNodeId } from '@quorate/runtime/wire';
 export {
   generateKeys,
   generateKeysWithRawSeed,

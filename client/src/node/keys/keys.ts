@@ -1,6 +1,6 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { evictOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/protocols/core';
 import { withTimeout } from '../../browser/index.js';
 import { queueCpuHeavyTask } from './cpu-task-queue.js';
 import { isUnsafeCurvePoint, verifySignatureStrictly } from './strict.js';

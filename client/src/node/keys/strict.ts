@@ -1,6 +1,6 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { equalBytes } from '@quorate/shared/core';
+import { equalBytes } from '@quorate/protocols/core';
 
 const { Point, etc } = ed25519;
 /** The order of the base point. */

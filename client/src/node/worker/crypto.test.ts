@@ -1,4 +1,4 @@
-import { deriveNodeId } from '@quorate/shared/wire';
+import { deriveNodeId } from '@quorate/runtime/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import {

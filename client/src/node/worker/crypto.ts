@@ -5,17 +5,10 @@ import {
   evictOldest,
   type InstanceName,
   type NodeId,
-} from '@quorate/shared/core';
-import type { Crypto } from '@quorate/shared/runtime';
-import {
-  decodeValue,
-  deriveNodeId,
-  encodeValue,
-  getTicketSignature,
-  type Ticket,
-  TicketSchema,
-  WireError,
-} from '@quorate/shared/wire';
+} from '@quorate/protocols/core';
+import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding';
+import type { Crypto } from '@quorate/runtime';
+import { deriveNodeId, getTicketSignature, type Ticket, TicketSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { StoredKeys } from '../keys/index.js';
 import type { NodeAdmission } from './messages.js';

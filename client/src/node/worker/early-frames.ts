@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 /** Maximum number of frames that are held for one peer, and their total size. */
 const limits = { frames: 256, bytes: 256 * 1024 };

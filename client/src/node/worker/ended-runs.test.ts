@@ -1,6 +1,6 @@
-import { Scheduler } from '@quorate/shared/core';
-import { DiskError } from '@quorate/shared/runtime';
-import { createMemoryDisk } from '@quorate/shared/simulator';
+import { DiskError } from '@quorate/runtime';
+import { Scheduler } from '@quorate/runtime/util';
+import { createMemoryDisk } from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { EndedRuns } from './ended-runs.js';
 

@@ -1,5 +1,5 @@
-import { evictOldest, type RunId } from '@quorate/shared/core';
-import type { Disk } from '@quorate/shared/runtime';
+import { evictOldest, type RunId } from '@quorate/protocols/core';
+import type { Disk } from '@quorate/runtime';
 
 /**
  * The storage namespace that holds the list of ended runs. It cannot collide with the namespaces of runs,

@@ -1,5 +1,5 @@
-import { evictOldest, type InstanceName, type RunId, serverInstanceName } from '@quorate/shared/core';
-import type { MessageId, TraceEventBody } from '@quorate/shared/trace';
+import { evictOldest, type InstanceName, type RunId, serverInstanceName } from '@quorate/protocols/core';
+import type { MessageId, TraceEventBody } from '@quorate/runtime/trace';
 
 /** A node is idle once its events have only repeated earlier ones for this many real ms. */
 const idleAfterMs = 2_000;

@@ -1,4 +1,4 @@
-import type { CustomOptions } from '@quorate/shared/protocols/custom';
+import type { CustomOptions } from '@quorate/protocols/custom';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import './main.js';
 import type { ProgramFiles } from './messages.js';
@@ -24,8 +24,8 @@ vi.mock('./node-worker.js', () => ({
 }));
 vi.mock('../disk/index.js', () => ({ openDisk: fakes.openDisk }));
 vi.mock('../keys/index.js', () => ({ verifySignature: fakes.verifySignature }));
-vi.mock('@quorate/shared/programs', () => ({ createCustomProtocol: fakes.createCustomProtocol }));
-vi.mock('@quorate/shared/sdk', () => ({ compileEngine: fakes.compileEngine }));
+vi.mock('@quorate/grader/programs', () => ({ createCustomProtocol: fakes.createCustomProtocol }));
+vi.mock('@quorate/grader/sdk', () => ({ compileEngine: fakes.compileEngine }));
 
 const [environment] = fakes.environments;
 if (environment === undefined) throw new Error('the entry point created no worker');

@@ -1,6 +1,6 @@
-import type { AnyProtocol } from '@quorate/shared/core';
-import type { CustomOptions } from '@quorate/shared/protocols/custom';
-import { encodeTraceEvents } from '@quorate/shared/wire';
+import type { AnyProtocol } from '@quorate/protocols/core';
+import type { CustomOptions } from '@quorate/protocols/custom';
+import { encodeTraceEvents } from '@quorate/runtime/wire';
 import { openDisk } from '../disk/index.js';
 import { signWithKeys, verifySignature } from '../keys/index.js';
 import type { ProgramFiles, ProgramRequest, ToWorkerMessage } from './messages.js';

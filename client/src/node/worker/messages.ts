@@ -1,6 +1,6 @@
-import type { AdminAction, InstanceName, NodeId, QuotaOverrun, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
-import type { CustomOptions } from '@quorate/shared/protocols/custom';
+import type { AdminAction, InstanceName, NodeId, QuotaOverrun, RunId } from '@quorate/protocols/core';
+import type { CustomOptions } from '@quorate/protocols/custom';
+import type { WireErrorCode } from '@quorate/protocols/encoding';
 import type {
   BreakpointHit,
   BreakpointWithId,
@@ -9,9 +9,10 @@ import type {
   ManualStepError,
   Membership,
   RequestResult,
-} from '@quorate/shared/runtime';
-import type { TraceEvent } from '@quorate/shared/trace';
-import type { Ticket, WireErrorCode } from '@quorate/shared/wire';
+} from '@quorate/runtime';
+import type { ByzantineSpec, FaultWithId } from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import type { Ticket } from '@quorate/runtime/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import type { TraceChunk } from './trace-writer.js';

@@ -1,11 +1,13 @@
-import { clientInstanceName, getProcessNamesForNode, serverInstanceName } from '@quorate/shared/core';
-import { createCustomProtocol } from '@quorate/shared/programs';
-import { DiskError, ProgramFailure } from '@quorate/shared/runtime';
-import { type Command, encodeOperation } from '@quorate/shared/store';
-import type { TraceEvent } from '@quorate/shared/trace';
-import { deriveNodeId, encodeTraceEvents, encodeValue } from '@quorate/shared/wire';
+import { createCustomProtocol } from '@quorate/grader/programs';
+import type { Command } from '@quorate/protocols/commands';
+import { clientInstanceName, getProcessNamesForNode, serverInstanceName } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { DiskError, ProgramFailure } from '@quorate/runtime';
+import { encodeOperation } from '@quorate/runtime/store';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { deriveNodeId, encodeTraceEvents } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
-import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
+import { loadEngine, readExample } from '../../../../shared/grader/testing/programs.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { VirtualDisks } from '../../../testing/node/virtual-disks.js';
 import {

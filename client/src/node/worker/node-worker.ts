@@ -1,6 +1,6 @@
-import type { AnyProtocol, NodeId } from '@quorate/shared/core';
-import type { ByzantineSpec } from '@quorate/shared/faults';
-import { customManifest } from '@quorate/shared/protocols/custom';
+import type { AnyProtocol, NodeId } from '@quorate/protocols/core';
+import { customManifest } from '@quorate/protocols/custom';
+import { WireError } from '@quorate/protocols/encoding';
 import {
   type Disk,
   DiskError,
@@ -8,8 +8,8 @@ import {
   type Runtime,
   type RuntimeOptions,
   realTimeTraceOptions,
-} from '@quorate/shared/runtime';
-import { WireError } from '@quorate/shared/wire';
+} from '@quorate/runtime';
+import type { ByzantineSpec } from '@quorate/runtime/faults';
 import type { NodeCrypto } from './crypto.js';
 import { EarlyFrames, NextRunFrames } from './early-frames.js';
 import { EndedRuns } from './ended-runs.js';

@@ -1,7 +1,7 @@
-import type { AnyProtocol, NodeId } from '@quorate/shared/core';
-import type { CustomOptions } from '@quorate/shared/protocols/custom';
-import type { Clock } from '@quorate/shared/runtime';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { AnyProtocol, NodeId } from '@quorate/protocols/core';
+import type { CustomOptions } from '@quorate/protocols/custom';
+import type { Clock } from '@quorate/runtime';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 import type { FromWorkerMessage } from './messages.js';

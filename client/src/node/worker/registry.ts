@@ -3,8 +3,8 @@
  * delay joining a room.
  */
 
-export { findProtocol } from '@quorate/shared/registry';
-export { Runtime } from '@quorate/shared/runtime';
+export { Runtime } from '@quorate/runtime';
+export { findProtocol } from '@quorate/runtime/registry';
 export { NodeCrypto } from './crypto.js';
 export { TimeoutTuner } from './timeout-tuner.js';
 export { TraceReporter } from './trace-reporter.js';

@@ -1,4 +1,4 @@
-import { findProtocol } from '@quorate/shared/registry';
+import { findProtocol } from '@quorate/runtime/registry';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TimeoutTuner } from './timeout-tuner.js';

@@ -1,5 +1,5 @@
-import { byzantineQuorumSize, KeyedTokenBuckets, majority, type NodeId } from '@quorate/shared/core';
-import type { Clock, Network, Run } from '@quorate/shared/runtime';
+import { byzantineQuorumSize, KeyedTokenBuckets, majority, type NodeId } from '@quorate/protocols/core';
+import type { Clock, Network, Run } from '@quorate/runtime';
 import { probeBytes } from './messages.js';
 
 /** The first byte of a probe and of its echo. The second byte is a token. */

@@ -1,6 +1,6 @@
-import type { Observation } from '@quorate/shared/core';
-import { indicatesBusyNode, type TraceEvent, type TraceEventBody } from '@quorate/shared/trace';
-import { decodeTraceEvents, encodeTraceEvents } from '@quorate/shared/wire';
+import type { Observation } from '@quorate/protocols/core';
+import { indicatesBusyNode, type TraceEvent, type TraceEventBody } from '@quorate/runtime/trace';
+import { decodeTraceEvents, encodeTraceEvents } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReporter } from './trace-reporter.js';

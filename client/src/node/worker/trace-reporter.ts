@@ -1,12 +1,7 @@
-import {
-  hasPendingRequest,
-  type Index,
-  type RunId,
-  serverInstanceName,
-  Throttle,
-} from '@quorate/shared/core';
-import { type Runtime, realTimeTraceOptions } from '@quorate/shared/runtime';
-import { maxTraceDelayMs, type TraceEvent } from '@quorate/shared/trace';
+import { hasPendingRequest, type Index, type RunId, serverInstanceName } from '@quorate/protocols/core';
+import { type Runtime, realTimeTraceOptions } from '@quorate/runtime';
+import { maxTraceDelayMs, type TraceEvent } from '@quorate/runtime/trace';
+import { Throttle } from '@quorate/runtime/util';
 import { HeartbeatSampler } from './heartbeat-sampler.js';
 import type { WorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';

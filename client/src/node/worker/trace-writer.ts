@@ -1,5 +1,5 @@
-import { type RunId, serverInstanceName } from '@quorate/shared/core';
-import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
+import { type RunId, serverInstanceName } from '@quorate/protocols/core';
+import { getTraceEventPriority, type TraceEvent } from '@quorate/runtime/trace';
 
 /**
  * An encoded batch of a node's trace events, in two parts. `essential` holds the events that are kept for the

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { LinkRequests, type Network } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import { LinkRequests, type Network } from '@quorate/runtime';
 import { EarlyFrames } from './early-frames.js';
 import type { OutgoingFrame } from './messages.js';
 import type { WorkerPorts } from './ports.js';

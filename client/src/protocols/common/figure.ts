@@ -1,5 +1,5 @@
-import { getOwn } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { getOwn } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { LogSource } from '../../figure/parts/cluster-logs.js';
 import { type Detail, voteCount } from '../../figure/parts/details.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 
 /**
  * An invariant's display name and description. In English, `description` is null, and the description in the

@@ -1,4 +1,4 @@
-import { parseValueText } from '@quorate/shared/store';
+import { parseValueText } from '@quorate/runtime/store';
 import { createValueCell, unknownValue } from '../common/figure.js';
 import { labelsText } from '../common/text.js';
 import type { ProtocolFigure, ReportedNode } from '../protocol-figure.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { redact } from '../../ui/redaction/redact.js';
 import type { EventFields } from '../../ui/text/event-sentences.js';
 import { language } from '../../ui/text/language.js';

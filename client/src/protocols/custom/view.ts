@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';

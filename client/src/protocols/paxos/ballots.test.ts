@@ -1,4 +1,4 @@
-import { emptyLogObservation, type Observation } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { getPaxosNodeState } from './ballots.js';
 

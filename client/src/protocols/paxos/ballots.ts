@@ -1,4 +1,4 @@
-import type { Observation } from '@quorate/shared/core';
+import type { Observation } from '@quorate/protocols/core';
 
 /** A Paxos value as a node reports it in its trace. Equal values have the same `digest`. */
 export type ReportedPaxosValue = { readonly text: string; readonly by: string; readonly digest: string };

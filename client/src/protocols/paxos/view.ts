@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
-import { assignRoles } from '@quorate/shared/protocols/paxos';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { assignRoles } from '@quorate/protocols/paxos';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import * as v from 'valibot';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { withTimelineEvent } from '../../cluster/state/narration/with-timeline-event.js';

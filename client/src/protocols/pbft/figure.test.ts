@@ -1,4 +1,4 @@
-import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
+import type { Observation, SequenceNumberProgress } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { newNodeView } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';

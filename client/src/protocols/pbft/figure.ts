@@ -1,4 +1,4 @@
-import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/shared/core';
+import type { NodeId, SequenceNumberPhase, SequenceWindowProgress } from '@quorate/protocols/core';
 import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
 import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';

@@ -1,4 +1,4 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import { findLatestLedEpoch } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { CommandInVoting } from '../common/log/headline-rules.js';

@@ -1,4 +1,4 @@
-import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { detectPbftPhaseChange, logPhaseChange } from './phase-changes.js';
 

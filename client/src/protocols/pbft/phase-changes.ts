@@ -1,4 +1,4 @@
-import type { Observation, SequenceNumberPhase, SequenceNumberProgress } from '@quorate/shared/core';
+import type { Observation, SequenceNumberPhase, SequenceNumberProgress } from '@quorate/protocols/core';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 
 /**

@@ -1,5 +1,5 @@
-import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
 import { getNodeAppearance } from '../../cluster/state/membership/node-appearance.js';
 import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
 import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';

@@ -1,4 +1,4 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
 import type { Episode, NarratedRun, Progress, ProtocolView } from '../protocol-view.js';

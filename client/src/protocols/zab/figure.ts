@@ -1,4 +1,4 @@
-import { type Epoch, getOwn, type Index, type Observation } from '@quorate/shared/core';
+import { type Epoch, getOwn, type Index, type Observation } from '@quorate/protocols/core';
 import { getStoreContents } from '../../cluster/state/narration/store-contents.js';
 import type { Panel } from '../../figure/figure.js';
 import {

@@ -1,4 +1,4 @@
-import type { Observation } from '@quorate/shared/core';
+import type { Observation } from '@quorate/protocols/core';
 import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import type { NodeView } from '../../cluster/state/view-state/state.js';

@@ -1,6 +1,6 @@
-import { assert } from '@quorate/shared/core';
-import { maxFaults, parseFault } from '@quorate/shared/faults';
-import { signalingLimits, type Ticket } from '@quorate/shared/wire';
+import { assert } from '@quorate/protocols/core';
+import { maxFaults, parseFault } from '@quorate/runtime/faults';
+import { signalingLimits, type Ticket } from '@quorate/runtime/wire';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';

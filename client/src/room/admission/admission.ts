@@ -1,4 +1,4 @@
-import { evictOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/protocols/core';
 import {
   type Credentials,
   comparePolicies,
@@ -9,7 +9,7 @@ import {
   type RoomPolicy,
   signalingLimits,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import { Listeners } from '../../net/index.js';
 import { type SignatureVerifier, verifyDocumentSignatures } from '../document/signed.js';
 

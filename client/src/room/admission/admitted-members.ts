@@ -1,11 +1,11 @@
-import { CounterSchema, type NodeId } from '@quorate/shared/core';
+import { CounterSchema, type NodeId } from '@quorate/protocols/core';
 import {
   findAdmissionRefusal,
   isListed,
   type Member,
   MemberSchema,
   signalingLimits,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { RoomInfo } from '../../api/types.js';
 import type { RoomDocuments } from '../replication/room-documents.js';

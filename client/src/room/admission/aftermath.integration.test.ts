@@ -1,5 +1,5 @@
-import { nextInt, seedRandom } from '@quorate/shared/core';
-import { maxBreakpoints } from '@quorate/shared/runtime';
+import { nextInt, seedRandom } from '@quorate/protocols/core';
+import { maxBreakpoints } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/fixtures.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

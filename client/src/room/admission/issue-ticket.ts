@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { nextCounterValue } from '@quorate/shared/core';
+import { nextCounterValue } from '@quorate/protocols/core';
 import {
   type AdmissionDecision,
   type Applicant,
@@ -10,7 +10,7 @@ import {
   type RoomPolicy,
   signalingLimits,
   type Ticket,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import type { Signer } from '../document/signed.js';
 import type { Room } from '../room.js';
 

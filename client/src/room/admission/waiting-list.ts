@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import { type Applicant, findAdmissionRefusal, signalingLimits } from '@quorate/shared/wire';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
+import { type Applicant, findAdmissionRefusal, signalingLimits } from '@quorate/runtime/wire';
 import type { Scheduler } from '../../net/index.js';
 import type { Admission } from './admission.js';
 

@@ -1,4 +1,4 @@
-import type { Breakpoint } from '@quorate/shared/runtime';
+import type { Breakpoint } from '@quorate/runtime';
 import type { BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';

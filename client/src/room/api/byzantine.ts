@@ -1,4 +1,4 @@
-import type { ByzantineStrategy, ContestedSlot, ManualChoice } from '@quorate/shared/faults';
+import type { ByzantineStrategy, ContestedSlot, ManualChoice } from '@quorate/runtime/faults';
 import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
 import { parseByzantineFaultOrThrow, parseDeal, parseManualChoice } from '../../api/validation.js';
 import { promisify, sendNodeCommand } from './async-commands.js';

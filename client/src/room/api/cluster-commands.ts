@@ -1,6 +1,6 @@
-import type { AdminAction, NodeId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import { describeValidationIssues } from '@quorate/shared/wire';
+import type { AdminAction, NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { LessonView } from '../../api/lessons.js';

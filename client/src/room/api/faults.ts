@@ -1,4 +1,4 @@
-import type { Fault, FaultWithId } from '@quorate/shared/faults';
+import type { Fault, FaultWithId } from '@quorate/runtime/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineApi, Fault as FaultInput, FaultsApi } from '../../api/types.js';
 import {

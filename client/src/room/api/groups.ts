@@ -1,5 +1,5 @@
-import { parsePublicOptions } from '@quorate/shared/core';
-import { describeValidationIssues } from '@quorate/shared/wire';
+import { parsePublicOptions } from '@quorate/protocols/core';
+import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';

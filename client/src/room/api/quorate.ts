@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { QuorateError } from '../../api/error.js';
 import type {
   BreakpointsApi,

@@ -1,4 +1,4 @@
-import { majority, type NodeId } from '@quorate/shared/core';
+import { majority, type NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { requestErrorMessages } from '../../api/request-errors.js';
 import type { QuorateErrorCode } from '../../api/types.js';

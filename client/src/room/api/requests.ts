@@ -1,6 +1,6 @@
-import type { NodeId, ProtocolKind, RunId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import { type Submission, submissionSchema } from '@quorate/shared/protocols/custom';
+import type { NodeId, ProtocolKind, RunId } from '@quorate/protocols/core';
+import { type Submission, submissionSchema } from '@quorate/protocols/custom';
+import { findManifest } from '@quorate/protocols/manifest';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import {

@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { encodeMembershipChallenge, type MembershipProof } from '@quorate/shared/wire';
+import { encodeMembershipChallenge, type MembershipProof } from '@quorate/runtime/wire';
 import type { MeshIdentityProvider } from '../../net/index.js';
 import { deriveNodeId, type UnclaimedIdentity, verifySignature } from '../../node/index.js';
 import type { SignatureVerifier, Signer } from '../document/signed.js';

@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
   createRunEntry,

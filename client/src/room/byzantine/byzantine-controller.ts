@@ -1,10 +1,10 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
+import type { NodeId, RunId } from '@quorate/protocols/core';
 import {
   addManualChoice,
   type ByzantineSpec,
   type ByzantineStrategy,
   type ManualChoice,
-} from '@quorate/shared/faults';
+} from '@quorate/runtime/faults';
 import { createNotPlayerError, QuorateError } from '../../api/error.js';
 import type { StudentTask } from '../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';

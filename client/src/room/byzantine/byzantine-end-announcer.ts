@@ -1,5 +1,5 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineBehaviourName } from '@quorate/shared/faults';
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import type { ByzantineBehaviourName } from '@quorate/runtime/faults';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';

@@ -1,6 +1,6 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
-import { byzantineSpecSchema } from '@quorate/shared/faults';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import { byzantineSpecSchema } from '@quorate/runtime/faults';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 import type { DoneCallback } from '../done-callback.js';

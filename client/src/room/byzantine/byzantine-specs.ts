@@ -1,11 +1,11 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import {
   type ByzantineBehaviourName,
   type ByzantineSpec,
   type ByzantineStrategy,
   getSupportedStrategies,
-} from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
+} from '@quorate/runtime/faults';
 import { QuorateError } from '../../api/error.js';
 import type { RunEntry } from '../document/document.js';
 

@@ -1,5 +1,5 @@
-import type { NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec } from '@quorate/shared/faults';
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import type { ByzantineSpec } from '@quorate/runtime/faults';
 import { listControllers } from '../changes/permissions.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import { listActiveRuns, type RunEntry } from '../document/document.js';

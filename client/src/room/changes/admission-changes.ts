@@ -1,5 +1,5 @@
-import { type NodeId, nextCounterValue } from '@quorate/shared/core';
-import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import { listActiveRuns, type RoomDocument, setSpeed } from '../document/document.js';
 import { startGenerations } from '../document/group-generation.js';

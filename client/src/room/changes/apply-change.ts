@@ -1,6 +1,7 @@
-import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/shared/core';
-import { anyNodeWildcard, maxFaults } from '@quorate/shared/faults';
-import { computeEncodedLength, countHostAppointees, isHostOrCoHost } from '@quorate/shared/wire';
+import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
+import { computeEncodedLength } from '@quorate/protocols/encoding';
+import { anyNodeWildcard, maxFaults } from '@quorate/runtime/faults';
+import { countHostAppointees, isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';

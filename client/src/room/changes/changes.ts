@@ -1,7 +1,7 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { byzantineSpecSchema, maxFaults } from '@quorate/shared/faults';
-import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
-import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { maxBreakpoints, pauseTriggers } from '@quorate/runtime';
+import { byzantineSpecSchema, maxFaults } from '@quorate/runtime/faults';
+import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { identifyProgress, initialProgress } from '../../api/labs.js';
 import { findGroupOf, maxGroupMembers, maxGroups } from '../../api/seating.js';

@@ -1,4 +1,4 @@
-import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { initialProgress } from '../../api/labs.js';
 import { findGroupOf, maxGroupMembers, moveToGroup } from '../../api/seating.js';

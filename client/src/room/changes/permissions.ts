@@ -1,6 +1,6 @@
-import type { NodeId } from '@quorate/shared/core';
-import { anyNodeWildcard, type FaultWithId } from '@quorate/shared/faults';
-import { countHostAppointees } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { anyNodeWildcard, type FaultWithId } from '@quorate/runtime/faults';
+import { countHostAppointees } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';

@@ -1,4 +1,4 @@
-import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { resumeRun } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, updateRun } from '../document/document.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf } from '../../api/seating.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '../../net/index.js';
 import { hashText } from '../hash-text.js';
 import type { RoomDocuments } from '../replication/room-documents.js';

@@ -1,4 +1,5 @@
-import { deflate, encodedValueLimits, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
+import { encodedValueLimits, encodeValue } from '@quorate/protocols/encoding';
+import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { describe, expect, test, vi } from 'vitest';
 import { createFakeIdentityProvider, createFakePublicKey } from '../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';

@@ -1,6 +1,6 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
-import { decodeValue, WireError } from '@quorate/shared/wire';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import { decodeValue, WireError } from '@quorate/protocols/encoding';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
 import { rejectionNoticeRateLimits } from '../rejections.js';
 import type { RoomDocuments } from '../replication/room-documents.js';

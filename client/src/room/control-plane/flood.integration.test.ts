@@ -1,4 +1,5 @@
-import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { changeRoomDocument } from '../api/async-commands.js';

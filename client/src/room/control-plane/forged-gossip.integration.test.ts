@@ -1,4 +1,4 @@
-import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
+import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { afterEach, expect, test, vi } from 'vitest';
 import { getLatestMessageCounts } from '../../../testing/room/message-counts.js';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
 import type { SignedBroadcast } from '../tabs/signed-broadcast.js';

@@ -1,5 +1,5 @@
-import { maxCounter } from '@quorate/shared/core';
-import { encodeValue } from '@quorate/shared/wire';
+import { maxCounter } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { describe, expect, test } from 'vitest';
 import { createTabRecord, signBroadcast } from '../../../testing/room/fixtures.js';
 import type { SignedDocument } from '../document/signed.js';

@@ -1,6 +1,7 @@
-import { CounterSchema, clipText } from '@quorate/shared/core';
-import { maxFaults } from '@quorate/shared/faults';
-import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, clipText } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
+import { maxFaults } from '@quorate/runtime/faults';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
 import { BreakpointIdSchema } from '../document/document.js';

@@ -1,4 +1,4 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '../../net/index.js';
 import { maxTabs } from '../tabs/roster.js';
 

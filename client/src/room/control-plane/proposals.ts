@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { Mesh, Scheduler } from '../../net/index.js';
 import { isController, listSigners } from '../changes/permissions.js';

@@ -1,8 +1,8 @@
-import { quotaKinds } from '@quorate/shared/core';
-import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/shared/faults';
-import { submissionSchema } from '@quorate/shared/protocols/custom';
-import { messageStepKinds } from '@quorate/shared/runtime';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { quotaKinds } from '@quorate/protocols/core';
+import { submissionSchema } from '@quorate/protocols/custom';
+import { messageStepKinds } from '@quorate/runtime';
+import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/runtime/faults';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { type DocumentChange, DocumentChangeSchema, isControl } from '../changes/changes.js';
 import { ServerIdListSchema } from '../document/document.js';

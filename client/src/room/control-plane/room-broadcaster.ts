@@ -1,6 +1,6 @@
-import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
-import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/shared/protocols/gossip';
-import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/shared/wire';
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/protocols/gossip';
+import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/runtime/wire';
 import {
   FairTaskQueue,
   Listeners,

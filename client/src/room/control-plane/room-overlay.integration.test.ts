@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
 import { createFakeIdentityProvider } from '../../../testing/net/virtual-identity.js';

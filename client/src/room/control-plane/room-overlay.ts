@@ -1,4 +1,4 @@
-import type { Effect, NodeId, ProcessEvent } from '@quorate/shared/core';
+import type { Effect, NodeId, ProcessEvent } from '@quorate/protocols/core';
 import {
   type GossipMessage,
   gossipServer,
@@ -6,7 +6,7 @@ import {
   type PlumtreeGossipMessage,
   parseGossipMessage,
   parseGossipOptions,
-} from '@quorate/shared/protocols/gossip';
+} from '@quorate/protocols/gossip';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { Reachability } from '../tabs/reachability.js';
 import {

@@ -1,5 +1,5 @@
-import { type NodeId, type QuotaOverrun, RateQuota, type RateQuotaLimits } from '@quorate/shared/core';
-import { readInflatedLength } from '@quorate/shared/wire';
+import { type NodeId, type QuotaOverrun, RateQuota, type RateQuotaLimits } from '@quorate/protocols/core';
+import { readInflatedLength } from '@quorate/runtime/wire';
 import { Listeners, type Scheduler } from '../../net/index.js';
 import type { ControlMessage } from './messages.js';
 

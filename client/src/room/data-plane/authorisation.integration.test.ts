@@ -1,6 +1,7 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { chooseSessionId, encodeEnvelope, encodeOperation } from '@quorate/shared/store';
-import { encodeValue } from '@quorate/shared/wire';
+import { chooseSessionId, encodeEnvelope } from '@quorate/protocols/commands';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import { encodeOperation } from '@quorate/runtime/store';
 import { describe, expect, test, vi } from 'vitest';
 import { createRunEntry } from '../../../testing/room/fixtures.js';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';

@@ -1,4 +1,4 @@
-import { compareIds, type NodeId } from '@quorate/shared/core';
+import { compareIds, type NodeId } from '@quorate/protocols/core';
 import { BACKUP_CHANNEL_OFFSET, type Mesh, type Scheduler } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 

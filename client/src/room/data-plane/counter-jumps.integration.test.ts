@@ -1,5 +1,5 @@
-import { maxCounter, maxCounterJump } from '@quorate/shared/core';
-import { encodeEnvelope, noOperation } from '@quorate/shared/store';
+import { encodeEnvelope, noOperation } from '@quorate/protocols/commands';
+import { maxCounter, maxCounterJump } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import {
   getTabByIndex,

@@ -4,10 +4,10 @@ import {
   type NodeId,
   parsePublicOptions,
   type RunId,
-} from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { BreakpointHit } from '@quorate/shared/runtime';
-import { listIssuers } from '@quorate/shared/wire';
+} from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { BreakpointHit } from '@quorate/runtime';
+import { listIssuers } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../../api/availability.js';
 import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../node/index.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Mesh } from '../../net/index.js';
 import type { NodeHandle, NodeSettings } from '../../node/index.js';
 import type { Tunnels } from '../tunnels/tunnels.js';

@@ -1,4 +1,4 @@
-import type { RunId } from '@quorate/shared/core';
+import type { RunId } from '@quorate/protocols/core';
 import type { RoomDocumentVersion } from '../document/signed.js';
 
 /** Maximum number of runs whose data a node keeps, including the active one. */

@@ -1,11 +1,11 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import {
   type BreakpointWithId,
   isPauseTriggerEvent,
   isSecrecyHold,
   maxBreakpoints,
   type PauseTrigger,
-} from '@quorate/shared/runtime';
+} from '@quorate/runtime';
 import { QuorateError } from '../../api/error.js';
 import { type BreakpointEntry, nodeRunsServer, type RunEntry } from './document.js';
 

@@ -1,17 +1,16 @@
-import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/shared/core';
-import { byzantineBehaviourNames, faultSchema, maxFaults } from '@quorate/shared/faults';
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
-import { maxPayloadPreviewLength } from '@quorate/shared/trace';
+import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/protocols/core';
+import { computeEncodedLength, maxPayloadPreviewLength } from '@quorate/protocols/encoding';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/runtime';
+import { byzantineBehaviourNames, faultSchema, maxFaults } from '@quorate/runtime/faults';
 import {
   AdmissionRulesSchema,
-  computeEncodedLength,
   DisplayNameSchema,
   NodeIdSchema,
   RoomCodeSchema,
   RoomPolicySchema,
   signalingLimits,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';

@@ -1,7 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes } from '@noble/hashes/utils.js';
-import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
-import { encodeValue, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, compareIds, type NodeId } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers } from '../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../api/types.js';

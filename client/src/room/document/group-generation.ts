@@ -1,5 +1,5 @@
-import { type NodeId, nextCounterValue } from '@quorate/shared/core';
-import { computeEncodedLength } from '@quorate/shared/wire';
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { initialProgress } from '../../api/labs.js';
 import { findGroupOf } from '../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../api/types.js';

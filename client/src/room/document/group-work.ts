@@ -1,5 +1,5 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';
 import type { AnswerTally, GroupAnswer } from '../../api/types.js';

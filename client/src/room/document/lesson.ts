@@ -1,6 +1,7 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { byzantineStrategies } from '@quorate/shared/faults';
-import { computeEncodedLength, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { computeEncodedLength } from '@quorate/protocols/encoding';
+import { byzantineStrategies } from '@quorate/runtime/faults';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxVoters } from '../../api/limits.js';
 

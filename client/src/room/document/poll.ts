@@ -1,5 +1,5 @@
-import { CounterSchema, type NodeId } from '@quorate/shared/core';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, type NodeId } from '@quorate/protocols/core';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxChoiceLength, maxReplyLength } from '../../api/limits.js';

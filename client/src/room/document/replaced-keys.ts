@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { GroupAnswer } from '../../api/groups.js';
 import { findSpare, type Spare } from './spares.js';

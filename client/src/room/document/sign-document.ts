@@ -1,7 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
-import { countHostAppointees, encodeCoHostList, encodePolicy, encodeValue } from '@quorate/shared/wire';
+import { maxCounter, type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { countHostAppointees, encodeCoHostList, encodePolicy } from '@quorate/runtime/wire';
 import type { RoomDocument } from './document.js';
 import {
   type CoHostList,

@@ -3,8 +3,9 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 
 import { isDeepStrictEqual } from 'node:util';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { maxCounter } from '@quorate/shared/core';
-import { encodeCoHostList, encodePolicy, encodeValue } from '@quorate/shared/wire';
+import { maxCounter } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { encodeCoHostList, encodePolicy } from '@quorate/runtime/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';

@@ -1,18 +1,17 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { CounterSchema, equalBytes, type NodeId } from '@quorate/shared/core';
+import { CounterSchema, equalBytes, type NodeId } from '@quorate/protocols/core';
+import { decodeValue, WireError } from '@quorate/protocols/encoding';
 import {
   AppointmentsSchema,
   comparePolicies,
-  decodeValue,
   findPolicyProblem,
   getPolicySignatures,
   NodeIdSchema,
   RoomCodeSchema,
   type RoomPolicy,
   signalingLimits,
-  WireError,
-} from '@quorate/shared/wire';
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { findGroupOf } from '../../api/seating.js';
 import { deriveNodeId } from '../../node/index.js';

@@ -1,6 +1,6 @@
-import { CounterSchema, type NodeId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { Group } from '../../api/groups.js';
 

@@ -1,4 +1,5 @@
-import { maxCounter, type NodeId, Throttle } from '@quorate/shared/core';
+import { maxCounter, type NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../changes/permissions.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';

@@ -1,4 +1,4 @@
-import { assert, maxCounter } from '@quorate/shared/core';
+import { assert, maxCounter } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { startRoomLab } from '../../../testing/labs/room-lab.js';

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { Member } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import type { Member } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import type { DoneCallback } from '../done-callback.js';

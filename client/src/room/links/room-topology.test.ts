@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/reachability.js';
 import { ExtraLinkSelector, RoomTopology } from './room-topology.js';

@@ -1,4 +1,4 @@
-import { compareIds, type NodeId } from '@quorate/shared/core';
+import { compareIds, type NodeId } from '@quorate/protocols/core';
 import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
 import { hashText } from '../hash-text.js';
 import { maxFullMeshSize, minLinksPerTab } from '../tabs/reachability.js';

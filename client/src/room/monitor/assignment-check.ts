@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { InvariantReport } from '@quorate/shared/check';
-import type { NodeId } from '@quorate/shared/core';
-import type { AssignmentMonitor } from '@quorate/shared/programs';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { InvariantReport } from '@quorate/checkers/traces';
+import type { AssignmentMonitor } from '@quorate/grader/programs';
+import type { NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 type Note = Extract<TraceEvent, { type: 'note' }>;
 

@@ -1,20 +1,20 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Json } from '@quorate/protocols/commands';
 import {
   type AnyProtocolManifest,
   evictOldest,
   type NodeId,
   type RunId,
   serverInstanceName,
-} from '@quorate/shared/core';
+} from '@quorate/protocols/core';
 import {
   type DecodedStatement,
   parseEvidence,
   UnsignedEquivocationDetector,
   type UnverifiedEvidence,
-} from '@quorate/shared/evidence';
-import type { Json } from '@quorate/shared/store';
-import type { TraceEvent } from '@quorate/shared/trace';
-import { deriveNodeId } from '@quorate/shared/wire';
+} from '@quorate/runtime/evidence';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { deriveNodeId } from '@quorate/runtime/wire';
 import type { EquivocationEvidence, SignedStatement } from '../../api/evidence.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;

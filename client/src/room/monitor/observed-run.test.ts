@@ -1,5 +1,5 @@
-import type { Observation } from '@quorate/shared/core';
-import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
+import type { Observation } from '@quorate/protocols/core';
+import type { TraceEvent, TraceEventBody } from '@quorate/runtime/trace';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { emptyObservedStatus, ObservedRun, ObservedRuns } from './observed-run.js';
 

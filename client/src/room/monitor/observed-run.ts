@@ -6,9 +6,9 @@ import {
   type Observation,
   type RunId,
   serverInstanceName,
-} from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { maxVoters } from '../../api/limits.js';
 import type { ClusterStatus, NodeSummary } from '../../api/types.js';
 

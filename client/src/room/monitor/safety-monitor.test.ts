@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
 import { SafetyMonitor } from './safety-monitor.js';
 

@@ -1,8 +1,8 @@
-import { type InvariantReport, type InvariantVerdict, TraceInvariantChecker } from '@quorate/shared/check';
-import { listDisabledRules, type NodeId, type RunId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
-import { listTraceInvariants } from '@quorate/shared/trace-invariants';
+import { listTraceInvariants } from '@quorate/checkers/registry';
+import { type InvariantReport, type InvariantVerdict, TraceInvariantChecker } from '@quorate/checkers/traces';
+import { listDisabledRules, type NodeId, type RunId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { SafetyReport } from '../../api/types.js';
 import { AssignmentCheck } from './assignment-check.js';
 

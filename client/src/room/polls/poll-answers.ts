@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError, type QuorateErrorCode } from '../../api/error.js';
 import type { PollInfo } from '../../api/types.js';
 import type { Listeners } from '../../net/index.js';

@@ -1,4 +1,4 @@
-import { encodeTraceEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/runtime/wire';
 import { describe, expect, test, vi } from 'vitest';
 import {
   fillStore,

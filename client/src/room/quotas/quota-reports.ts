@@ -1,4 +1,4 @@
-import type { NodeId, QuotaOverrun } from '@quorate/shared/core';
+import type { NodeId, QuotaOverrun } from '@quorate/protocols/core';
 import type { QuotaReport } from '../../api/types.js';
 import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../changes/permissions.js';

@@ -1,4 +1,5 @@
-import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import {
   fillStore,

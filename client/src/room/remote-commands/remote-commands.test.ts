@@ -1,4 +1,4 @@
-import type { RequestResult } from '@quorate/shared/runtime';
+import type { RequestResult } from '@quorate/runtime';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import {

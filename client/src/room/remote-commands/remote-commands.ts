@@ -1,5 +1,5 @@
-import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/shared/core';
-import type { Submission } from '@quorate/shared/protocols/custom';
+import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/protocols/core';
+import type { Submission } from '@quorate/protocols/custom';
 import { QuorateError } from '../../api/error.js';
 import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
 import type { CodeOffer } from '../../api/types.js';

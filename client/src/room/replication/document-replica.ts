@@ -1,4 +1,4 @@
-import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
+import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
 import { FairTaskQueue, Listeners } from '../../net/index.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { DocumentChange } from '../changes/changes.js';
 import { isController } from '../changes/permissions.js';
 import { countChangesBySigner } from '../document/document.js';

@@ -1,6 +1,6 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { maxCommandTextLength, maxRecentCommands } from '@quorate/shared/trace';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { maxCommandTextLength, maxRecentCommands } from '@quorate/runtime/trace';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxPictureLength } from '../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../api/seating.js';

@@ -1,5 +1,5 @@
-import { CounterSchema, type NodeId, nextCounterValue } from '@quorate/shared/core';
-import { NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { type DocumentChange, DocumentChangeSchema, isControl } from '../changes/changes.js';
 

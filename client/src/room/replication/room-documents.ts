@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Group } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
 import type { DocumentChange } from '../changes/changes.js';

@@ -1,4 +1,4 @@
-import { maxCounter, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { maxCounter, type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
 import { countChangesBySigner } from '../document/document.js';

@@ -1,4 +1,4 @@
-import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/shared/core';
+import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { checkProtocolOptions } from '../../api/validation.js';

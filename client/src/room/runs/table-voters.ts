@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { RoomDocument } from '../document/document.js';
 import { listSpares } from '../document/spares.js';
 import type { Room } from '../room.js';

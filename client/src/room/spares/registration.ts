@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { deriveNodeId, findAdmissionRefusal, isHostOrCoHost, signalingLimits } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { deriveNodeId, findAdmissionRefusal, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf } from '../../api/seating.js';
 import { FairTaskQueue } from '../../net/mesh/fair-task-queue.js';

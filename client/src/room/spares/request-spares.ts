@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import { listSpares } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';

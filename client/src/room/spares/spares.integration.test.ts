@@ -1,4 +1,4 @@
-import { deriveNodeId } from '@quorate/shared/wire';
+import { deriveNodeId } from '@quorate/runtime/wire';
 import { describe, expect, it } from 'vitest';
 import { createFakeSignature } from '../../../testing/net/virtual-identity.js';
 import { createFakeKeyPair } from '../../../testing/node/virtual-ports.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 export type ActingTabCriteria = {
   /** Returns whether a candidate can do the task now. */

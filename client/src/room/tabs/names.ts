@@ -1,5 +1,5 @@
-import { clipTextToCodePoints, type NodeId } from '@quorate/shared/core';
-import { DisplayNameSchema, describeValidationIssues, signalingLimits } from '@quorate/shared/wire';
+import { clipTextToCodePoints, type NodeId } from '@quorate/protocols/core';
+import { DisplayNameSchema, describeValidationIssues, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 

@@ -1,4 +1,4 @@
-import { type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import type { Mesh, MeshIdentityProvider, Scheduler } from '../../net/index.js';
 import { Listeners } from '../../net/index.js';
 import type { RoomDocuments } from '../replication/room-documents.js';

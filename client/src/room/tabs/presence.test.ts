@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';

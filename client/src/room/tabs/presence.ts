@@ -1,4 +1,4 @@
-import { KeyedTokenBuckets, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import { KeyedTokenBuckets, type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { getAvailability } from '../../api/availability.js';
 import type {
   NodeAvailability,

@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import type { Member } from '@quorate/shared/wire';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
+import type { Member } from '@quorate/runtime/wire';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { RoomInfo } from '../../api/types.js';
 import { type LinkDownReason, type LinkInfo, type Mesh, SLOW_ROUND_TRIP_MS } from '../../net/index.js';

@@ -1,5 +1,5 @@
-import { CounterSchema, compareIds, type NodeId } from '@quorate/shared/core';
-import { NodeIdSchema, TicketSchema } from '@quorate/shared/wire';
+import { CounterSchema, compareIds, type NodeId } from '@quorate/protocols/core';
+import { NodeIdSchema, TicketSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners } from '../../net/index.js';
 import { RunIdSchema } from '../document/run-id.js';

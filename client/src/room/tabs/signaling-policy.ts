@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { LinkInfo } from '../../net/index.js';
 import type { RoomDocument } from '../document/document.js';

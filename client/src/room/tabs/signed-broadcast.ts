@@ -1,5 +1,6 @@
-import { CounterSchema } from '@quorate/shared/core';
-import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema } from '@quorate/protocols/core';
+import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 
 /** Maximum payload size of one room broadcast, in bytes. */

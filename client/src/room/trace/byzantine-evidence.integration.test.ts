@@ -1,4 +1,4 @@
-import { byzantineStrategies } from '@quorate/shared/faults';
+import { byzantineStrategies } from '@quorate/runtime/faults';
 import { describe, expect, test } from 'vitest';
 import { waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

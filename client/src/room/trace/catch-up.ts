@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';

@@ -1,4 +1,4 @@
-import { emptyLogObservation } from '@quorate/shared/core';
+import { emptyLogObservation } from '@quorate/protocols/core';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 

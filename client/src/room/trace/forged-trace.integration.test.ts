@@ -1,4 +1,4 @@
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { ControlPlane } from '../control-plane/control-plane.js';

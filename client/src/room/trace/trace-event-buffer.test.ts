@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../testing/api-fixtures.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';

@@ -1,5 +1,5 @@
-import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { getProcessNamesForNode, type NodeId, type RunId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import {
   addNodeWeight,
   findFloodSurplus,
@@ -8,7 +8,7 @@ import {
   sumTraceEventWeights,
   type TraceEvent,
   takeFromSurplus,
-} from '@quorate/shared/trace';
+} from '@quorate/runtime/trace';
 import { nodeRunsServer, type RunEntry } from '../document/document.js';
 
 /**

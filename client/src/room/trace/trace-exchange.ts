@@ -1,6 +1,7 @@
-import { getOwn, type NodeId, type RunId, Throttle } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { getOwn, type NodeId, type RunId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
+import { Throttle } from '@quorate/runtime/util';
 import type { TraceScope } from '../../api/types.js';
 import { type Mesh, type Scheduler, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';

@@ -1,4 +1,4 @@
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';

@@ -1,4 +1,5 @@
-import { KeyedTokenBuckets, type NodeId, Throttle } from '@quorate/shared/core';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
 import { maxRoomSizeForClientTraces } from '../../api/limits.js';
 import type { TraceScope } from '../../api/types.js';
 import type { Scheduler } from '../../net/index.js';

@@ -1,5 +1,6 @@
-import { CounterSchema, type NodeId } from '@quorate/shared/core';
-import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shared/wire';
+import { CounterSchema, type NodeId } from '@quorate/protocols/core';
+import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding';
+import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
 import { controlPlaneVersion } from '../control-plane/messages.js';

@@ -1,5 +1,5 @@
-import { KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
-import { encodeTraceEventsUncompressed } from '@quorate/shared/wire';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import { encodeTraceEventsUncompressed } from '@quorate/runtime/wire';
 import type { TraceChunk } from '../../node/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
 import { getChunkBytes, getInflatedChunkBytes } from './trace-store.js';

@@ -1,4 +1,4 @@
-import { encodeTraceEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/runtime/wire';
 import { expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../../testing/net/virtual-network.js';
 import { TraceReader } from './trace-reader.js';

@@ -1,5 +1,6 @@
-import { type NodeId, TokenBucket } from '@quorate/shared/core';
-import { decodeTraceEvents, WireError } from '@quorate/shared/wire';
+import { type NodeId, TokenBucket } from '@quorate/protocols/core';
+import { WireError } from '@quorate/protocols/encoding';
+import { decodeTraceEvents } from '@quorate/runtime/wire';
 import type { Scheduler } from '../../net/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
 import {

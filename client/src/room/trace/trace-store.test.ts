@@ -1,4 +1,4 @@
-import { encodeTraceEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/runtime/wire';
 import { expect, test } from 'vitest';
 import type { TraceChunk } from '../../node/index.js';
 import { initialTraceCursor, TraceStore } from './trace-store.js';

@@ -1,5 +1,5 @@
-import { evictOldest, maxCounter, type NodeId } from '@quorate/shared/core';
-import { readInflatedLength } from '@quorate/shared/wire';
+import { evictOldest, maxCounter, type NodeId } from '@quorate/protocols/core';
+import { readInflatedLength } from '@quorate/runtime/wire';
 import type { TraceChunk } from '../../node/index.js';
 
 /**

@@ -1,4 +1,4 @@
-import { getFreeClusterOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { measureTraffic } from '../../../testing/simulated-room/traffic-meter.js';

@@ -1,4 +1,4 @@
-import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/shared/core';
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '../../net/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';

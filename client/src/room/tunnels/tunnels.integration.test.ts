@@ -1,4 +1,4 @@
-import { encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
 import { afterEach, expect, test, vi } from 'vitest';
 import { ForgingRelay, imitateRecord } from '../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';

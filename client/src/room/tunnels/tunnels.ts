@@ -1,4 +1,4 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import {
   type FrameLane,

@@ -1,5 +1,5 @@
-import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';

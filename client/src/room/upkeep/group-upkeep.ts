@@ -1,5 +1,6 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
-import { isHostOrCoHost, listIssuers } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
+import { isHostOrCoHost, listIssuers } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import {
   addToStudyGroup,

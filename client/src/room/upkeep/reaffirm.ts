@@ -1,5 +1,6 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
-import { haveSameRules } from '@quorate/shared/wire';
+import type { NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
+import { haveSameRules } from '@quorate/runtime/wire';
 import { listSigners } from '../changes/permissions.js';
 import { findSpare } from '../document/spares.js';
 import type { Room } from '../room.js';

@@ -1,5 +1,6 @@
-import { hasPendingRequest, isLeader, type NodeId, Throttle } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { hasPendingRequest, isLeader, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import type { DocumentChange } from '../changes/changes.js';

@@ -1,6 +1,7 @@
-import { type NodeId, Throttle } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { Throttle } from '@quorate/runtime/util';
 import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';

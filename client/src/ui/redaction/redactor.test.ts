@@ -1,5 +1,6 @@
-import { truncateText } from '@quorate/shared/core';
-import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
+import { truncateText } from '@quorate/protocols/core';
+import { maxPayloadPreviewLength } from '@quorate/protocols/encoding';
+import { maxCommandTextLength } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
 import { createRedactor } from './redactor.js';
 

@@ -1,5 +1,6 @@
-import { maxGraphemeLength } from '@quorate/shared/core';
-import { maxCommandTextLength, maxPayloadPreviewLength } from '@quorate/shared/trace';
+import { maxGraphemeLength } from '@quorate/protocols/core';
+import { maxPayloadPreviewLength } from '@quorate/protocols/encoding';
+import { maxCommandTextLength } from '@quorate/runtime/trace';
 
 /**
  * Returns the placeholder for the hidden word at an index. Each word gets a different one, so that two values

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { formatNumber } from './sentence.js';
 
 /** The named fields of a logged event, whose values are inserted into the sentence that describes it. */

@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { type Translation, withFallback } from '@quorate/shared/core';
+import { type Translation, withFallback } from '@quorate/runtime/util';
 import { koreanValues } from './example-values.ko.js';
 import { type LanguageCode, language, languageCodes } from './language.js';
 

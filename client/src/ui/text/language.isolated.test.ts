@@ -1,5 +1,5 @@
 import { Signal } from '@preact/signals';
-import { withFallback } from '@quorate/shared/core';
+import { withFallback } from '@quorate/runtime/util';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { glossaryText } from '../../activities/glossary/text.js';
 import { joiningText } from '../../classroom/home/text.js';

@@ -1,5 +1,5 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
-import { type Translation, withFallback } from '@quorate/shared/core';
+import { type Translation, withFallback } from '@quorate/runtime/util';
 import { loadPreference, overridePreference, savePreference } from '../../preferences.js';
 
 /*

@@ -1,5 +1,5 @@
-import { type ByzantineStrategy, getSupportedStrategies } from '@quorate/shared/faults';
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
+import { type ByzantineStrategy, getSupportedStrategies } from '@quorate/runtime/faults';
 import { useState } from 'preact/hooks';
 import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';

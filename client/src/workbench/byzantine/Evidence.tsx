@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { clipText } from '@quorate/shared/core';
+import { clipText } from '@quorate/protocols/core';
 import type { EquivocationEvidence as Piece } from '../../api/types.js';
 import {
   buildEvidenceRows,

@@ -1,4 +1,4 @@
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import type { ByzantineNodeInfo } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';

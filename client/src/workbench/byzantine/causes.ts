@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { findLatestSubmission, findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';

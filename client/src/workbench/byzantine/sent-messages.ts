@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import type { AcceptedProposals } from '../../cluster/state/narration/proposals.js';
 import { localToClusterTime } from '../../cluster/state/view-state/clock.js';

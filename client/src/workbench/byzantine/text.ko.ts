@@ -1,4 +1,4 @@
-import { type ClaimSlotKind, getOwn } from '@quorate/shared/core';
+import { type ClaimSlotKind, getOwn } from '@quorate/protocols/core';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';

@@ -1,4 +1,5 @@
-import { type ClaimSlotKind, getOwn, type ManualPhase } from '@quorate/shared/core';
+import { type ClaimSlotKind, getOwn } from '@quorate/protocols/core';
+import type { ManualPhase } from '@quorate/runtime/faults';
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import type { TimedArrow, TimedEvent } from '../../figure/parts/sequence-order.js';

@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Menu } from '../../ui/Menu.js';

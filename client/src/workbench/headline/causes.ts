@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/shared/faults';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
+import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/runtime/faults';
 import { isNodeUp } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';

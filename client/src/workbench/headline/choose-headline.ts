@@ -1,4 +1,4 @@
-import { affectsLink } from '@quorate/shared/faults';
+import { affectsLink } from '@quorate/runtime/faults';
 import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { findLatestSubmission, findSubmissionMs } from '../../cluster/state/narration/current-state.js';

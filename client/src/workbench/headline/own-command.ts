@@ -1,4 +1,4 @@
-import { formatValueText } from '@quorate/shared/store';
+import { formatValueText } from '@quorate/runtime/store';
 import type { CommandResult } from '../../api/types.js';
 import { getProtocolKind, needsQuorum } from '../../cluster/cluster.js';
 import { summarizeCommand } from '../../cluster/state/narration/command-entry.js';

@@ -1,4 +1,4 @@
-import { messageStepKinds } from '@quorate/shared/runtime';
+import { messageStepKinds } from '@quorate/runtime';
 import { canControl } from '../../cluster/cluster.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { commonText } from '../../ui/text/common.text.js';

@@ -1,5 +1,5 @@
-import { getOwn } from '@quorate/shared/core';
-import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
+import { getOwn } from '@quorate/protocols/core';
+import { anyNodeWildcard, type ClockFault } from '@quorate/runtime/faults';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import {
   type ClockFaultListItem,

@@ -1,4 +1,4 @@
-import { getOwn, type MessageDisplayInfo } from '@quorate/shared/core';
+import { getOwn, type MessageDisplayInfo } from '@quorate/protocols/core';
 import { getInboxMessages } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { usePeriodicRerender } from '../../ui/hooks/timers.js';

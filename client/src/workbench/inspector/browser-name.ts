@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { NodeInfo } from '../../api/types.js';
 import { devicesText, linkText } from '../text.js';
 

@@ -1,7 +1,7 @@
-import { getOwn } from '@quorate/shared/core';
-import { anyNodeWildcard } from '@quorate/shared/faults';
-import { type MessageStepKind, messageStepDelayMs } from '@quorate/shared/runtime';
-import { formatCommandText } from '@quorate/shared/store';
+import { getOwn } from '@quorate/protocols/core';
+import { type MessageStepKind, messageStepDelayMs } from '@quorate/runtime';
+import { anyNodeWildcard } from '@quorate/runtime/faults';
+import { formatCommandText } from '@quorate/runtime/store';
 import { findConnectedComponents } from '../../api/connected-components.js';
 import { isLinkCut } from '../../api/majorities.js';
 import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { isNodeUp } from '../../api/availability.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';

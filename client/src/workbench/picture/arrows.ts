@@ -1,5 +1,5 @@
-import { clientInstanceName, type InstanceName, serverInstanceName } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { clientInstanceName, type InstanceName, serverInstanceName } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { type Arrow, markIfNotSentYet } from '../../figure/parts/arrow.js';
 import { type Interval, truncate } from '../../figure/shapes.js';

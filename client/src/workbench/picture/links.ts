@@ -1,4 +1,4 @@
-import { affectsLink } from '@quorate/shared/faults';
+import { affectsLink } from '@quorate/runtime/faults';
 import { listLinkFaults } from '../../cluster/state/faults/node-faults.js';
 import { getLinkState } from '../../cluster/state/membership/link-state.js';
 import type { Member } from '../../cluster/state/membership/member.js';

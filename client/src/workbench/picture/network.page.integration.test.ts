@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';

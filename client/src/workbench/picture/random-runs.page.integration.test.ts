@@ -1,11 +1,11 @@
 // @module-tag seeded
 
 import { signal } from '@preact/signals';
-import { listProtocolNames } from '@quorate/shared/manifest';
-import { createCustomProtocol } from '@quorate/shared/programs';
-import { listSeeds } from '@quorate/shared/testing/seeds';
+import { createCustomProtocol } from '@quorate/grader/programs';
+import { listProtocolNames } from '@quorate/protocols/manifest';
+import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { loadEngine, readExample } from '../../../../shared/testing/programs.js';
+import { loadEngine, readExample } from '../../../../shared/grader/testing/programs.js';
 import { RandomRun } from '../../../testing/dev/random-run.js';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { beforeEach, expect, test } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';

@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { NodeInfo } from '../../api/types.js';

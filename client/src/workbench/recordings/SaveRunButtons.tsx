@@ -1,5 +1,6 @@
-import { parsePublicOptions, quorateVersion } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { parsePublicOptions } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { quorateVersion } from '@quorate/runtime/util';
 import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
 import { Button } from '../../ui/Button.js';

@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import { quorateVersion } from '@quorate/shared/core';
+import { quorateVersion } from '@quorate/runtime/util';
 import { RecordedCluster } from '../../cluster/recorded-cluster.js';
 import {
   maxRecordingBytes,

@@ -1,4 +1,4 @@
-import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
+import type { InvariantVerdict, TraceViolation } from '@quorate/checkers/traces';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { listLastIndexes } from '../../figure/parts/cluster-logs.js';
 import { describeInvariant, type InvariantText } from '../../protocols/common/invariant-text.js';

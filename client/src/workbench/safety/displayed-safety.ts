@@ -1,4 +1,4 @@
-import type { InvariantVerdict } from '@quorate/shared/check';
+import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { EquivocationEvidence as EvidencePiece, SafetyReport } from '../../api/types.js';
 import { getAccusedNodes } from '../../cluster/state/faults/evidence.js';
 import { eventToLocalTime } from '../../cluster/state/view-state/clock.js';

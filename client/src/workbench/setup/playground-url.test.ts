@@ -1,4 +1,5 @@
-import { deflate, encodeValue } from '@quorate/shared/wire';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate } from '@quorate/runtime/wire';
 import { expect, test } from 'vitest';
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { hasRunSavedFromClass, hasUnsupportedRun, parsePlaygroundHash } from './playground-url.js';

@@ -1,4 +1,4 @@
-import { quorateVersion } from '@quorate/shared/core';
+import { quorateVersion } from '@quorate/runtime/util';
 import * as v from 'valibot';
 import { type BranchTree, createFirstBranch } from '../../cluster/simulated/branching-simulation.js';
 import {

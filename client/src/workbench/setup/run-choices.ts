@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { defaultProtocolName, getFreeClusterOptions } from '@quorate/shared/manifest';
+import { defaultProtocolName, getFreeClusterOptions } from '@quorate/protocols/manifest';
 import type { Json } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';

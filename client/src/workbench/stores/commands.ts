@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import { formatCommandText } from '@quorate/shared/store';
+import { formatCommandText } from '@quorate/runtime/store';
 import { QuorateError } from '../../api/error.js';
 import type { ChosenValue, ClientApi, Command, CommandResult, QuorateErrorCode } from '../../api/types.js';
 import {

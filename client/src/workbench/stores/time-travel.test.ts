@@ -1,4 +1,4 @@
-import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
+import type { TraceEvent, TraceEventBody } from '@quorate/runtime/trace';
 import { afterEach, expect, test, vi } from 'vitest';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../cluster/state/view-state/state.js';

@@ -1,5 +1,5 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
+import { getTraceEventPriority, type TraceEvent } from '@quorate/runtime/trace';
 import type { ActiveFault } from '../../api/types.js';
 import type { RecordedRun } from '../../cluster/recordings/index.js';
 import {

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLargeEvent, fakeTabInfo } from '../../../testing/api-fixtures.js';
 import type { NodeInfo } from '../../api/types.js';

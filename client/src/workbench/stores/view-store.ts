@@ -1,11 +1,11 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { RunId } from '@quorate/shared/core';
+import type { RunId } from '@quorate/protocols/core';
 import {
   indicatesBusyNode,
   maxTraceDelayMs,
   sumTraceEventWeights,
   type TraceEvent,
-} from '@quorate/shared/trace';
+} from '@quorate/runtime/trace';
 import { hasCrashed } from '../../api/availability.js';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';

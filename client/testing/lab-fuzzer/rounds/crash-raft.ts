@@ -1,4 +1,4 @@
-import { getEpochAtIndex } from '@quorate/shared/core';
+import { getEpochAtIndex } from '@quorate/protocols/core';
 import { without } from '../../../src/activities/stage/nodes.js';
 import type { Figure8Facts, RaftFacts } from '../../../src/course/raft/crash-raft/facts.js';
 import type { Oracle } from '../oracle.js';

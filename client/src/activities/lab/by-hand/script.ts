@@ -1,4 +1,4 @@
-import type { NodeId, Observation } from '@quorate/shared/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { StartOptions } from '../../../api/types.js';
 import { requireControl } from '../../../cluster/cluster.js';

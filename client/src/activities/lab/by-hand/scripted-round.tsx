@@ -1,4 +1,4 @@
-import { assert, type NodeId } from '@quorate/shared/core';
+import { assert, type NodeId } from '@quorate/protocols/core';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { without } from '../../stage/nodes.js';

@@ -4,8 +4,8 @@ import {
   type NodeId,
   type Observation,
   serverInstanceName,
-} from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { QuorateError } from '../../../api/error.js';
 import type { Command } from '../../../api/types.js';
 import { type ClusterControl, requireControl } from '../../../cluster/cluster.js';

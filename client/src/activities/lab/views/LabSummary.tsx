@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';

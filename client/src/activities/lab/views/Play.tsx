@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { Button } from '../../../ui/Button.js';
 import { Menu } from '../../../ui/Menu.js';
 import { Sentence } from '../../../ui/Sentence.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import { Button } from '../../../ui/Button.js';
 import { useSustainedCondition } from '../../../ui/hooks/timers.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { useIsLarge } from '../../../ui/hooks/media-queries.js';

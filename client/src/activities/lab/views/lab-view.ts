@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import type { LabIntervention, LabProgress } from '../../../api/labs.js';
 import type { Stores } from '../../../workbench/stores/index.js';

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import { useContext } from 'preact/hooks';
 import { Sentence } from '../../../ui/Sentence.js';
 import { useStores } from '../../../workbench/stores/index.js';

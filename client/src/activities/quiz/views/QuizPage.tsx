@@ -1,4 +1,4 @@
-import { quorateVersion } from '@quorate/shared/core';
+import { quorateVersion } from '@quorate/runtime/util';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';

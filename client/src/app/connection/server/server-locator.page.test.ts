@@ -1,4 +1,4 @@
-import { signalingVersion } from '@quorate/shared/wire';
+import { signalingVersion } from '@quorate/runtime/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { stubLocalStorage } from '../../../../testing/live/virtual-browser.js';
 import { ServerLocator } from './server-locator.js';

@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { type ServerConfig, ServerConfigSchema, signalingVersion } from '@quorate/shared/wire';
+import { type ServerConfig, ServerConfigSchema, signalingVersion } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../../api/error.js';
 import type { SignalingClient } from '../../../net/index.js';

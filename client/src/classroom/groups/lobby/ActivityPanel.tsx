@@ -1,4 +1,4 @@
-import { listProtocolNames } from '@quorate/shared/manifest';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import type { GroupActivity, GroupWork } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { actionText } from '../../../workbench/actions/action.text.js';

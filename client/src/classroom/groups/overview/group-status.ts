@@ -1,4 +1,4 @@
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest } from '@quorate/protocols/manifest';
 import {
   findOutcome,
   getMistakesKey,

@@ -1,4 +1,4 @@
-import { getOwn } from '@quorate/shared/core';
+import { getOwn } from '@quorate/protocols/core';
 import type { EquivocationEvidence, Json } from '../../../api/types.js';
 
 /**

@@ -1,4 +1,4 @@
-import { type FaultInput, parseFault } from '@quorate/shared/faults';
+import { type FaultInput, parseFault } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { groupFaultsForDisplay } from './fault-lines.js';
 import { createPartitionFaults } from './partition-faults.js';

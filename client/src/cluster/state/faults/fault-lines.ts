@@ -1,4 +1,4 @@
-import type { ClockFault, LinkFault } from '@quorate/shared/faults';
+import type { ClockFault, LinkFault } from '@quorate/runtime/faults';
 import type { ActiveFault } from '../../../api/types.js';
 
 /**

@@ -1,4 +1,4 @@
-import { affectsLink, anyNodeWildcard, type LinkFault } from '@quorate/shared/faults';
+import { affectsLink, anyNodeWildcard, type LinkFault } from '@quorate/runtime/faults';
 import type { ActiveFault, Fault } from '../../../api/types.js';
 
 /** The delay that the "Slow" button adds to each message, in ms of cluster time. */

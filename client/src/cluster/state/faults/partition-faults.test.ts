@@ -1,4 +1,4 @@
-import { parseFault } from '@quorate/shared/faults';
+import { parseFault } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { createPartitionFaults } from './partition-faults.js';
 

@@ -1,4 +1,4 @@
-import type { FaultInput } from '@quorate/shared/faults';
+import type { FaultInput } from '@quorate/runtime/faults';
 
 /**
  * Maximum number of link cuts used to create one network partition. It is a little below the room's limit on

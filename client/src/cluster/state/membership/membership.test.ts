@@ -1,4 +1,4 @@
-import type { Observation } from '@quorate/shared/core';
+import type { Observation } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
 import { newNodeView } from '../view-state/reduce.js';

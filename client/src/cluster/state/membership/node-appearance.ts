@@ -1,5 +1,5 @@
-import { isLeader, type NodeId } from '@quorate/shared/core';
-import { affectsLink } from '@quorate/shared/faults';
+import { isLeader, type NodeId } from '@quorate/protocols/core';
+import { affectsLink } from '@quorate/runtime/faults';
 import { hasCrashed, isNodeUp } from '../../../api/availability.js';
 import type { ActiveFault, NodeInfo } from '../../../api/types.js';
 import type { NodeView } from '../view-state/state.js';

@@ -1,5 +1,5 @@
-import { maxToleratedCrashes, type NodeId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { maxToleratedCrashes, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import type { NodeInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from './tabs.js';
 

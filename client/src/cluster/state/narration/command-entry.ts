@@ -1,5 +1,11 @@
-import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
-import { parseValueText } from '@quorate/shared/store';
+import {
+  type Epoch,
+  getEpochAtIndex,
+  type Index,
+  type NodeId,
+  type Observation,
+} from '@quorate/protocols/core';
+import { parseValueText } from '@quorate/runtime/store';
 
 /** A command that a client has submitted. */
 export type SubmittedCommand = {

@@ -1,5 +1,5 @@
-import { serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
 import { isSilentOutage } from './current-state.js';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from './narration.js';

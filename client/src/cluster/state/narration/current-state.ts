@@ -1,4 +1,4 @@
-import type { Epoch, NodeId } from '@quorate/shared/core';
+import type { Epoch, NodeId } from '@quorate/protocols/core';
 import type { NodeInfo } from '../../../api/types.js';
 import { summarizeCommand } from './command-entry.js';
 import { isActingAsLeader } from './narration.js';

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
 import { protocolViews } from '../../../protocols/registry.js';
 import type { CutLinks } from '../timeline/timeline-events.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { findConnectedComponents } from '../../../api/connected-components.js';
 import type { CutLinks } from '../timeline/timeline-events.js';
 import type { Narration } from './narration-state.js';

@@ -1,5 +1,5 @@
-import { evictOldest, type Index, type NodeId, type Observation } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, type Index, type NodeId, type Observation } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
 import {

@@ -1,5 +1,5 @@
-import type { Epoch, Index, NodeId, Observation } from '@quorate/shared/core';
-import type { InternalLogEntryKind, TraceEvent } from '@quorate/shared/trace';
+import type { Epoch, Index, NodeId, Observation } from '@quorate/protocols/core';
+import type { InternalLogEntryKind, TraceEvent } from '@quorate/runtime/trace';
 import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';

@@ -1,5 +1,5 @@
-import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { leftRoomCrashReason } from '../../../api/availability.js';
 import { type EventTime, markLeadershipEnded } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';

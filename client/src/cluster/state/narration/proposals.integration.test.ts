@@ -1,9 +1,9 @@
 // @module-tag seeded
 
-import type { Observation } from '@quorate/shared/core';
-import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
-import { isSweep, listSeeds } from '@quorate/shared/testing/seeds';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { Observation } from '@quorate/protocols/core';
+import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { computePbftPrepareProgress } from '../../../protocols/pbft/narration.js';
 import { protocolViews } from '../../../protocols/registry.js';

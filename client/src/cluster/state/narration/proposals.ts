@@ -1,5 +1,5 @@
-import type { Epoch, NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { Epoch, NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { type SubmittedCommand, summarizeCommand } from './command-entry.js';
 
 /**

@@ -1,4 +1,4 @@
-import { formatValueText } from '@quorate/shared/store';
+import { formatValueText } from '@quorate/runtime/store';
 import { parseCommand } from '../parse-command.js';
 import { summarizeCommand } from './command-entry.js';
 import type { Narration } from './narration-state.js';

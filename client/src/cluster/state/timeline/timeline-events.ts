@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { CommandLogEntry } from '../narration/command-entry.js';
 
 /** A list of directed links that are cut. */

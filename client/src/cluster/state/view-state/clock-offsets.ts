@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { MessageId, TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import type { MessageId, TraceEvent } from '@quorate/runtime/trace';
 import type { DisplayClock } from './clock.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 /**
  * A period in which the simulation runs at a constant speed. It starts at `localMs` on this tab's clock,

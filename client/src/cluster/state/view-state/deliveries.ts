@@ -1,5 +1,5 @@
-import { formatBroadcastId, type NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { formatBroadcastId, type NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /** One delivery of a broadcast message by one node. */
 export type DeliveredMessage = {

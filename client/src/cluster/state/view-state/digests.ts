@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 
 /** The digest of each node's batch at each sequence number. */
 export type NodeDigests = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;

@@ -1,5 +1,5 @@
-import { clientInstanceName, serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { clientInstanceName, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { type EventLogItem, maxEventLogItems, type ViewState } from './state.js';
 

@@ -1,5 +1,5 @@
-import { evictOldest, type NodeId } from '@quorate/shared/core';
-import type { MessageFaultKind, MessageId, MessageLossReason, TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
+import type { MessageFaultKind, MessageId, MessageLossReason, TraceEvent } from '@quorate/runtime/trace';
 import { maxCompletedMessages, maxInFlightMessages, type TrackedMessage, type ViewState } from './state.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { LeaseStatus } from '@quorate/shared/core';
+import type { LeaseStatus } from '@quorate/protocols/core';
 
 /** When the latest leases that a node has held and granted end, on the view's clock. 0 means that it had none. */
 export type LeaseDeadlines = { readonly heldUntilMs: number; readonly grantedUntilMs: number };

@@ -1,5 +1,11 @@
-import { type Epoch, evictOldest, getEpochAtIndex, type Index, type Observation } from '@quorate/shared/core';
-import { internalEntryKinds, type TraceEvent } from '@quorate/shared/trace';
+import {
+  type Epoch,
+  evictOldest,
+  getEpochAtIndex,
+  type Index,
+  type Observation,
+} from '@quorate/protocols/core';
+import { internalEntryKinds, type TraceEvent } from '@quorate/runtime/trace';
 import { summarizeCommand } from '../narration/command-entry.js';
 import type { EntryContent, NodeView, TrackedMessage } from './state.js';
 

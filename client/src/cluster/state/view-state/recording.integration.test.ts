@@ -1,11 +1,6 @@
-import { serverInstanceName } from '@quorate/shared/core';
-import {
-  faultKinds,
-  findSimulatedProtocol,
-  runSeedSimulation,
-  simulatedRunId,
-} from '@quorate/shared/simulator';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { faultKinds, findSimulatedProtocol, runSeedSimulation, simulatedRunId } from '@quorate/simulator';
 import { beforeAll, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../../testing/api-fixtures.js';
 import { protocolViews } from '../../../protocols/registry.js';

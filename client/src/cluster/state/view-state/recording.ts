@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import {
   addNodeWeight,
   findFloodSurplus,
@@ -7,7 +7,7 @@ import {
   maxTraceDelayMs,
   type TraceEvent,
   takeFromSurplus,
-} from '@quorate/shared/trace';
+} from '@quorate/runtime/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime } from './clock.js';
 import { refineOffsetsFromMessages } from './clock-offsets.js';

@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLargeEvent } from '../../../../testing/api-fixtures.js';

@@ -1,5 +1,5 @@
-import type { RunId } from '@quorate/shared/core';
-import { sumTraceEventWeights, type TraceEvent } from '@quorate/shared/trace';
+import type { RunId } from '@quorate/protocols/core';
+import { sumTraceEventWeights, type TraceEvent } from '@quorate/runtime/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { applyEventsToViewState, type ViewStateEventBatch } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';

@@ -1,5 +1,5 @@
-import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
-import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
+import type { Observation, SequenceNumberProgress } from '@quorate/protocols/core';
+import type { TraceEvent, TraceEventBody } from '@quorate/runtime/trace';
 import { describe, expect, it, test } from 'vitest';
 import { protocolViews } from '../../../protocols/registry.js';
 import { localToClusterTime } from './clock.js';

@@ -5,8 +5,8 @@ import {
   type RunId,
   type SequenceNumberProgress,
   serverInstanceName,
-} from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import {

@@ -1,4 +1,4 @@
-import type { InvariantVerdict } from '@quorate/shared/check';
+import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { SafetyReport } from '../../../api/types.js';
 import { type DisplayClock, eventToLocalTime } from './clock.js';
 

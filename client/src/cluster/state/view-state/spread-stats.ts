@@ -1,4 +1,4 @@
-import { evictOldest, type MessageDisplayInfo } from '@quorate/shared/core';
+import { evictOldest, type MessageDisplayInfo } from '@quorate/protocols/core';
 
 /**
  * How one broadcast spread through an overlay: the total number of copies received and the largest hop count.

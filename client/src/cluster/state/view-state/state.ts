@@ -1,10 +1,10 @@
-import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
+import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/protocols/core';
 import type {
   InternalLogEntryKind,
   MessageFaultKind,
   MessageId,
   MessageLossReason,
-} from '@quorate/shared/trace';
+} from '@quorate/runtime/trace';
 import type { Narration } from '../narration/narration-state.js';
 import { emptyNarration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';

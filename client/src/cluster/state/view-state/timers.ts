@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { NodeView, ViewState } from './state.js';
 
 /** A timer that is off by less than this many ms is not corrected, because the error is not visible. */

@@ -1,4 +1,4 @@
-import { isCountedTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { isCountedTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 
 /** Counts of the trace events that one incarnation of a node emitted and that this tab received. */
 type TraceCount = {

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
@@ -35,9 +35,9 @@ export const bestEffort = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/best-effort/best-effort.ts',
+    path: 'shared/protocols/src/best-effort/best-effort.ts',
     functionName: 'broadcast',
-    load: () => import('../../../../../shared/src/protocols/best-effort/best-effort.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/best-effort/best-effort.ts?raw'),
   },
   steps: {
     algorithm: { figure: drawRetransmission },

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Figure, Panel } from '../../../figure/figure.js';
 import { type BarRow, bars, type Span } from '../../../figure/parts/bars.js';
 import { clusterLogs } from '../../../figure/parts/cluster-logs.js';

@@ -1,5 +1,5 @@
-import { assert } from '@quorate/shared/core';
-import { anyNodeWildcard } from '@quorate/shared/faults';
+import { assert } from '@quorate/protocols/core';
+import { anyNodeWildcard } from '@quorate/runtime/faults';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -48,9 +48,9 @@ export const failureDetection = defineLesson({
   freePlayOptions: { detector: createDetectorOptions(timeoutMs) },
   drawFreePlayTable: drawSuspicions,
   code: {
-    path: 'shared/src/detector/suspicion.ts',
+    path: 'shared/protocols/src/detector/suspicion.ts',
     functionName: 'shouldSuspect',
-    load: () => import('../../../../../shared/src/detector/suspicion.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/detector/suspicion.ts?raw'),
   },
   steps: {
     heartbeats: { figure: (run) => drawDetector(run, timeoutMs) },

@@ -1,4 +1,4 @@
-import { isFull } from '@quorate/shared/testing/suite';
+import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, it } from 'vitest';
 import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';

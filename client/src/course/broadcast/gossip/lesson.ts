@@ -1,7 +1,7 @@
-import type { NodeId } from '@quorate/shared/core';
-import { anyNodeWildcard } from '@quorate/shared/faults';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
+import { anyNodeWildcard } from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
@@ -38,9 +38,9 @@ export const gossip = defineLesson({
   nodeCount: 3,
   simulatedNodeCount: 24,
   code: {
-    path: 'shared/src/protocols/gossip/fan-out.ts',
+    path: 'shared/protocols/src/gossip/fan-out.ts',
     functionName: 'spreadToRandomPeers',
-    load: () => import('../../../../../shared/src/protocols/gossip/fan-out.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/gossip/fan-out.ts?raw'),
   },
   steps: {
     firstRound: { figure: (run) => drawSpread(run) },

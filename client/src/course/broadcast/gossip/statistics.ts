@@ -1,5 +1,5 @@
-import { emptyDisk, type NodeId, type ProcessEvent } from '@quorate/shared/core';
-import { type GossipMessage, gossipServer, parseGossipOptions } from '@quorate/shared/protocols/gossip';
+import { emptyDisk, type NodeId, type ProcessEvent } from '@quorate/protocols/core';
+import { type GossipMessage, gossipServer, parseGossipOptions } from '@quorate/protocols/gossip';
 
 export const trialNodeCount = 20;
 export const sampleCount = 100;

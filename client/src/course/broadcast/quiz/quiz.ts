@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/quiz/quiz.js';
 import { createOneWayCuts, hold, type Link, settle, submit } from '../../../activities/quiz/set-up.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';

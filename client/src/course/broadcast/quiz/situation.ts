@@ -1,5 +1,5 @@
-import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import {
   type CapturedMessage,
   capture,

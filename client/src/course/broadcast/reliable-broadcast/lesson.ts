@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
@@ -31,9 +31,9 @@ export const reliableBroadcast = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/reliable/reliable.ts',
+    path: 'shared/protocols/src/reliable/reliable.ts',
     functionName: 'onSuspected',
-    load: () => import('../../../../../shared/src/protocols/reliable/reliable.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/reliable/reliable.ts?raw'),
   },
   steps: {
     halfway: { figure: (run) => drawRelays(run) },

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { type Nodes, takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -19,9 +19,9 @@ export const whyConsensus = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/raft/step.ts',
+    path: 'shared/protocols/src/raft/step.ts',
     functionName: 'commitUpTo',
-    load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/step.ts?raw'),
   },
   steps: {
     replicas: { figure: drawDirectWrites },

@@ -1,4 +1,4 @@
-import { majority, type NodeId } from '@quorate/shared/core';
+import { majority, type NodeId } from '@quorate/protocols/core';
 import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import {

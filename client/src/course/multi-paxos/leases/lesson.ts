@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -31,9 +31,9 @@ export const leases = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/multi-paxos/leader.ts',
+    path: 'shared/protocols/src/multi-paxos/leader.ts',
     functionName: 'takeReads',
-    load: () => import('../../../../../shared/src/protocols/multi-paxos/leader.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/multi-paxos/leader.ts?raw'),
   },
   steps: {
     lease: { figure: drawLease },

@@ -17,9 +17,9 @@ export const stableLeader = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/multi-paxos/leader.ts',
+    path: 'shared/protocols/src/multi-paxos/leader.ts',
     functionName: 'propose',
-    load: () => import('../../../../../shared/src/protocols/multi-paxos/leader.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/multi-paxos/leader.ts?raw'),
   },
   steps: {
     prepare: { figure: drawRounds },

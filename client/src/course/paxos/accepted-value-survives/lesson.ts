@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
@@ -23,9 +23,9 @@ export const acceptedValueSurvives = defineLesson({
   nodeCount: 5,
   freePlayOptions: { proposers: 2 },
   code: {
-    path: 'shared/src/protocols/paxos/proposer.ts',
+    path: 'shared/protocols/src/paxos/proposer.ts',
     functionName: 'onPromise',
-    load: () => import('../../../../../shared/src/protocols/paxos/proposer.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/paxos/proposer.ts?raw'),
   },
   steps: {
     partial: { figure: drawFirstProposal },

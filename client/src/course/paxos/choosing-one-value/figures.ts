@@ -1,4 +1,4 @@
-import { majority } from '@quorate/shared/core';
+import { majority } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { voteCount } from '../../../figure/parts/details.js';

@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import { without } from '../../../activities/stage/nodes.js';
@@ -16,9 +16,9 @@ export const choosingOneValue = defineLesson({
   nodeCount: 5,
   freePlayOptions: { proposers: 2 },
   code: {
-    path: 'shared/src/protocols/paxos/acceptor.ts',
+    path: 'shared/protocols/src/paxos/acceptor.ts',
     functionName: 'onAccept',
-    load: () => import('../../../../../shared/src/protocols/paxos/acceptor.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/paxos/acceptor.ts?raw'),
   },
   steps: {
     roles: { figure: drawPhase1 },

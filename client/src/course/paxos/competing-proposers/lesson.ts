@@ -1,5 +1,5 @@
-import type { MessageDisplayInfo, NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { MessageDisplayInfo, NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
@@ -27,9 +27,9 @@ export const competingProposers = defineLesson({
   nodeCount: 5,
   freePlayOptions: { proposers: 2 },
   code: {
-    path: 'shared/src/protocols/paxos/proposer.ts',
+    path: 'shared/protocols/src/paxos/proposer.ts',
     functionName: 'onRefused',
-    load: () => import('../../../../../shared/src/protocols/paxos/proposer.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/paxos/proposer.ts?raw'),
   },
   steps: {
     rivals: { figure: drawExchanges },

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/shared/core';
+import { assert } from '@quorate/protocols/core';
 import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/quiz/quiz.js';
 import { hold, startWithPeers, studentNodeId, submit } from '../../../activities/quiz/set-up.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { RoundViewProps } from '../../../activities/lab/lab.js';
 import { Confirmation } from '../../../activities/lab/views/Confirmation.js';
 import { useSustainedCondition } from '../../../ui/hooks/timers.js';

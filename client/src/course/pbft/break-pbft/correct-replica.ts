@@ -1,4 +1,5 @@
-import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
+import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import { without } from '../../../activities/stage/nodes.js';
 import {
   findRequest,

@@ -1,5 +1,5 @@
-import { manualPhases, type NodeId } from '@quorate/shared/core';
-import type { ContestedSlot } from '@quorate/shared/faults';
+import type { NodeId } from '@quorate/protocols/core';
+import { type ContestedSlot, manualPhases } from '@quorate/runtime/faults';
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import {
   findRequest,

@@ -1,6 +1,6 @@
-import { assert } from '@quorate/shared/core';
-import { isSecrecyHold } from '@quorate/shared/runtime';
-import { isFull } from '@quorate/shared/testing/suite';
+import { assert } from '@quorate/protocols/core';
+import { isFull } from '@quorate/protocols/testing/suite.js';
+import { isSecrecyHold } from '@quorate/runtime';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   labTimeoutMs,

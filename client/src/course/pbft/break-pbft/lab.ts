@@ -1,4 +1,4 @@
-import { hasPendingRequest, type NodeId } from '@quorate/shared/core';
+import { hasPendingRequest, type NodeId } from '@quorate/protocols/core';
 import { defineRound, type Lab } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';

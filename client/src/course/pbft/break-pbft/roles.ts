@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Facts } from '../../../activities/lesson/lesson.js';
 import { type Nodes, takeNodes, without } from '../../../activities/stage/nodes.js';
 import { findRequest, type SlotHistory } from '../../../workbench/byzantine/manual/slot-messages.js';

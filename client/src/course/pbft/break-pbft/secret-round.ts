@@ -1,6 +1,5 @@
-import type { ManualPhase } from '@quorate/shared/core';
-import { anyNodeWildcard } from '@quorate/shared/faults';
-import { isSecrecyHold } from '@quorate/shared/runtime';
+import { isSecrecyHold } from '@quorate/runtime';
+import { anyNodeWildcard, type ManualPhase } from '@quorate/runtime/faults';
 import type { Goal, Round, RoundContext } from '../../../activities/lab/lab.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';

@@ -1,4 +1,5 @@
-import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
+import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import { drawAllNodes } from '../../../activities/lab/by-hand/node-figure.js';
 import type { StepByHand, Task, Viewer } from '../../../activities/lab/by-hand/task.js';
 import type { RoundContext } from '../../../activities/lab/lab.js';

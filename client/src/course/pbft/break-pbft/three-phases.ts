@@ -1,4 +1,4 @@
-import type { Observation } from '@quorate/shared/core';
+import type { Observation } from '@quorate/protocols/core';
 import type { Decision, ScriptStep } from '../../../activities/lab/by-hand/script.js';
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import {

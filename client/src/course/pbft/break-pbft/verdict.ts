@@ -1,4 +1,4 @@
-import { type NodeId, serverInstanceName } from '@quorate/shared/core';
+import { type NodeId, serverInstanceName } from '@quorate/protocols/core';
 import type { GoalResult, RoundContext } from '../../../activities/lab/lab.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';

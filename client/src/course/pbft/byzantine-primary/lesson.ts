@@ -24,9 +24,9 @@ export const byzantinePrimary = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/pbft/new-view.ts',
+    path: 'shared/protocols/src/pbft/new-view.ts',
     functionName: 'computeNewViewContents',
-    load: () => import('../../../../../shared/src/protocols/pbft/new-view.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/pbft/new-view.ts?raw'),
   },
   steps: {
     requests: { figure: drawRivalRequests },

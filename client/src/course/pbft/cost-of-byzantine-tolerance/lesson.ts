@@ -24,9 +24,9 @@ export const costOfByzantineTolerance = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/pbft/normal-case.ts',
+    path: 'shared/protocols/src/pbft/normal-case.ts',
     functionName: 'markPreparedIfQuorum',
-    load: () => import('../../../../../shared/src/protocols/pbft/normal-case.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/pbft/normal-case.ts?raw'),
   },
   steps: {
     raft: { figure: drawRaftCost },

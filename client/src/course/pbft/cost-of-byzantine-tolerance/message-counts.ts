@@ -1,5 +1,5 @@
-import type { MessageDisplayInfo } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { MessageDisplayInfo } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /** The messages that the nodes exchanged for one command under each protocol. */
 export type Costs = { readonly raft: number; readonly pbft: number };

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { NodeId } from '@quorate/protocols/core';
+import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/quiz/quiz.js';
 import { createOneWayCuts, hold, settle, submit } from '../../../activities/quiz/set-up.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';

@@ -1,4 +1,4 @@
-import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/shared/core';
+import { assert, type MessageDisplayInfo, type NodeId } from '@quorate/protocols/core';
 import { type CapturedMessage, capture, hasSent, nameOf } from '../../../activities/quiz/set-up.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 

@@ -1,4 +1,4 @@
-import { byzantineFaultsTolerated } from '@quorate/shared/core';
+import { byzantineFaultsTolerated } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import { network } from '../../../figure/parts/network.js';

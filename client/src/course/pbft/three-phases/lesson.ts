@@ -15,9 +15,9 @@ export const threePhases = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/protocols/pbft/slots.ts',
+    path: 'shared/protocols/src/pbft/slots.ts',
     functionName: 'isCommitted',
-    load: () => import('../../../../../shared/src/protocols/pbft/slots.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/pbft/slots.ts?raw'),
   },
   steps: {
     prePrepare: { figure: (run) => drawNormalCase(run, 1, 'pre-prepare') },

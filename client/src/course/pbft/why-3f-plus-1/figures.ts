@@ -1,4 +1,4 @@
-import { byzantineQuorumSize } from '@quorate/shared/core';
+import { byzantineQuorumSize } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { type OverlapSet, overlap } from '../../../figure/parts/overlap.js';
 import type { TracedRun } from '../../../figure/traced-run.js';

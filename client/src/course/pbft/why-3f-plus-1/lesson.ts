@@ -20,9 +20,9 @@ export const whyThreeFPlusOne = defineLesson({
   text,
   nodeCount: 4,
   code: {
-    path: 'shared/src/core/quorum.ts',
+    path: 'shared/protocols/src/core/quorum.ts',
     functionName: 'byzantineQuorumSize',
-    load: () => import('../../../../../shared/src/core/quorum.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/core/quorum.ts?raw'),
   },
   steps: {
     overlap: { figure: drawQuorums },

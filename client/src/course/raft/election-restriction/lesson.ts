@@ -16,9 +16,9 @@ export const electionRestriction = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/log.ts',
+    path: 'shared/protocols/src/raft/log.ts',
     functionName: 'isOtherLogUpToDate',
-    load: () => import('../../../../../shared/src/protocols/raft/log.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/log.ts?raw'),
   },
   steps: {
     missing: { figure: drawReplication },

@@ -1,5 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
-import { getEpochAtIndex, type Observation, serverInstanceName } from '@quorate/shared/core';
+import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { logs } from '../../../figure/parts/logs.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -17,9 +17,9 @@ export const figure8 = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/leader.ts',
+    path: 'shared/protocols/src/raft/leader.ts',
     functionName: 'advanceCommit',
-    load: () => import('../../../../../shared/src/protocols/raft/leader.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/leader.ts?raw'),
   },
   steps: {
     minority: { figure: drawTerms },

@@ -1,7 +1,7 @@
 import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { drawFigure, minCanvases } from '../../../figure/figure.js';

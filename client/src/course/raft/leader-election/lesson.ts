@@ -23,9 +23,9 @@ export const leaderElection = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/election.ts',
+    path: 'shared/protocols/src/raft/election.ts',
     functionName: 'startElection',
-    load: () => import('../../../../../shared/src/protocols/raft/election.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/election.ts?raw'),
   },
   steps: {
     followers: { figure: drawWaiting },

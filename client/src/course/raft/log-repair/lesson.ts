@@ -16,9 +16,9 @@ export const logRepair = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/follower.ts',
+    path: 'shared/protocols/src/raft/follower.ts',
     functionName: 'findConflict',
-    load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/follower.ts?raw'),
   },
   steps: {
     isolated: { figure: drawIsolatedLeader },

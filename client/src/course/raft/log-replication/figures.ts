@@ -1,4 +1,4 @@
-import { majority, type NodeId } from '@quorate/shared/core';
+import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';

@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
@@ -18,9 +18,9 @@ export const logReplication = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/follower.ts',
+    path: 'shared/protocols/src/raft/follower.ts',
     functionName: 'onAppendEntries',
-    load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/follower.ts?raw'),
   },
   steps: {
     log: { figure: drawWrite },

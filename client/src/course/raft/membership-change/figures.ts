@@ -1,4 +1,4 @@
-import { majority, type NodeId, type Observation } from '@quorate/shared/core';
+import { majority, type NodeId, type Observation } from '@quorate/protocols/core';
 import { type Figure, type Panel, withTitle } from '../../../figure/figure.js';
 import { type LogRow, logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';

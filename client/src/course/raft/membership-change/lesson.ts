@@ -29,9 +29,9 @@ export const membershipChange = defineLesson({
   text,
   nodeCount: 5,
   code: {
-    path: 'shared/src/protocols/raft/configuration.ts',
+    path: 'shared/protocols/src/raft/configuration.ts',
     functionName: 'isQuorum',
-    load: () => import('../../../../../shared/src/protocols/raft/configuration.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/configuration.ts?raw'),
   },
   steps: {
     plan: { figure: drawPlan },

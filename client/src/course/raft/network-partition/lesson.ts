@@ -24,9 +24,9 @@ export const networkPartition = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/follower.ts',
+    path: 'shared/protocols/src/raft/follower.ts',
     functionName: 'storeEntries',
-    load: () => import('../../../../../shared/src/protocols/raft/follower.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/follower.ts?raw'),
   },
   steps: {
     partition: { figure: drawMinority },

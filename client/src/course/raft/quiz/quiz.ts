@@ -1,4 +1,4 @@
-import { assert, type NodeId, nextInt, type RandomState } from '@quorate/shared/core';
+import { assert, type NodeId, nextInt, type RandomState } from '@quorate/protocols/core';
 import { h } from 'preact';
 import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/quiz/quiz.js';
 import {

@@ -3,7 +3,7 @@ import {
   type MessageDisplayInfo,
   type NodeId,
   type Observation,
-} from '@quorate/shared/core';
+} from '@quorate/protocols/core';
 import { capture, nameOf, readReply, studentNodeId } from '../../../activities/quiz/set-up.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 

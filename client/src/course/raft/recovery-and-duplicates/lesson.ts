@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
@@ -23,9 +23,9 @@ export const recoveryAndDuplicates = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/recovery.ts',
+    path: 'shared/protocols/src/raft/recovery.ts',
     functionName: 'recoverRaftState',
-    load: () => import('../../../../../shared/src/protocols/raft/recovery.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/recovery.ts?raw'),
   },
   steps: {
     disk: { figure: drawStorage },

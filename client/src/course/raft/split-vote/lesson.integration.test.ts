@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { splitVote } from './lesson.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
@@ -26,9 +26,9 @@ export const splitVote = defineLesson({
   text,
   nodeCount: 3,
   code: {
-    path: 'shared/src/protocols/raft/step.ts',
+    path: 'shared/protocols/src/raft/step.ts',
     functionName: 'resetElectionTimer',
-    load: () => import('../../../../../shared/src/protocols/raft/step.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/raft/step.ts?raw'),
   },
   steps: {
     predict: { figure: (run) => drawElections(run, minMs), answer: 'one' },

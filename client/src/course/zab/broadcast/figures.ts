@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { getPutCommandPath } from '../../../cluster/state/narration/command-entry.js';
 import type { Figure, Panel } from '../../../figure/figure.js';
 import { drawActor } from '../../../figure/parts/actor.js';

@@ -1,4 +1,4 @@
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
@@ -22,9 +22,9 @@ export const zabBroadcast = defineLesson({
   nodeCount: 3,
   rankVoters,
   code: {
-    path: 'shared/src/protocols/zab/broadcast.ts',
+    path: 'shared/protocols/src/zab/broadcast.ts',
     functionName: 'advanceCommit',
-    load: () => import('../../../../../shared/src/protocols/zab/broadcast.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/zab/broadcast.ts?raw'),
   },
   steps: {
     write: { figure: drawFirstWrite },

@@ -1,5 +1,5 @@
-import type { NodeId } from '@quorate/shared/core';
-import { slowMotionTransitMs } from '@quorate/shared/runtime';
+import type { NodeId } from '@quorate/protocols/core';
+import { slowMotionTransitMs } from '@quorate/runtime';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
@@ -28,9 +28,9 @@ export const zabDiscovery = defineLesson({
   nodeCount: 3,
   rankVoters,
   code: {
-    path: 'shared/src/protocols/zab/follower.ts',
+    path: 'shared/protocols/src/zab/follower.ts',
     functionName: 'onLeaderInfo',
-    load: () => import('../../../../../shared/src/protocols/zab/follower.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/zab/follower.ts?raw'),
   },
   steps: {
     delayed: { figure: drawProposal },

@@ -1,4 +1,4 @@
-import { type NodeId, type RandomState, shuffled } from '@quorate/shared/core';
+import { type NodeId, type RandomState, shuffled } from '@quorate/protocols/core';
 import { defineQuiz, type NextValue, type QuizCase } from '../../../activities/quiz/quiz.js';
 import { hold, settle, submit } from '../../../activities/quiz/set-up.js';
 import { type Nodes, takeNodes, without } from '../../../activities/stage/nodes.js';

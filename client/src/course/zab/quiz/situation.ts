@@ -1,5 +1,5 @@
-import { assert, getEpochAtIndex, type NodeId } from '@quorate/shared/core';
-import { formatZxid } from '@quorate/shared/protocols/zab';
+import { assert, getEpochAtIndex, type NodeId } from '@quorate/protocols/core';
+import { formatZxid } from '@quorate/protocols/zab';
 import { capture, hasSent, nameOf } from '../../../activities/quiz/set-up.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 

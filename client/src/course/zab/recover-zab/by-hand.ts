@@ -1,4 +1,4 @@
-import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/shared/core';
+import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protocols/core';
 import type { Decision, NameOf } from '../../../activities/lab/by-hand/script.js';
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import {

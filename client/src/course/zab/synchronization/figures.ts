@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { disk } from '../../../figure/parts/details.js';
 import { logs } from '../../../figure/parts/logs.js';

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
@@ -30,9 +30,9 @@ export const zabSynchronization = defineLesson({
   nodeCount: 3,
   rankVoters,
   code: {
-    path: 'shared/src/protocols/zab/replication.ts',
+    path: 'shared/protocols/src/zab/replication.ts',
     functionName: 'synchronizeFollower',
-    load: () => import('../../../../../shared/src/protocols/zab/replication.ts?raw'),
+    load: () => import('../../../../../shared/protocols/src/zab/replication.ts?raw'),
   },
   steps: {
     crash: { figure: drawDivergence },

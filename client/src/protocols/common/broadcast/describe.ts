@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 import { clusterToLocalTime } from '../../../cluster/state/view-state/clock.js';
 import type { ViewState } from '../../../cluster/state/view-state/state.js';

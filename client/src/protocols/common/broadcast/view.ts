@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { evictOldest, formatBroadcastId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, formatBroadcastId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 import { withTimelineEvent } from '../../../cluster/state/narration/with-timeline-event.js';
 import type { EventTime, TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';

@@ -1,5 +1,5 @@
-import { emptyLogObservation, serverInstanceName } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { emptyLogObservation, serverInstanceName } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
 import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
 import type { Narration, NodeStateForNarration } from '../../../cluster/state/narration/narration-state.js';

@@ -1,4 +1,4 @@
-import type { Epoch, Index, NodeId } from '@quorate/shared/core';
+import type { Epoch, Index, NodeId } from '@quorate/protocols/core';
 import type { CommandLogEntry } from '../../../cluster/state/narration/command-entry.js';
 import { getCommittedEntry } from '../../../cluster/state/narration/log-entries.js';
 import {

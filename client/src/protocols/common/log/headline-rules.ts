@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { QuorumConfig } from '../../../cluster/state/membership/voters.js';
 import type { SubmittedCommand } from '../../../cluster/state/narration/command-entry.js';
 import type { Narration } from '../../../cluster/state/narration/narration-state.js';

@@ -1,4 +1,5 @@
-import type { ManualPhase, NodeId } from '@quorate/shared/core';
+import type { NodeId } from '@quorate/protocols/core';
+import type { ManualPhase } from '@quorate/runtime/faults';
 import { type Cluster, getRunId, requireControl } from '../../../cluster/cluster.js';
 import { Button } from '../../../ui/Button.js';
 import { useStores } from '../../stores/index.js';

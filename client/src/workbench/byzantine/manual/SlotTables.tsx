@@ -1,5 +1,6 @@
-import { type ManualPhase, manualPhases, type NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeId } from '@quorate/protocols/core';
+import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';

@@ -1,4 +1,4 @@
-import { type ManualPhase, manualPhases } from '@quorate/shared/core';
+import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import type { BreakpointInfo, BreakpointsApi } from '../../../api/types.js';
 
 /* A breakpoint holds each phase's messages at every replica, so that a player's leave together with the others. */

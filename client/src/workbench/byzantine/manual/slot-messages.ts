@@ -1,12 +1,11 @@
+import { type NodeId, type SequenceNumberProgress, serverInstanceName } from '@quorate/protocols/core';
 import {
+  type ContestedSlot,
+  type ManualChoice,
   type ManualPhase,
   manualPhases,
-  type NodeId,
-  type SequenceNumberProgress,
-  serverInstanceName,
-} from '@quorate/shared/core';
-import type { ContestedSlot, ManualChoice } from '@quorate/shared/faults';
-import type { TraceEvent } from '@quorate/shared/trace';
+} from '@quorate/runtime/faults';
+import type { TraceEvent } from '@quorate/runtime/trace';
 
 /* Pure queries about a contested slot in view 0. Every list of replicas starts with the primary. */
 

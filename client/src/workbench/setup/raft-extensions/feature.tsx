@@ -1,4 +1,4 @@
-import { getFreeClusterOptions } from '@quorate/shared/manifest';
+import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';

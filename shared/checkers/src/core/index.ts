@@ -1,0 +1,2 @@
+export * from './disk-mirror.js';
+export * from './trace-invariants.js';

@@ -1,0 +1,2 @@
+export type { HistoryLine } from './history.js';
+export { checkLinearizability } from './linearizability.js';

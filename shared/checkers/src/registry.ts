@@ -1,0 +1,53 @@
+import { listDisabledRules } from '@quorate/protocols/core';
+import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
+import { createDeliveryInvariants } from './common/broadcast-invariants.js';
+import { getLeaseInvariants } from './common/log-invariants.js';
+import type { TraceInvariant } from './core/index.js';
+import { traceInvariants as multiPaxosTraceInvariants } from './multi-paxos/invariants.js';
+import { traceInvariants as paxosTraceInvariants } from './paxos/invariants.js';
+import { traceInvariants as pbftTraceInvariants } from './pbft/invariants.js';
+import { traceInvariants as raftTraceInvariants } from './raft/invariants.js';
+import { traceInvariants as zabTraceInvariants } from './zab/invariants.js';
+
+/** The protocol options that enable an additional invariant. Each protocol has at most one of them. */
+type InvariantOptions = { readonly leaseReads: boolean; readonly fifo: boolean };
+
+/**
+ * A function that lists a protocol's trace invariants, given its options. It is declared as a method because
+ * method parameters are bivariant, which lets each protocol use its own options type.
+ */
+type InvariantSource = { list(options: unknown): readonly TraceInvariant[] }['list'];
+
+/**
+ * The function that lists each protocol's trace invariants. This table is separate from the protocol
+ * manifests, so that a tab can join a room without loading it.
+ */
+const sources: Readonly<Record<ProtocolName, InvariantSource>> = {
+  paxos: () => paxosTraceInvariants,
+  'multi-paxos': (options: InvariantOptions) => [
+    ...multiPaxosTraceInvariants,
+    ...getLeaseInvariants(options),
+  ],
+  raft: () => raftTraceInvariants,
+  zab: () => zabTraceInvariants,
+  pbft: () => pbftTraceInvariants,
+  'best-effort': () => createDeliveryInvariants(null),
+  reliable: ({ fifo }: InvariantOptions) => createDeliveryInvariants(fifo ? 'fifo-order' : null),
+  gossip: ({ fifo }: InvariantOptions) => createDeliveryInvariants(fifo ? 'fifo' : null),
+};
+
+/** The invariant that deduplication guarantees. Checking it costs one report per command. */
+const atMostOnce: TraceInvariant = {
+  name: 'at-most-once',
+  description: 'A command is executed at most once, however often its client retries.',
+  kind: 'executed-once',
+};
+
+/**
+ * Returns the invariants of a protocol that can be checked from nodes' traces alone, given a run's parsed
+ * options. An unknown protocol has none.
+ */
+export function listTraceInvariants(protocol: string, options: unknown): readonly TraceInvariant[] {
+  const invariants = isProtocolName(protocol) ? sources[protocol](options) : [];
+  return listDisabledRules(options).includes('deduplication') ? [...invariants, atMostOnce] : invariants;
+}

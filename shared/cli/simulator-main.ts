@@ -1,3 +1,0 @@
-import { program } from './simulator-program.js';
-
-await program.parseAsync();

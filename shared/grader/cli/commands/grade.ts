@@ -1,0 +1,165 @@
+import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { createIntegerOptionParser } from '@quorate/simulator/cli/arguments.js';
+import { showProgress } from '@quorate/simulator/cli/output.js';
+import { Command, Option } from 'commander';
+import {
+  assignmentArgument,
+  builtInIds,
+  getErrorMessage,
+  languageOption,
+  loadAssignment,
+  readStarter,
+  withErrorReporting,
+} from '../assignments/load.js';
+import { print } from '../assignments/report.js';
+import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
+import { formatCsv, formatGrade, formatGradescope, formatSummary } from '../grading/formats.js';
+import { computeGrade, type Grade, markingRule, type Rubric } from '../grading/mark.js';
+import { defaultTimeLimit, findFreeTests, type GradingOptions, testProgram } from '../grading/run.js';
+import { findSubmissions, type Submission } from '../grading/submissions.js';
+
+type Options = Omit<GradingOptions, 'assignment' | 'tests'> & {
+  readonly output?: string;
+  readonly force?: true;
+  readonly format: 'csv' | 'gradescope';
+  readonly file?: string;
+  readonly stage?: string;
+  readonly points: number;
+  readonly workers: number;
+};
+
+const exitCodes: Record<Grade['status'], number> = {
+  graded: 0,
+  'to review': 1,
+  skipped: 1,
+  'timed out': 1,
+  'grader fault': 2,
+  interrupted: 130,
+};
+
+export const gradeCommand = new Command('grade')
+  .summary('grade a folder of submissions')
+  .description(
+    `Writes one row for each file, ZIP archive or subfolder in the folder. ${markingRule} ` +
+      'Exits with 1 if a submission needs your attention, and with 2 if the grader failed. See docs/grading.md.',
+  )
+  .addArgument(assignmentArgument)
+  .argument('<folder>', 'the submissions, or one submitted file')
+  .option('-o, --output <file>', 'the file to write (default: grades.csv, or results.json for Gradescope)')
+  .option('--force', 'replace the output file if it exists')
+  .addOption(
+    new Option('--format <name>', 'the output format; for Gradescope, the whole folder is one submission')
+      .choices(['csv', 'gradescope'])
+      .default('csv'),
+  )
+  .option('--file <name>', 'grade only the file with this name in each submission')
+  .option('--points <number>', 'the full mark', createIntegerOptionParser(1, 10_000), 100)
+  .addOption(stageOption)
+  .addOption(seedOption)
+  .addOption(runsOption)
+  .option(
+    '--time-limit <seconds>',
+    `the time limit per submission (default: ${defaultTimeLimit}, multiplied by --runs)`,
+    createIntegerOptionParser(1, 86_400),
+  )
+  .addOption(
+    new Option('--workers <count>', 'how many submissions to test at once')
+      .argParser(createIntegerOptionParser(1, 256))
+      .default(availableParallelism(), 'one per core'),
+  )
+  .addOption(languageOption)
+  .action(withErrorReporting(gradeFolder));
+
+async function gradeFolder(name: string, folder: string, options: Options): Promise<void> {
+  const assignment = await loadAssignment(name, options.language);
+  const tests = selectTests(assignment, options);
+  const isGradescope = options.format === 'gradescope';
+  const output = options.output ?? (isGradescope ? 'results.json' : 'grades.csv');
+  const { submissions, ignored } = findSubmissions(folder, {
+    assignmentId: assignment.id,
+    file: options.file,
+    isSingle: isGradescope,
+    excluded: builtInIds.includes(name) ? [output] : [output, name],
+  });
+  const grading = { ...options, assignment: name, tests: tests.map(({ id }) => id) };
+  const freeTests = await findFreeTests(readStarter(assignment), grading);
+  const rubric = { tests, points: options.points, freeTests };
+  const descriptor = openOutput(output, options.force === true);
+  const save = (grades: readonly Grade[]): void => {
+    const [first] = grades;
+    const bytes = Buffer.from(
+      isGradescope && first ? formatGradescope(first, rubric) : formatCsv(grades, rubric),
+    );
+    if (writeSync(descriptor, bytes, 0, bytes.length, 0) < bytes.length)
+      throw new Error(`${output} is incomplete. The disk may be full.`);
+    ftruncateSync(descriptor, bytes.length);
+  };
+  print([
+    `${assignment.title}: marks out of ${options.points}, with ${options.seed === undefined ? 'the public' : 'private'} seeds.`,
+    '',
+  ]);
+  const grades = await gradeAll(submissions, rubric, grading, save);
+  closeSync(descriptor);
+  print([
+    '',
+    ...(ignored.length > 0 ? [`Ignored: ${ignored.join(', ')}`] : []),
+    formatSummary(grades),
+    `Wrote ${output}.`,
+  ]);
+  process.exitCode = Math.max(...grades.map(({ status }) => exitCodes[status]));
+}
+
+function openOutput(file: string, mayReplace: boolean): number {
+  try {
+    return openSync(file, mayReplace ? 'w' : 'wx');
+  } catch (error) {
+    const exists = error instanceof Error && 'code' in error && error.code === 'EEXIST';
+    throw new Error(
+      exists
+        ? `${file} already exists. Choose another name with --output, or replace it with --force.`
+        : `cannot write ${file} (${getErrorMessage(error)}). Choose another file with --output.`,
+    );
+  }
+}
+
+/**
+ * Grades the submissions in parallel, until all are done or the user presses Ctrl+C. Saves all rows after each result,
+ * so that the output lists every student even if the process is killed.
+ */
+async function gradeAll(
+  submissions: readonly Submission[],
+  rubric: Rubric,
+  options: Options & GradingOptions,
+  save: (grades: readonly Grade[]) => void,
+): Promise<Grade[]> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  // npx forwards Ctrl+C, so the signal can arrive twice.
+  process.on('SIGINT', () => controller.abort());
+  const grades = submissions.map((submission) =>
+    computeGrade(
+      submission,
+      { kind: submission.program === null ? 'skipped' : 'interrupted', results: [] },
+      rubric,
+    ),
+  );
+  save(grades);
+  const queue = submissions.entries();
+  let doneCount = 0;
+  const work = async (): Promise<void> => {
+    for (const [i, submission] of queue) {
+      if (signal.aborted) return;
+      showProgress(`${doneCount} of ${submissions.length} done`);
+      const { program } = submission;
+      const outcome = program && (await testProgram(program.source, options, signal));
+      const grade = computeGrade(submission, outcome ?? { kind: 'skipped', results: [] }, rubric);
+      grades[i] = grade;
+      doneCount += 1;
+      save(grades);
+      print(formatGrade(grade, rubric));
+    }
+  };
+  await Promise.all(Array.from({ length: options.workers }, work));
+  return grades;
+}

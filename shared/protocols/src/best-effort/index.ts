@@ -1,0 +1,2 @@
+export { bestEffortManifest } from './manifest.js';
+export { bestEffortProtocol } from './protocol.js';

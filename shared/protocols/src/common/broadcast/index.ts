@@ -1,0 +1,1 @@
+export { decodeBroadcastReply } from './reply.js';

@@ -1,0 +1,10 @@
+export { failureDetector } from './detector.js';
+export { createFailureDetectorLayer } from './instance.js';
+export {
+  type DetectorMessage,
+  describeDetectorMessage,
+  isDetectorMessage,
+  parseDetectorMessage,
+} from './messages.js';
+export { type DetectorOptions, detectorInstanceName, parseDetectorOptions } from './options.js';
+export { type DetectorState, maxDetectionTimeMs } from './state.js';

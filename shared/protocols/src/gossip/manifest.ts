@@ -1,0 +1,23 @@
+import type { ProtocolManifest } from '../core/index.js';
+import { extractEquivocationClaims } from './claims.js';
+import type { GossipMessage } from './messages.js';
+import { type GossipOptions, limits, parseOptions } from './options.js';
+
+/** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
+export const gossipManifest = {
+  name: 'gossip',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    max: 256,
+    canChange: false,
+  },
+  limits,
+  parseOptions,
+  freeClusterOptions: {},
+  byzantineStrategies: ['equivocating'],
+  // Any number of remaining nodes can continue.
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: { claims: extractEquivocationClaims },
+} satisfies ProtocolManifest<GossipMessage, GossipOptions>;

@@ -1,0 +1,184 @@
+import {
+  isAuthorizedRequest,
+  respondToAppliedWrites,
+  respondWithReadResult,
+} from '../common/client/index.js';
+import {
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
+  endLease,
+  markWritesDurable,
+  recordAppliedEntries,
+} from '../common/log/index.js';
+import {
+  type ApplyResult,
+  type Effect,
+  type NodeId,
+  type Process,
+  type ProcessEvent,
+  unreachable,
+} from '../core/index.js';
+import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
+import { onLeaderLinkDown } from './extensions/lease.js';
+import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
+import {
+  applyChosenValues,
+  onFetch,
+  onLearn,
+  onSnapshot,
+  onSnapshotInstalled,
+  onSnapshotTaken,
+  takeSnapshotIfDue,
+} from './learner.js';
+import type { MultiPaxosMessage, ServerMessage } from './messages.js';
+import { getLeadershipStatus, summarizeMultiPaxosState } from './observe.js';
+import type { MultiPaxosOptions } from './options.js';
+import { becomeLeaderIfMajorityPromised, onPromise, onRefused, startBallot } from './proposer.js';
+import { recoverMultiPaxosState } from './recovery.js';
+import {
+  createState,
+  electionTimerName,
+  heartbeatTimerName,
+  type MultiPaxosState,
+  type MultiPaxosStepContext,
+} from './state.js';
+
+/**
+ * The state machine of a Multi-Paxos server. It acts as proposer, acceptor and learner, and these roles
+ * exchange messages even within one node.
+ */
+export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> = {
+  create: createState,
+  step,
+  observe: summarizeMultiPaxosState,
+  leadershipStatus: getLeadershipStatus,
+};
+
+function step(state: MultiPaxosState, event: ProcessEvent<MultiPaxosMessage>): Effect<MultiPaxosMessage>[] {
+  const current: MultiPaxosStepContext = { state, now: event.now, effects: [], ops: null };
+  handle(current, event);
+  return current.effects;
+}
+
+function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessage>): void {
+  const { state } = step;
+  const { role } = state;
+  switch (event.type) {
+    case 'start':
+      recoverMultiPaxosState(state, event.disk);
+      applyChosenValues(step);
+      // A server that has never promised a ballot has granted no lease.
+      if (state.options.fastElections && state.promised === 0) return resetElectionTimer(step, true);
+      blockElectionsForLeaseDuration(state, event.now, null);
+      return resetElectionTimer(step);
+    case 'deliver':
+      // Ignore a snapshot message that arrives without snapshot data.
+      if (event.message.type === 'snapshot' && event.snapshot === undefined) return;
+      return onDeliver(step, event.from, event.message);
+    case 'timeout':
+      if (event.timer === electionTimerName && role.name !== 'leading') return startBallot(step);
+      if (event.timer === heartbeatTimerName && role.name === 'leading')
+        return onHeartbeatTimeout(step, role);
+      return;
+    case 'persisted':
+      return markWritesDurable(state.durability, event.write);
+    case 'executed':
+      return onExecuted(step, event.outcomes);
+    case 'queried':
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
+      return;
+    case 'peerDown':
+      return onLeaderLinkDown(step, event.peer);
+    case 'speedChanged':
+      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
+    case 'clockJumped':
+      return onClockJumped(step, event.byMs);
+    case 'snapshotTaken':
+      return onSnapshotTaken(step);
+    case 'snapshotInstalled':
+      return onSnapshotInstalled(step);
+    case 'snapshotRejected':
+      state.installing = null;
+      return;
+    case 'snapshotSent':
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
+      return;
+    // Requests arrive as messages from the client Process.
+    default:
+      return;
+  }
+}
+
+/**
+ * Keeps leases safe after this node's clock has jumped, which makes its lease timing unreliable. A leader
+ * ends its lease, and a follower delays elections. `byMs` is how long the device slept, or 0 after a pause or
+ * a change of clock speed.
+ */
+function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
+  const { state, now } = step;
+  const { role, grant, options } = state;
+  if (byMs > 0) blockElectionsForLeaseDuration(state, now, grant.holder);
+  if (role.name === 'leading') endLease(role.lease);
+  else if (options.leaseReads) resetElectionTimer(step);
+}
+
+function onExecuted(step: MultiPaxosStepContext, outcomes: readonly ApplyResult[]): void {
+  const { state } = step;
+  recordAppliedEntries(state, state.log, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
+  takeSnapshotIfDue(step);
+}
+
+function onDeliver(step: MultiPaxosStepContext, from: NodeId, message: MultiPaxosMessage): void {
+  switch (message.type) {
+    case 'clientRequests':
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
+      return;
+    case 'controlRequest':
+    case 'clusterServers':
+    case 'clientResponses':
+      return;
+    default:
+      if (step.state.voters.includes(from)) onServerMessage(step, from, message);
+  }
+}
+
+function onServerMessage(step: MultiPaxosStepContext, from: NodeId, message: ServerMessage): void {
+  const { role } = step.state;
+  switch (message.type) {
+    case 'prepare':
+      return onPrepare(step, from, message);
+    case 'accept':
+      return onAccept(step, from, message);
+    case 'heartbeat':
+      return onHeartbeat(step, from, message);
+    case 'promise':
+      if (role.name === 'preparing') onPromise(step, role, from, message);
+      return;
+    case 'accepted':
+      if (role.name === 'leading') onAccepted(step, role, from, message);
+      return;
+    case 'heartbeatAck':
+      if (role.name === 'leading') onHeartbeatAck(step, role, from, message);
+      return;
+    case 'refused':
+      return onRefused(step, message);
+    case 'fetch':
+      return onFetch(step, from, message);
+    // A leader already has everything chosen under earlier ballots. A late response to an earlier fetch must
+    // not overwrite its open slots.
+    case 'learn':
+      if (role.name !== 'leading') onLearn(step, from, message);
+      if (role.name === 'preparing') becomeLeaderIfMajorityPromised(step, role);
+      return;
+    case 'snapshot':
+      if (role.name !== 'leading') onSnapshot(step, message);
+      return;
+    default:
+      return unreachable(message);
+  }
+}

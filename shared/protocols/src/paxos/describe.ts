@@ -1,0 +1,44 @@
+import type { MessageDisplayInfo } from '../core/index.js';
+import type { PaxosMessage, Proposal } from './messages.js';
+
+/** Summarises a Paxos message for display. */
+export function describePaxosMessage(message: PaxosMessage): MessageDisplayInfo {
+  switch (message.type) {
+    case 'prepare':
+      return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { ballot: message.ballot } };
+    case 'promise': {
+      const { ballot: epoch, accepted } = message;
+      const summary = {
+        ballot: epoch,
+        accepted: accepted?.ballot ?? 0,
+        ...(accepted === null ? {} : { by: accepted.value.by }),
+      };
+      return { kind: 'Promise', epoch, entries: accepted === null ? 0 : 1, answer: 'yes', summary };
+    }
+    case 'refused':
+      return {
+        kind: 'Refused',
+        epoch: message.ballot,
+        entries: 0,
+        answer: 'no',
+        summary: { ballot: message.ballot, promised: message.promised },
+      };
+    case 'accept':
+      return { kind: 'Accept', ...describeProposal(message) };
+    case 'accepted':
+      return { kind: 'Accepted', ...describeProposal(message), answer: 'yes' };
+    case 'chosen':
+      return { kind: 'Chosen', ...describeProposal(message) };
+    case 'ask':
+      return { kind: 'Ask', epoch: 0, entries: 0, summary: {} };
+    case 'propose':
+      return { kind: 'Propose', epoch: 0, entries: 1, summary: { by: message.value.by } };
+  }
+}
+
+function describeProposal({
+  ballot: epoch,
+  value: { by, payload: bytes },
+}: Proposal): Omit<MessageDisplayInfo, 'kind'> {
+  return { epoch, entries: 1, summary: { ballot: epoch, by, bytes: bytes.length } };
+}

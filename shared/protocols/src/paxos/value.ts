@@ -1,0 +1,59 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import { ReceivedNodeIdSchema } from '../core/index.js';
+import {
+  decodeValue,
+  encodeValue,
+  formatPayloadPreview,
+  maxPayloadPreviewLength,
+} from '../encoding/index.js';
+import type { PaxosValue } from './messages.js';
+
+/** Length of a value's digest in bytes. Other digests in trace events have the same length. */
+const digestBytes = 8;
+
+/** Returns a string that identifies a value by its submitter and the digest of its payload. */
+export function computeValueId({ by, payload }: PaxosValue): string {
+  return `${by}/${digestOf(payload)}`;
+}
+
+function digestOf(payload: Uint8Array): string {
+  return bytesToHex(sha256(payload).subarray(0, digestBytes));
+}
+
+/**
+ * A short description of a Paxos value for trace events: its submitter, a preview of its payload and its
+ * digest.
+ */
+export type ValueSummary = { readonly by: string; readonly value: string; readonly digest: string };
+
+/**
+ * Caches the display summary of each value, keyed by its payload. The UI needs a summary after every event,
+ * and hashing a large payload each time would be slow.
+ */
+const summaryCache = new WeakMap<Uint8Array, ValueSummary>();
+
+export function summarizeValue({ by, payload }: PaxosValue): ValueSummary {
+  const known = summaryCache.get(payload);
+  if (known?.by === by) return known;
+  const summary = {
+    by,
+    value: formatPayloadPreview(payload, maxPayloadPreviewLength),
+    digest: digestOf(payload),
+  };
+  summaryCache.set(payload, summary);
+  return summary;
+}
+
+const decisionSchema = v.strictObject({ by: ReceivedNodeIdSchema, payload: v.instance(Uint8Array) });
+
+/** Encodes the chosen value as the reply to a `propose` request. */
+export function encodeDecision({ by, payload }: PaxosValue): Uint8Array {
+  return encodeValue({ by, payload });
+}
+
+/** Decodes the reply to a `propose` request. Throws if it is malformed. */
+export function decodeDecision(result: Uint8Array): PaxosValue {
+  return v.parse(decisionSchema, decodeValue(result));
+}

@@ -1,0 +1,2 @@
+export { reliableBroadcastManifest as reliableManifest } from './manifest.js';
+export { reliableBroadcastProtocol } from './protocol.js';

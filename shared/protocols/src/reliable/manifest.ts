@@ -1,0 +1,27 @@
+import { maxToleratedCrashes, type ProtocolManifest } from '../core/index.js';
+import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';
+import { extractEquivocationClaims } from './claims.js';
+import type { ReliableMessage } from './messages.js';
+import { limits, parseOptions, type ReliableBroadcastOptions } from './options.js';
+
+/** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
+export const reliableBroadcastManifest = {
+  name: 'reliable',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' }, [detectorInstanceName]: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    // The room document lists at most nine voters. All other tabs take part as non-voters.
+    max: 9,
+    canChange: false,
+  },
+  limits,
+  parseOptions,
+  freeClusterOptions: {},
+  byzantineStrategies: ['equivocating'],
+  faultModel: {
+    // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
+    maxCrashes: (voters, { uniform }) => (uniform ? maxToleratedCrashes(voters) : voters - 1),
+  },
+  invariants: { claims: extractEquivocationClaims },
+} satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableBroadcastOptions>;

@@ -1,0 +1,3 @@
+export { zabManifest } from './manifest.js';
+export { zab } from './protocol.js';
+export { formatZxid } from './zxid.js';

@@ -1,0 +1,265 @@
+import {
+  isAuthorizedRequest,
+  respondToAppliedWrites,
+  respondWithReadResult,
+} from '../common/client/index.js';
+import { markWritesDurable, recordAppliedEntries } from '../common/log/index.js';
+import {
+  type ApplyResult,
+  type Effect,
+  isRuleDisabled,
+  type NodeId,
+  type Process,
+  type ProcessEvent,
+  unreachable,
+} from '../core/index.js';
+import { advanceCommit, onAck } from './broadcast.js';
+import {
+  endElection,
+  lookForLeader,
+  onNotification,
+  onOwnHistoryDurable,
+  onVoterDown,
+  onVoterUp,
+  onVoteTimeout,
+  startServer,
+} from './election.js';
+import { onSnapshotTaken, takeSnapshotIfDue } from './extensions/snapshots.js';
+import {
+  isLeaderSilent,
+  onCommit,
+  onLeaderInfo,
+  onNewLeader,
+  onPing,
+  onPropose,
+  onSnap,
+  onSnapshotInstalled,
+  onSnapshotRejected,
+  onSynchronize,
+  sendDiscoveryRequest,
+  startTickTimer,
+} from './follower.js';
+import { onAckEpoch, onFollowerInfo, onLeaderTick, tryStartSynchronization } from './leader.js';
+import type { ServerMessage, ZabMessage } from './messages.js';
+import { getLeadershipStatus, summarizeZabState } from './observe.js';
+import type { ZabOptions } from './options.js';
+import { recoverFromDisk } from './recovery.js';
+import { onClientRequests } from './requests.js';
+import {
+  createZabState,
+  type ElectionReason,
+  type FollowingRole,
+  type LeadingRole,
+  type ZabState,
+} from './state.js';
+import { betterCandidateTimerName, resendVoteTimerName, tickTimerName, type ZabStepContext } from './step.js';
+
+/**
+ * The state machine of a ZAB server (Junqueira, Reed and Serafini, 2011), following ZooKeeper's
+ * implementation.
+ */
+export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
+  create: createZabState,
+  step,
+  observe: summarizeZabState,
+  leadershipStatus: getLeadershipStatus,
+};
+
+function step(state: ZabState, event: ProcessEvent<ZabMessage>): Effect<ZabMessage>[] {
+  const current: ZabStepContext = { state, now: event.now, effects: [], ops: null };
+  handle(current, event);
+  return current.effects;
+}
+
+function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
+  const { state } = step;
+  const { role } = state;
+  switch (event.type) {
+    case 'start':
+      recoverFromDisk(state, event.disk);
+      return startServer(step);
+    case 'deliver':
+      // Ignore a SNAP message that arrives without snapshot data.
+      if (event.message.type === 'snap' && event.snapshot === undefined) return;
+      return onDeliver(step, event.from, event.message);
+    case 'timeout':
+      return onTimeout(step, event.timer);
+    case 'persisted':
+      markWritesDurable(state.durability, event.write);
+      if (role.name === 'looking') return onOwnHistoryDurable(step, role);
+      if (role.name !== 'leading') return;
+      startElectionIf(step, tryStartSynchronization(step, role));
+      return advanceCommit(step, role);
+    case 'executed':
+      return onExecuted(step, event.outcomes);
+    case 'queried':
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
+      return;
+    case 'peerUp':
+      return onPeerUp(step, event.peer);
+    case 'peerDown':
+      return onPeerDown(step, event.peer);
+    case 'snapshotTaken':
+      return onSnapshotTaken(step);
+    case 'snapshotInstalled':
+      return onSnapshotInstalled(step);
+    case 'snapshotRejected':
+      return onSnapshotRejected(step);
+    case 'snapshotSent':
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
+      return;
+    case 'clockJumped':
+      return onClockJumped(step);
+    // Requests arrive as messages from the client Process. ZAB detects failures with its own ticks.
+    default:
+      return;
+  }
+}
+
+function startElectionIf(step: ZabStepContext, reason: ElectionReason | null): void {
+  if (reason !== null) lookForLeader(step, reason);
+}
+
+function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): void {
+  const { state } = step;
+  recordAppliedEntries(state, state.history, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
+  takeSnapshotIfDue(step);
+}
+
+/**
+ * Restarts the failure detection timeouts after this node's machine has slept. Otherwise the node would
+ * wrongly conclude that its peers had been silent.
+ */
+function onClockJumped({ state: { role }, now }: ZabStepContext): void {
+  if (role.name === 'looking') role.since = now;
+  else if (role.name === 'following') role.lastMessageAt = now;
+  else for (const follower of Object.values(role.followers)) follower.lastMessageAt = now;
+}
+
+function onPeerUp(step: ZabStepContext, peer: NodeId): void {
+  const { voters, connectedVoters } = step.state;
+  if (!voters.includes(peer) || connectedVoters.includes(peer)) return;
+  connectedVoters.push(peer);
+  onVoterUp(step, peer);
+}
+
+/**
+ * Handles a lost link by discarding what this server knows about the peer: its vote, its leadership or its
+ * progress as a follower.
+ */
+function onPeerDown(step: ZabStepContext, peer: NodeId): void {
+  const { state } = step;
+  const { connectedVoters, role } = state;
+  if (connectedVoters.includes(peer)) connectedVoters.splice(connectedVoters.indexOf(peer), 1);
+  if (role.name === 'looking') return onVoterDown(step, role, peer);
+  if (role.name === 'following') {
+    if (role.to === peer) lookForLeader(step, 'leader-gone');
+    return;
+  }
+  delete role.followers[peer];
+  startElectionIf(step, tryStartSynchronization(step, role));
+}
+
+function onTimeout(step: ZabStepContext, timer: string): void {
+  const { role, self } = step.state;
+  if (role.name === 'looking') {
+    if (timer === resendVoteTimerName) onVoteTimeout(step, role);
+    else if (timer === betterCandidateTimerName && role.isSettling) endElection(step, role, self);
+  } else if (timer === tickTimerName) {
+    if (role.name === 'leading') return startElectionIf(step, onLeaderTick(step, role));
+    if (isLeaderSilent(step, role)) return lookForLeader(step, 'leader-silent');
+    sendDiscoveryRequest(step, role);
+    startTickTimer(step);
+  }
+}
+
+function onDeliver(step: ZabStepContext, from: NodeId, message: ZabMessage): void {
+  switch (message.type) {
+    case 'clientRequests':
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
+      return;
+    case 'controlRequest':
+    case 'clusterServers':
+    case 'clientResponses':
+      return;
+    default:
+      if (step.state.voters.includes(from)) onServerMessage(step, from, message);
+  }
+}
+
+function onServerMessage(step: ZabStepContext, from: NodeId, message: ServerMessage): void {
+  const { role } = step.state;
+  if (message.type === 'notification') return onNotification(step, from, message);
+  if (role.name === 'leading') return onFollowerMessage(step, role, from, message);
+  if (role.name === 'following' && role.to === from) onLeaderMessage(step, role, message);
+  else if (role.name === 'following' && isRuleDisabled(step.state, 'reject-older-epochs'))
+    onFormerLeaderMessage(step, role, from, message);
+}
+
+/** Accepts a proposal of an older epoch as if this server still followed its sender. This is unsafe. */
+function onFormerLeaderMessage(
+  step: ZabStepContext,
+  role: FollowingRole,
+  from: NodeId,
+  message: ServerMessage,
+): void {
+  if (message.type !== 'propose' || message.epoch >= role.epoch) return;
+  onPropose(step, { ...role, to: from, epoch: message.epoch, phase: 'broadcast', round: 0 }, message);
+}
+
+type FromFollower = Exclude<ServerMessage, { type: 'notification' }>;
+
+function onFollowerMessage(
+  step: ZabStepContext,
+  role: LeadingRole,
+  from: NodeId,
+  message: FromFollower,
+): void {
+  if (message.type === 'followerInfo')
+    return startElectionIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
+  if (message.epoch !== role.epoch) return;
+  const follower = role.followers[from];
+  // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
+  if (follower === undefined) return startElectionIf(step, onFollowerInfo(step, role, from, message.epoch));
+  follower.lastMessageAt = step.now;
+  if (message.type === 'ackEpoch') startElectionIf(step, onAckEpoch(step, role, follower, from, message));
+  if (message.type === 'ack') onAck(step, role, from, follower, message);
+}
+
+/**
+ * Handles a message from the leader. Except for LEADERINFO, messages are ignored unless they carry the
+ * accepted epoch.
+ */
+function onLeaderMessage(step: ZabStepContext, role: FollowingRole, message: FromFollower): void {
+  if (message.type === 'leaderInfo') {
+    role.lastMessageAt = step.now;
+    if (!onLeaderInfo(step, role, message)) lookForLeader(step, 'epoch-refused');
+    return;
+  }
+  if (message.type === 'followerInfo' || role.epoch === 0 || message.epoch !== role.epoch) return;
+  role.lastMessageAt = step.now;
+  switch (message.type) {
+    case 'synchronize':
+      return onSynchronize(step, role, message);
+    case 'snap':
+      return onSnap(step, role, message);
+    case 'propose':
+      return onPropose(step, role, message);
+    case 'newLeader':
+      return onNewLeader(step, role, message);
+    case 'commit':
+      return onCommit(step, role, message);
+    case 'ping':
+      return onPing(step, role, message);
+    case 'ackEpoch':
+    case 'ack':
+      return;
+    default:
+      return unreachable(message);
+  }
+}

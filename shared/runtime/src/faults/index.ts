@@ -1,0 +1,17 @@
+export * from './byzantine.js';
+export { ByzantineAdversary } from './byzantine-adversary.js';
+export * from './faults.js';
+export * from './manual-adversary.js';
+export * from './manual-play.js';
+export {
+  flipLastBit,
+  type ManualMessageBuilder,
+  type ManualPhase,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
+  manualPhases,
+  type RunnableProtocol,
+} from './message-mutator.js';
+export * from './strategies.js';
+export * from './table.js';

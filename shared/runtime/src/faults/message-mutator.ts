@@ -1,0 +1,88 @@
+import type { AnyProtocol, NodeId, RandomState } from '@quorate/protocols/core';
+
+/**
+ * The ways in which the simulator corrupts a message.
+ *
+ * - `alter-digest`, `alter-sequence`: changes the digest or the sequence number.
+ * - `omit`: omits information that the message should report.
+ * - `alter-state`, `alter-result`: reports a false state or execution result.
+ */
+export type MutationKind = 'alter-digest' | 'alter-sequence' | 'omit' | 'alter-state' | 'alter-result';
+
+export type MutationContext<Message = never> = {
+  readonly self: NodeId;
+  readonly voters: readonly NodeId[];
+  readonly random: RandomState;
+  /**
+   * True if this node colludes with other Byzantine nodes. All colluders must forge the same proposal, so the
+   * forgery must not depend on this node's own `savedMessages`.
+   */
+  readonly isColluding?: boolean;
+  /** True if the run has the `oneEntryPerCommand` option, so that a false proposal should not be a batch either. */
+  readonly isUnbatched?: boolean;
+  /**
+   * For each proposal seen so far, the digest of a forged version in which its requests are reordered. The
+   * protocol chooses the keys.
+   */
+  readonly reorderedDigests: Map<string, string>;
+  /**
+   * Messages that the Byzantine node has saved to reuse as misleading evidence, by protocol-specific keys.
+   */
+  readonly savedMessages: Map<string, Message>;
+};
+
+/**
+ * Alters one protocol's messages on behalf of a Byzantine node. It signs nothing: the runtime later adds the
+ * node's own signatures, so other nodes' signatures cannot be forged. All randomness must come from the
+ * context, so that colluding nodes make the same changes.
+ */
+export interface MessageMutator<Message> {
+  /** Returns a version of the message that conflicts with it, or null if there is none. */
+  equivocate(message: Message, context: MutationContext<Message>): Message | null;
+  /**
+   * Returns whether this copy of a message should be the conflicting one. It is called once for each recipient. By
+   * default, a fixed half of the voters receives the conflicting copies, which suits messages that are sent to all.
+   */
+  isCopyAltered?(message: Message, context: MutationContext<Message>): boolean;
+  /** Records a proposal, sent or received, for use in later mutations. */
+  recordProposal?(message: Message, context: MutationContext<Message>): void;
+  /** For `colluding`: returns the leader of a proposal's or a vote's epoch, or null for any other message. */
+  findProposer?(message: Message, voters: readonly NodeId[]): NodeId | null;
+  /** For `forge-votes`: returns a copy of the message that claims to come from node `as`, without its signature. */
+  impersonate?(message: Message, as: NodeId, context: MutationContext<Message>): Message | null;
+  /** For the simulator: returns a corrupted copy of the message, or null if the mutation does not apply to it. */
+  corrupt?(message: Message, mutation: MutationKind, context: MutationContext<Message>): Message | null;
+  /** Present if a person can play a Byzantine node of this protocol by hand. */
+  readonly manual?: ManualMessageBuilder<Message>;
+}
+
+/** A protocol with the mutator for its Byzantine nodes. Without one, such a node can only drop messages. */
+export type RunnableProtocol = AnyProtocol & { readonly mutator?: MessageMutator<unknown> };
+
+/** The phases in which a player chooses messages, in order. Each is named as its messages are in the trace. */
+export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;
+export type ManualPhase = (typeof manualPhases)[number];
+
+type SlotPosition = { readonly epoch: number; readonly sequence: number };
+
+/** Builds and recognises the messages about one sequence number, for a node that is played by hand. */
+export interface ManualMessageBuilder<Message> {
+  /** Returns the digest under which a client's request would be proposed, or null for any other message. */
+  getRequestDigest(message: Message): string | null;
+  /** Returns the phase's message, or null if that needs the client's request and the node has not received it. */
+  create(
+    self: NodeId,
+    phase: ManualPhase,
+    proposal: SlotPosition & { readonly digest: string },
+    request: Message | undefined,
+  ): Message | null;
+  /** Returns whether a message proposes or supports a request for the slot. */
+  concernsSlot(message: Message, slot: SlotPosition): boolean;
+  asksForRetransmission(message: Message, slot: SlotPosition): boolean;
+}
+
+/** Returns a copy of `bytes` with the last bit flipped, which keeps text readable. An empty array becomes one byte. */
+export function flipLastBit(bytes: Uint8Array): Uint8Array {
+  if (bytes.length === 0) return Uint8Array.of(0);
+  return bytes.map((byte, i) => (i === bytes.length - 1 ? byte ^ 1 : byte));
+}

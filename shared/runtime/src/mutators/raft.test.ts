@@ -1,0 +1,22 @@
+import { parseMessage, type RaftMessage } from '@quorate/protocols/raft/messages.js';
+import { describe, expect, it } from 'vitest';
+import { commandEntry, makeAppendEntries } from '../../../protocols/src/raft/test/index.js';
+import { raftMutator } from './raft.js';
+
+const append = (...texts: readonly string[]): RaftMessage =>
+  makeAppendEntries([{ term: 2, kind: 'noop' }, ...texts.map((text) => commandEntry(2, text))], {
+    term: 2,
+    prevLogIndex: 4,
+    prevLogTerm: 1,
+    leaderCommit: 4,
+  });
+
+describe('the Raft message mutator', () => {
+  it('replaces commands while keeping their terms and indexes', () => {
+    const swapped = raftMutator.equivocate(append('x', 'y'));
+    expect(swapped).toEqual(append('y', 'x'));
+    const alone = raftMutator.equivocate(append('x'));
+    expect(alone).toMatchObject({ entries: [{ kind: 'noop' }, { term: 2, kind: 'noop' }] });
+    for (const mutated of [swapped, alone]) expect(parseMessage(structuredClone(mutated))).toEqual(mutated);
+  });
+});

@@ -1,0 +1,194 @@
+import { type CommandResult, type Json, type PathPage, storeLimits } from '@quorate/protocols/commands';
+import { type NodeId, utf8Length } from '@quorate/protocols/core';
+import { computeEncodedLength } from '@quorate/protocols/encoding';
+import { isReservedPath } from './reserved-paths.js';
+import { type SpaceRefusal, StoreUsage } from './usage.js';
+
+/** A value with its version. It counts towards the quota of `writer`, the client that wrote it last. */
+export type KeyValueEntry = { readonly value: Json; readonly version: number; readonly writer: NodeId };
+type TreeNode = {
+  entry: KeyValueEntry | null;
+  /** How much the entry counts towards the size limits. */
+  bytes: number;
+  readonly children: Map<string, TreeNode>;
+  /** The keys of `children` in sorted order, so that the cost of a `list` does not depend on their number. */
+  readonly names: string[];
+};
+
+const emptyEntry: KeyValueEntry = { value: null, version: 0, writer: '' };
+
+function createNode(): TreeNode {
+  return { entry: null, bytes: 0, children: new Map(), names: [] };
+}
+
+/** Returns the number of sorted names that are at most `name`. */
+function countUpTo(names: readonly string[], name: string): number {
+  let [from, to] = [0, names.length];
+  while (from < to) {
+    const middle = (from + to) >> 1;
+    if ((names[middle] ?? '') <= name) from = middle + 1;
+    else to = middle;
+  }
+  return from;
+}
+
+function segmentsOf(path: string): string[] {
+  return path === '/' ? [] : path.slice(1).split('/');
+}
+
+/** The bytes of an entry's headers, field names and version in a snapshot. */
+const entryOverheadBytes = 32;
+
+/** Returns an upper bound on the bytes that an entry takes in a snapshot. Every write calls it, so it adds up the parts. */
+function bytesOf(path: string, { value, writer }: KeyValueEntry): number {
+  return (
+    entryOverheadBytes +
+    computeEncodedLength(path) +
+    computeEncodedLength(value) +
+    computeEncodedLength(writer)
+  );
+}
+
+/**
+ * The hierarchical key-value tree. A parent need not have a value. A path with neither a value nor children
+ * does not exist.
+ */
+export class KeyValueTree {
+  private readonly root = createNode();
+  private readonly usage = new StoreUsage();
+
+  /** Number of paths that have a value. */
+  get size(): number {
+    return this.usage.total.entries;
+  }
+
+  /** Upper bound on the snapshot size of all entries. */
+  get bytes(): number {
+    return this.usage.total.bytes;
+  }
+
+  /** Returns the value and version at `path`, or null and 0 if it has no value. */
+  get(path: string): KeyValueEntry {
+    return this.find(path)?.entry ?? emptyEntry;
+  }
+
+  /** Returns the sorted names of a path's children, without a size limit. */
+  childNames(path: string): string[] {
+    return [...(this.find(path)?.names ?? [])];
+  }
+
+  /** Returns as many sorted child paths as fit in one result, starting after the child path `after`. */
+  list(path: string, after = ''): PathPage {
+    const prefix = path === '/' ? '/' : `${path}/`;
+    const names = this.find(path)?.names ?? [];
+    const first = countUpTo(names, after.slice(prefix.length));
+    const prefixBytes = utf8Length(prefix);
+    const paths: string[] = [];
+    let bytes = 0;
+    for (const name of names.slice(first, first + storeLimits.maxListPaths)) {
+      bytes += prefixBytes + utf8Length(name);
+      if (bytes > storeLimits.maxListBytes) break;
+      paths.push(prefix + name);
+    }
+    return first + paths.length < names.length ? { paths, hasMore: true } : { paths };
+  }
+
+  /** Sets a value and returns its new version, or why it does not fit. */
+  put(path: string, value: Json, writer: NodeId): number | SpaceRefusal {
+    const at = this.find(path);
+    const version = (at?.entry ?? emptyEntry).version + 1;
+    const entry = { value, version, writer };
+    const bytes = bytesOf(path, entry);
+    const growth = { entries: version === 1 ? 1 : 0, bytes: bytes - (at?.bytes ?? 0) };
+    const charge = at?.entry?.writer === writer ? growth : { entries: 1, bytes };
+    // A client has at most one reserved entry, and can chat even with a used-up quota.
+    const refusal = this.usage.check(writer, charge, growth, isReservedPath(path));
+    if (refusal !== null) return refusal;
+    this.set(at ?? this.findOrCreate(path), entry, bytes);
+    return version;
+  }
+
+  /** Inserts an entry from a snapshot, keeping its version. */
+  restore(path: string, entry: KeyValueEntry): void {
+    this.set(this.findOrCreate(path), entry, bytesOf(path, entry));
+  }
+
+  private findOrCreate(path: string): TreeNode {
+    let at = this.root;
+    for (const segment of segmentsOf(path)) {
+      let child = at.children.get(segment);
+      if (child === undefined) {
+        child = createNode();
+        at.children.set(segment, child);
+        at.names.splice(countUpTo(at.names, segment), 0, segment);
+      }
+      at = child;
+    }
+    return at;
+  }
+
+  private set(at: TreeNode, entry: KeyValueEntry, bytes: number): void {
+    if (at.entry !== null) this.usage.add(at.entry.writer, -1, -at.bytes);
+    this.usage.add(entry.writer, 1, bytes);
+    at.entry = entry;
+    at.bytes = bytes;
+  }
+
+  /** Deletes a path's value and keeps its children. Returns whether it had a value. */
+  delete(path: string): boolean {
+    const ancestors: { readonly parent: TreeNode; readonly segment: string; readonly child: TreeNode }[] = [];
+    let at = this.root;
+    for (const segment of segmentsOf(path)) {
+      const child = at.children.get(segment);
+      if (child === undefined) return false;
+      ancestors.push({ parent: at, segment, child });
+      at = child;
+    }
+    if (at.entry === null) return false;
+    this.usage.add(at.entry.writer, -1, -at.bytes);
+    at.entry = null;
+    at.bytes = 0;
+    for (const { parent, segment, child } of ancestors.reverse()) {
+      if (child.entry !== null || child.children.size > 0) break;
+      parent.children.delete(segment);
+      parent.names.splice(countUpTo(parent.names, segment) - 1, 1);
+    }
+    return true;
+  }
+
+  /** Returns all entries in a canonical order: parents before children, and siblings sorted. */
+  entries(): (readonly [path: string, entry: KeyValueEntry])[] {
+    const found: (readonly [string, KeyValueEntry])[] = [];
+    const visit = (at: TreeNode, path: string): void => {
+      if (at.entry !== null) found.push([path, at.entry]);
+      for (const segment of at.names) {
+        const child = at.children.get(segment);
+        if (child !== undefined) visit(child, `${path}/${segment}`);
+      }
+    };
+    visit(this.root, '');
+    return found;
+  }
+
+  private find(path: string): TreeNode | undefined {
+    let at: TreeNode | undefined = this.root;
+    // Every command looks up its path several times, and `split` is slow.
+    for (let start = 1; start < path.length && at !== undefined; ) {
+      const slash = path.indexOf('/', start);
+      const end = slash === -1 ? path.length : slash;
+      at = at.children.get(path.slice(start, end));
+      start = end + 1;
+    }
+    return at;
+  }
+}
+
+/** Builds the result of a command whose condition failed. */
+export function createFailedCommandResult(
+  op: Extract<CommandResult, { ok: false }>['op'],
+  path: string,
+  reason: Extract<CommandResult, { ok: false }>['reason'],
+  { value, version }: KeyValueEntry,
+): CommandResult {
+  return { ok: false, op, path, reason, value, version };
+}

@@ -1,0 +1,3 @@
+export * from './cluster-node.js';
+export * from './manual-cluster.js';
+export * from './mutation-context.js';

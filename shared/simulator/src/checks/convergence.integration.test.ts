@@ -1,0 +1,83 @@
+import { type ProcessEvent, seedRandom } from '@quorate/protocols/core';
+import type { RaftMessage } from '@quorate/protocols/raft/messages.js';
+import { describe, expect, test } from 'vitest';
+import { withPatchedProtocolRole } from '../../testing/runtime/index.js';
+import { startSeedCluster } from '../../testing/seed-cluster.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { faultKinds } from '../faults/fault-kinds.js';
+import { runSeedSimulation } from '../seeds/run-seed.js';
+import { simulatedProtocols } from '../simulated.js';
+import { StoreClients } from '../workloads/store-clients.js';
+
+const idle = {
+  clients: 0,
+  readers: 0,
+  keys: 1,
+  thinkMs: 1,
+  readerThinkMs: 1,
+  readChance: 0,
+  usesHomeNode: false,
+};
+
+/** Removes the commit index from a heartbeat, so that only further requests make a follower apply entries. */
+function withoutCommitInHeartbeat(event: ProcessEvent<unknown>): ProcessEvent<unknown> {
+  if (event.type !== 'deliver') return event;
+  const message = event.message as RaftMessage;
+  const isHeartbeat = message.type === 'appendEntries' && message.entries.length === 0;
+  return isHeartbeat ? { ...event, message: { ...message, leaderCommit: 0 } } : event;
+}
+
+describe('the convergence check', () => {
+  test('detects followers that apply an entry only when another request arrives', () => {
+    const protocol = withPatchedProtocolRole(simulatedProtocols.raft, 'server', (server) => ({
+      step: (state, event) => server.step(state, withoutCommitInHeartbeat(event)),
+    }));
+    const report = runSeedSimulation({ protocol, nodes: 3, seed: 2, steps: 300, faults: new Set() });
+    expect(report).toMatchObject({ verdict: 'violated', invariant: 'convergence' });
+  });
+
+  test('passes for a PBFT seed in which a replica used to stay behind', () => {
+    const faults = new Set(faultKinds);
+    const report = runSeedSimulation({
+      protocol: simulatedProtocols.pbft,
+      nodes: 4,
+      seed: 1,
+      steps: 3_000,
+      faults,
+    });
+    expect(report).toMatchObject({ verdict: 'clean', reason: '' });
+  });
+
+  test('passes if a PBFT primary restarts just as the view timers expire, so that one backup leaves alone', () => {
+    const network = { ...perfectNetwork, delayMinMs: 1, delayMaxMs: 40 };
+    const cluster = startSeedCluster(simulatedProtocols.pbft, 4, { network });
+    const clients = new StoreClients(cluster, idle, seedRandom(1));
+    const advance = (ms: number, isDone?: () => boolean): boolean =>
+      cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
+    const backup = cluster.node('node4');
+    const commitAtBackup = (): void => {
+      let isAnswered = false;
+      clients.writeOnce(backup, () => {
+        isAnswered = true;
+      });
+      expect(advance(60_000, () => isAnswered)).toBe(true);
+    };
+    advance(200);
+    commitAtBackup();
+    for (let round = 0; round < 2; round++) {
+      const primary = cluster.node(cluster.leader?.id ?? '');
+      cluster.crash(primary, 0);
+      clients.writeOnce(backup, () => undefined);
+      advance(1_000);
+      primary.start();
+      advance(50);
+      clients.writeOnce(primary, () => undefined);
+      advance(3_000);
+    }
+    commitAtBackup();
+    advance(2_000);
+    const roles = cluster.nodes.map(({ id }) => cluster.observed(id)?.role);
+    expect(roles.filter((role) => role === 'view-change')).toHaveLength(1);
+    expect(cluster.findLaggingServer()).toBeNull();
+  });
+});

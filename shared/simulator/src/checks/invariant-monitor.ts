@@ -1,0 +1,144 @@
+import {
+  type Effect,
+  type InvariantChecker,
+  type NodeId,
+  type ProcessEvent,
+  serverInstanceName,
+  type Violation,
+} from '@quorate/protocols/core';
+import type { EquivocationProof } from '@quorate/runtime';
+import type { VirtualNode } from '../cluster/node.js';
+import type { SimulatedProtocol } from '../verification.js';
+import { DurabilityChecker } from './durability.js';
+import { describeInvariant } from './invariant-descriptions.js';
+import { LinearizableReadChecker } from './read-checker.js';
+import { StoreDigestChecker } from './store-digests.js';
+
+/**
+ * An invariant violation, with the invariant's description and the time and step at which it occurred. An
+ * unexpected failure of a node is also reported as a violation.
+ */
+export type SimulationViolation = Violation & {
+  readonly description: string;
+  readonly atMs: number;
+  readonly step: number;
+};
+
+/** One step of a protocol process. `state` is the process's state after the step. */
+export type ProcessStep = {
+  readonly node: NodeId;
+  readonly instance: string;
+  readonly state: unknown;
+  readonly event: ProcessEvent<unknown>;
+  readonly effects: readonly Effect<unknown>[];
+};
+
+export type InvariantMonitorOptions = {
+  readonly protocol: SimulatedProtocol;
+  readonly protocolOptions: unknown;
+  readonly voters: readonly NodeId[];
+  /** If true, reads and leases are not checked. */
+  readonly allowsStaleReads: boolean;
+  readonly nodes: () => readonly VirtualNode[];
+  readonly nowMs: () => number;
+  /** Called with the first violation of each invariant. */
+  readonly onViolation: (violation: SimulationViolation) => void;
+};
+
+/** Checks the protocol's invariants and the simulator's own after every step of a cluster. */
+export class InvariantMonitor {
+  private readonly options: InvariantMonitorOptions;
+  private readonly checker: InvariantChecker<unknown, unknown>;
+  private readonly durability = new DurabilityChecker();
+  private readonly digests = new StoreDigestChecker();
+  private readonly reads: LinearizableReadChecker | null;
+  private readonly states = new Map<NodeId, unknown>();
+  /** The nodes that have been Byzantine at any time. */
+  private readonly byzantine = new Set<NodeId>();
+  private readonly proven = new Set<NodeId>();
+  private readonly found: SimulationViolation[] = [];
+  private stepCount = 0;
+
+  constructor(options: InvariantMonitorOptions) {
+    const { protocol, protocolOptions, voters, allowsStaleReads } = options;
+    this.options = options;
+    this.checker = protocol.createChecker(voters, protocolOptions);
+    this.reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
+  }
+
+  /** Number of steps that all processes have taken. */
+  get steps(): number {
+    return this.stepCount;
+  }
+
+  /** The first violation of each violated invariant, oldest first. */
+  get violations(): readonly SimulationViolation[] {
+    return this.found;
+  }
+
+  /** The nodes against which some node holds proof of equivocation. */
+  get provenByzantine(): readonly NodeId[] {
+    return [...this.proven].sort();
+  }
+
+  /** Returns a server's state after its last step, or undefined before its first. */
+  stateOf(node: NodeId): unknown {
+    return this.states.get(node);
+  }
+
+  /** Exempts a node from the checks for the rest of the run. */
+  markByzantine(node: NodeId): void {
+    this.byzantine.add(node);
+    this.checker.markByzantine?.(node);
+  }
+
+  isByzantine(node: NodeId): boolean {
+    return this.byzantine.has(node);
+  }
+
+  afterStep({ node, instance, state, event, effects }: ProcessStep): void {
+    this.stepCount += 1;
+    this.report(this.durability.afterStep(node, instance, event, effects));
+    if (instance !== serverInstanceName) return;
+    this.states.set(node, state);
+    this.report(
+      this.checker.afterStep(node, state, event, effects) ??
+        (this.byzantine.has(node) ? null : this.digests.check(node, event)),
+    );
+    if (this.reads === null) return;
+    this.report(
+      this.reads.afterStep(node, event, effects) ??
+        this.reads.checkLeases(node, this.options.nodes(), this.states),
+    );
+  }
+
+  afterCrash(node: NodeId): void {
+    this.checker.afterCrash(node);
+    this.reads?.afterCrash(node);
+  }
+
+  /**
+   * Records a proof of equivocation that `node` has obtained. Reports a violation if the accused signer is
+   * not Byzantine, because a correct node never equivocates, even across crashes.
+   */
+  afterEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
+    this.proven.add(signer);
+    if (this.byzantine.has(signer)) return;
+    const reason = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
+    this.report({ invariant: 'false-evidence', node, reason });
+  }
+
+  /** Returns a liveness property that does not hold yet for these fault-free nodes, or null. */
+  atQuiescence(nodes: readonly NodeId[]): Violation | null {
+    return this.checker.atQuiescence?.(nodes) ?? null;
+  }
+
+  /** Records a violation, unless it is null or its invariant has been violated before. */
+  report(violation: Violation | null): void {
+    if (violation === null || this.found.some(({ invariant }) => invariant === violation.invariant)) return;
+    const description = describeInvariant(this.checker.invariants, violation.invariant);
+    const first = { ...violation, description, atMs: this.options.nowMs(), step: this.stepCount };
+    this.found.push(first);
+    this.options.onViolation(first);
+  }
+}

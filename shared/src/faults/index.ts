@@ -1,7 +1,0 @@
-export * from './byzantine.js';
-export { ByzantineAdversary } from './byzantine-adversary.js';
-export * from './faults.js';
-export * from './manual-adversary.js';
-export * from './manual-play.js';
-export * from './strategies.js';
-export * from './table.js';

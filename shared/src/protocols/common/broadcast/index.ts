@@ -1,2 +1,0 @@
-export { decodeBroadcastReply } from './reply.js';
-export { createDeliveryInvariants } from './trace-invariants.js';

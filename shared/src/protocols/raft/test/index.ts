@@ -1,5 +1,0 @@
-export * from './checker-harness.js';
-export * from './cluster.js';
-export * from './membership.js';
-export * from './message-builders.js';
-export * from './server.js';
