@@ -1,4 +1,4 @@
-// The import rules that `npm run boundaries` checks. Type-only and dynamic imports count like all others.
+// The import rules that `npm run boundaries` checks. Type-only and dynamic imports count unless a rule says otherwise.
 
 /**
  * The layers within each folder, lowest first. An entry may import only from lower layers, so the entries of
@@ -7,20 +7,24 @@
  */
 const layers = {
   '': [['shared'], ['client', 'signaling-server'], ['e2e']],
-  'shared/': [['src'], ['testing', 'examples'], ['corpus', 'fuzz', 'mutants'], ['cli']],
-  'shared/src/': [
+  'shared/': [['protocols'], ['runtime'], ['checkers'], ['simulator'], ['grader']],
+  'shared/protocols/src/': [
     ['core'],
+    ['encoding'],
+    ['commands', 'detector'],
+    ['common'],
+    ['paxos', 'multi-paxos', 'raft', 'zab', 'pbft', 'best-effort', 'reliable', 'gossip', 'custom'],
+    ['manifest.ts'],
+  ],
+  'shared/runtime/src/': [
+    ['util'],
     ['trace'],
     ['wire'],
-    ['store', 'faults', 'evidence', 'fuzz', 'sdk'],
-    ['detector'],
-    ['protocols', 'runtime', 'check'],
-    ['manifest.ts'],
-    ['registry.ts', 'trace-invariants.ts'],
-    ['simulator'],
-    ['assignments'],
-    ['programs'],
+    ['store', 'faults', 'evidence'],
+    ['node', 'mutators'],
+    ['registry.ts'],
   ],
+  'shared/grader/src/': [['sdk'], ['assignments'], ['programs']],
   'client/': [['src'], ['prose'], ['testing']],
   'client/src/': [
     ['browser', 'api'],
@@ -80,7 +84,16 @@ const layers = {
 
 /** Tests may import from any layer. */
 const tests = '\\.(test|spec)\\.tsx?$|/test/';
-const lessonDefinitions = '^client/src/course/.+/lesson\\.ts$';
+const source = '^(shared/)?[^/]+/src/';
+
+/** The modules that may import the grader. A cluster's page loads them only when someone runs their own code. */
+const graderUsers = [
+  '^client/src/editor/(?!programs/|source-lines)',
+  '^client/src/app/(connection/send-program|editor-main|playground/draft-protocol)',
+  '^client/src/browser/sandbox-engine',
+  '^client/src/node/worker/program',
+  '^client/src/room/monitor/assignment-code',
+];
 
 /**
  * Returns the rules that enforce the layers within one folder.
@@ -113,26 +126,33 @@ export default {
     ...Object.entries(layers).flatMap(([folder, order]) => createLayerRules(folder, order)),
     {
       name: 'independent-protocols',
-      from: { path: '^((?:shared|client)/src/protocols)/([^/]+)/', pathNot: tests },
-      to: { path: '^$1/[^/]+/', pathNot: '^$1/($2|common)/' },
+      from: { path: '^(shared/checkers/src|client/src/protocols)/([^/]+)/', pathNot: tests },
+      to: { path: '^$1/[^/]+/', pathNot: '^$1/($2|common|core)/' },
+    },
+    // Checkers and mutators need a protocol's internals. A lesson dynamically imports a protocol's source as text.
+    {
+      name: 'packages-only-through-index',
+      from: { path: '^(client|signaling-server)/src/', pathNot: [tests, '/testing/'] },
+      to: { path: '^shared/[^/]+/src/', pathNot: '/(index|manifest|registry).ts$', dynamic: false },
+    },
+    // Mutants, fuzzers, command lines and test harnesses are outside `src`.
+    {
+      name: 'no-tools-in-src',
+      from: { path: source, pathNot: [tests, '/testing/'] },
+      to: { path: '^shared/[^/]+/(?!src/|examples/)' },
     },
     {
-      name: 'shared-modules-only-through-index',
-      from: {
-        path: '^(shared/src/(?:protocols/)?[^/]+|client/src|signaling-server/src)',
-        pathNot: [tests, lessonDefinitions],
+      name: 'grader-only-on-demand',
+      from: { path: '^client/src/', pathNot: [tests, ...graderUsers] },
+      to: {
+        path: ['^shared/grader/', ...graderUsers],
+        dynamic: false,
+        dependencyTypesNot: ['type-only', 'type-import'],
       },
-      to: { path: '^shared/src/[^/]+/', pathNot: ['^$1/', '^shared/protocols/src/common/', '/index\\.ts$'] },
-    },
-    // A lesson dynamically imports a protocol's source as text, in order to display it.
-    {
-      name: 'shared-modules-only-through-index',
-      from: { path: lessonDefinitions },
-      to: { path: '^shared/src/[^/]+/', pathNot: '/index\\.ts$', dynamic: false },
     },
     {
       name: 'no-test-code-in-src',
-      from: { path: '^[^/]+/src/', pathNot: [tests, '/testing/'] },
+      from: { path: source, pathNot: [tests, '/testing/'] },
       to: { path: [tests, '/src/testing/'] },
     },
   ].map((rule) => ({ ...rule, severity: 'error' })),
