@@ -1,5 +1,5 @@
 import { bestEffortManifest } from './best-effort/index.js';
-import type { AnyProtocolManifest, ProtocolKind } from './core/index.js';
+import type { AnyProtocolManifest, OptionOverrides, ProtocolKind } from './core/index.js';
 import { customManifest } from './custom/index.js';
 import { gossipManifest } from './gossip/index.js';
 import { multiPaxosManifest } from './multi-paxos/index.js';
@@ -42,7 +42,7 @@ export function findManifest(name: string): AnyProtocolManifest | null {
 }
 
 /** Returns the options with which a free cluster and the playground start the named protocol. */
-export function getFreeClusterOptions(name: string): object {
+export function getFreeClusterOptions(name: string): OptionOverrides {
   return findManifest(name)?.freeClusterOptions ?? {};
 }
 

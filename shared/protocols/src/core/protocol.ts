@@ -104,8 +104,8 @@ export interface FaultModel<Options> {
   readonly smallLimits?: OptionOverrides;
 }
 
-/** Values for some of a protocol's numeric options. `parseOptions` validates them. */
-export type OptionOverrides = { readonly [option: string]: number };
+/** Values for some of a protocol's options. `parseOptions` validates them. */
+export type OptionOverrides = { readonly [option: string]: number | boolean };
 
 /** Describes how to measure the cost of one command, and what result to expect (see docs/costs.md). */
 export type CostModel = {
@@ -172,7 +172,7 @@ export interface Protocol<State, ClientState, Message, Options> {
   /** The fields of `Options` that users can neither see nor set. */
   readonly limits?: { readonly [name: string]: unknown };
   /** The options that shorten the waits in slow motion, for a run that no lesson or lab directs. */
-  readonly freeClusterOptions: Partial<Options>;
+  readonly freeClusterOptions: Partial<Options> & OptionOverrides;
   /**
    * Validates a received message that is addressed to the local process named `to`. Throws if it is invalid.
    */
