@@ -27,9 +27,9 @@ export const maxTotalCachedAnswerBytes = 24 * 1024 * 1024;
 
 /**
  * Bytes that a session takes in a snapshot, excluding its cached answers. It allows for a few numbers, the
- * client id and the id of one evicted session.
+ * client id, and one eviction record with another client id.
  */
-const sessionOverheadBytes = 48 + 3 * maxNodeIdLength;
+const sessionOverheadBytes = 48 + 2 * 3 * maxNodeIdLength;
 /** Maximum snapshot size of everything except key-value entries and cached answers. */
 const maxOverheadBytes = 1_024 + sessionOverheadBytes * maxSessions;
 /** Upper bound on the size of a store snapshot. Disks and peers must accept snapshots of this size. */

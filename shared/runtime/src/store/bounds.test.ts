@@ -20,7 +20,7 @@ const snapshotOf = (tree: KeyValueTree, sessions = new SessionTable()): Uint8Arr
     digest: new Uint8Array(storeDigestLengthBytes),
     entries: tree.entries(),
     sessions: sessions.state(),
-    evictedSessions: sessions.evictedIds,
+    evictedSessions: sessions.evictions,
   });
 
 function treeIn(snapshot: Uint8Array): KeyValueTree {

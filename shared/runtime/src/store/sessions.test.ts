@@ -220,6 +220,29 @@ describe('a session whose id the client has chosen', () => {
     expect(apply(commandOf(replacement)).kind).toBe('result');
   });
 
+  it('is opened although another client has had many sessions evicted, even from a snapshot', () => {
+    for (let at = 1; at <= 2 * maxSessions; at++) apply(commandOf(first + at, 'eve'));
+    expect(apply(commandOf(first, 'ada')).kind).toBe('result');
+    restoreFromSnapshot();
+    expect(apply(commandOf(chooseSessionId(2, 0), 'ada')).kind).toBe('result');
+    expect(apply(commandOf(first - 1, 'jun')).kind).toBe('result');
+  });
+
+  it('does not execute a duplicate after a session with a lower id was evicted too', () => {
+    const later = Array.from({ length: maxSessionsPerClient }, (_, at) => first + 1 + at);
+    const ids = [first, first - 1, ...later];
+    for (const id of ids) apply(commandOf(id));
+    expect(apply(commandOf(first)).kind).toBe('session-expired');
+    expect(version()).toBe(ids.length);
+  });
+
+  it('stays closed to a client that was refused while another client had its id', () => {
+    apply(commandOf(first, 'jun'));
+    expect(apply(commandOf(first)).kind).toBe('session-expired');
+    for (let at = 1; at <= maxSessionsPerClient; at++) apply(commandOf(first + at, 'jun'));
+    expect(apply(commandOf(first)).kind).toBe('session-expired');
+  });
+
   it('has one replacement for all commands that were in flight, even from a snapshot', () => {
     apply(commandOf(first, 'jun'));
     expect([replace('ada', first), replace('eve', first), replace('ada', first)]).toEqual([2, 3, 2]);

@@ -31,6 +31,9 @@ export type SessionState = readonly [
   replaced: number,
 ];
 
+/** The highest id that a client has chosen for a session that has since been evicted or refused. */
+export type EvictionRecord = readonly [client: NodeId, highestId: number];
+
 /**
  * The result of `lookUp`: the client has no such session, the command is new, or it is a duplicate. A
  * duplicate comes with its original answer, or null if the client has already acknowledged that answer.
@@ -45,7 +48,8 @@ export type SessionLookup =
  *
  * A client's first command opens a session under an id that the client has chosen. The table is bounded, so it evicts
  * sessions. An evicted session must never be opened again, because its delayed duplicates would execute a second time. The
- * table therefore records the chosen ids that it has evicted, and accepts no new chosen id once that record is full.
+ * table therefore records each client's highest evicted id, and lets that client open only higher ones. A client's ids
+ * increase with its incarnation. Once `maxSessions` clients have a record, no other client can open a chosen id.
  *
  * A command in an unknown session is not executed. Its client gets a replacement, whose id is the command's log index. That
  * id needs no record, because no later entry has the same index.
@@ -54,8 +58,8 @@ export class SessionTable {
   /** The sessions by id, ordered from least to most recently used in the log. */
   private readonly sessions = new Map<number, Session>();
   private totalBytes = 0;
-  /** The chosen ids of evicted sessions. It holds at most `maxSessions`. */
-  private evicted: number[] = [];
+  /** The eviction records by client. A record is never removed. */
+  private evicted = new Map<NodeId, number>();
 
   /**
    * Returns the session that replaces a client's unknown session, and opens it under the id `index` if necessary. All
@@ -79,9 +83,13 @@ export class SessionTable {
     sequence,
     firstUnanswered,
   }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
-    if (this.canClientOpen(id)) this.open(id, client, 0);
+    if (this.canOpen(client, id)) this.open(id, client, 0);
     const session = this.sessions.get(id);
-    if (session?.client !== client) return { kind: 'unknown' };
+    if (session?.client !== client) {
+      // Another client may have this id. A duplicate must still be refused after that client's session has ended.
+      this.recordEviction(client, id);
+      return { kind: 'unknown' };
+    }
     this.sessions.delete(id);
     this.sessions.set(id, session);
     this.discardAcknowledged(session, firstUnanswered);
@@ -120,13 +128,13 @@ export class SessionTable {
     ]);
   }
 
-  get evictedIds(): readonly number[] {
-    return this.evicted;
+  get evictions(): readonly EvictionRecord[] {
+    return [...this.evicted];
   }
 
-  static from(states: readonly SessionState[], evicted: readonly number[] = []): SessionTable {
+  static from(states: readonly SessionState[], evicted: readonly EvictionRecord[] = []): SessionTable {
     const sessions = new SessionTable();
-    sessions.evicted = [...evicted];
+    sessions.evicted = new Map(evicted);
     for (const [id, firstUnanswered, answers, client, replaced] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
@@ -136,9 +144,18 @@ export class SessionTable {
     return sessions;
   }
 
-  private canClientOpen(id: number): boolean {
+  private canOpen(client: NodeId, id: number): boolean {
     if (!isChosenByClient(id) || this.sessions.has(id)) return false;
-    return this.evicted.length < maxSessions && !this.evicted.includes(id);
+    return this.canRecord(client) && id > (this.evicted.get(client) ?? 0);
+  }
+
+  private canRecord(client: NodeId): boolean {
+    return this.evicted.has(client) || this.evicted.size < maxSessions;
+  }
+
+  private recordEviction(client: NodeId, id: number): void {
+    if (isChosenByClient(id) && this.canRecord(client))
+      this.evicted.set(client, Math.max(id, this.evicted.get(client) ?? 0));
   }
 
   private open(id: number, client: NodeId, replaced: number): void {
@@ -194,8 +211,10 @@ export class SessionTable {
   }
 
   private evict(id: number): void {
-    this.totalBytes -= this.sessions.get(id)?.bytes ?? 0;
+    const session = this.sessions.get(id);
+    if (session === undefined) return;
+    this.totalBytes -= session.bytes;
     this.sessions.delete(id);
-    if (isChosenByClient(id) && this.evicted.length < maxSessions) this.evicted.push(id);
+    this.recordEviction(session.client, id);
   }
 }

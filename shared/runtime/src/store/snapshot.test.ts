@@ -79,6 +79,21 @@ describe('a store snapshot', () => {
     ['with an invalid path', [5, 9, digest, [[entry('a')]], [], []], 'a path'],
     ['with too many entries', [5, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
     ['with a session twice', [5, 9, digest, [], [session(3), session(3)], []], 'one session twice'],
+    [
+      'with an eviction record twice',
+      [
+        5,
+        9,
+        digest,
+        [],
+        [],
+        [
+          ['ada', 1],
+          ['ada', 2],
+        ],
+      ],
+      'one eviction record twice',
+    ],
     ['with an answer twice', [5, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [
       'with too many sessions',

@@ -8,7 +8,7 @@ import {
 import { maxNodeIdLength } from '@quorate/protocols/core';
 import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
-import type { SessionState } from './sessions.js';
+import type { EvictionRecord, SessionState } from './sessions.js';
 import type { KeyValueEntry } from './tree.js';
 
 /** The snapshot format version. */
@@ -27,7 +27,7 @@ export type SnapshotContent = {
   readonly digest: Uint8Array;
   readonly entries: readonly (readonly [path: string, entry: KeyValueEntry])[];
   readonly sessions: readonly SessionState[];
-  readonly evictedSessions: readonly number[];
+  readonly evictedSessions: readonly EvictionRecord[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -60,7 +60,7 @@ const SnapshotSchema = v.tuple([
     v.maxLength(storeLimits.maxEntries / maxGroupSize),
   ),
   v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, whole])), v.maxLength(maxSessions)),
-  v.pipe(v.array(positive), v.maxLength(maxSessions)),
+  v.pipe(v.array(v.tuple([name, positive])), v.maxLength(maxSessions)),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {
@@ -90,6 +90,10 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   rejectDuplicates(
     'session',
     sessions.map(([id]) => id),
+  );
+  rejectDuplicates(
+    'eviction record',
+    evictedSessions.map(([client]) => client),
   );
   for (const [, , answers] of sessions)
     rejectDuplicates(

@@ -135,7 +135,7 @@ class TreeStore implements Store {
       digest: this.historyDigest,
       entries: this.contents.tree.entries(),
       sessions: this.sessions.state(),
-      evictedSessions: this.sessions.evictedIds,
+      evictedSessions: this.sessions.evictions,
     });
   }
 
