@@ -1,10 +1,11 @@
 import { type NodeId, seedRandom } from '@quorate/protocols/core';
 import { listProtocolNames } from '@quorate/protocols/manifest';
 import { encodeOperation } from '@quorate/runtime/store';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { encodeTestMessageFrame, toyProtocol, withPatchedProtocolRole } from '../../testing/runtime/index.js';
 import { startSeedCluster } from '../../testing/seed-cluster.js';
 import { perfectNetwork } from '../cluster/network.js';
+import { Nemesis } from '../faults/nemesis.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { simulatedProtocols } from '../simulated.js';
 import { type SimulatedProtocol, withoutVerification } from '../verification.js';
@@ -140,6 +141,43 @@ describe('a stable period, in which a quorum runs without faults to check livene
     cluster.run(150_000, Number.POSITIVE_INFINITY, () => isOver);
     expect(isOver).toBe(true);
     expect(cluster.violation?.invariant).toBe(invariant);
+  });
+
+  test.each([
+    [0, 1],
+    [1_500, 11.5],
+  ])('keeps timeouts that were tuned to %i ms, and multiplies its deadline by %d', (minTimeoutMs, factor) => {
+    const protocol = simulatedProtocols.raft;
+    const protocolOptions = protocol.parseOptions({});
+    const cluster = startSeedCluster(protocol, 3, { protocolOptions });
+    const setters = cluster.nodes.map((node) => vi.spyOn(node, 'setMinTimeout'));
+    const workload = { ...noOpWorkload, probe: () => undefined };
+    const voters = createSimulatedNodeIds(3);
+    const common = {
+      cluster,
+      protocol,
+      protocolOptions,
+      workload,
+      voters,
+      diskLatencyMaxMs: 1,
+      isLast: false,
+    };
+    const fault = { type: 'tune-timeouts', at: 'followers', minTimeoutMs, cutLeaderMs: 0 } as const;
+    const nemesis = new Nemesis(
+      cluster,
+      [{ id: 'tune', atMs: 2_000, fault }],
+      (seed, maxTunedTimeoutMs, ended) => StablePeriod.begin({ ...common, seed, maxTunedTimeoutMs, ended }),
+    );
+    cluster.run(3_000, Number.POSITIVE_INFINITY);
+    const begunMs = cluster.scheduler.nowMs;
+    nemesis.startStablePeriod(1);
+    const timeouts = setters.map(({ mock }) => mock.lastCall?.[0] ?? 0);
+    expect(Math.min(...timeouts)).toBeGreaterThanOrEqual(minTimeoutMs / 1.15);
+    expect(Math.max(...timeouts)).toBeLessThanOrEqual(minTimeoutMs * 1.15);
+    expect(new Set(timeouts).size).toBe(minTimeoutMs === 0 ? 1 : 3);
+    cluster.run(400_000, Number.POSITIVE_INFINITY);
+    expect(cluster.violation?.invariant).toBe('progress');
+    expect((cluster.scheduler.nowMs - begunMs) / 30_000).toBeCloseTo(factor, 1);
   });
 
   test('reports a validity violation if a node accepts broadcasts but never sends them', () => {

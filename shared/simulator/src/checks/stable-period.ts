@@ -61,6 +61,8 @@ export type StablePeriodOptions = {
   /** The initial voters. They are used for any node that does not report a newer configuration. */
   readonly voters: readonly NodeId[];
   readonly diskLatencyMaxMs: number;
+  /** The longest timeout that a node is tuned to during the period, if any. See `Run#setMinTimeout`. */
+  readonly maxTunedTimeoutMs?: number;
   readonly seed: number;
   /**
    * Whether this is the final period, after the workload has stopped. If so, it also checks that the idle
@@ -163,6 +165,16 @@ export class StablePeriod {
     this.catchUpAllowanceMs += boundOf(this.options).roundTripMs;
   }
 
+  /**
+   * The time that has passed on the slowest node's clock. Tuning lengthens a timeout by slowing that clock, so all
+   * deadlines are measured on it.
+   */
+  private get elapsedMs(): number {
+    const { cluster, protocol, protocolOptions, maxTunedTimeoutMs = 0 } = this.options;
+    const timeoutMs = protocol.criticalTimeoutMs?.(protocolOptions) ?? Number.POSITIVE_INFINITY;
+    return (cluster.scheduler.nowMs - this.begunMs) / Math.max(1, maxTunedTimeoutMs / timeoutMs);
+  }
+
   private memberList(): string {
     return [...this.members].join(', ');
   }
@@ -173,7 +185,7 @@ export class StablePeriod {
 
   private poll(): void {
     const { cluster, isLast, protocol } = this.options;
-    const waitedMs = cluster.scheduler.nowMs - this.begunMs;
+    const waitedMs = this.elapsedMs;
     // A reconfiguration may have made crashed nodes voters.
     if (!hasQuorums(this.options, this.members)) return this.end();
     const waiting = this.nodes().filter(({ id }) => !this.answered.has(id));
@@ -188,7 +200,7 @@ export class StablePeriod {
     cluster.monitor.report({
       invariant: 'progress',
       node: first.id,
-      reason: `no answer within ${Math.round(waitedMs)} ms, although ${this.memberList()} were up and connected throughout`,
+      reason: `no answer within ${Math.round(cluster.scheduler.nowMs - this.begunMs)} ms, although ${this.memberList()} were up and connected throughout`,
     });
     // A run with too many Byzantine nodes continues after a violation.
     this.end();
@@ -211,7 +223,7 @@ export class StablePeriod {
     const { cluster, protocol } = this.options;
     const missed = protocol.kind === 'broadcast' ? cluster.atQuiescence(this.nodes()) : null;
     if (missed === null) return this.awaitQuiescence();
-    if (cluster.scheduler.nowMs - this.begunMs < arriveWithinMs) {
+    if (this.elapsedMs < arriveWithinMs) {
       cluster.scheduler.schedule(countingWindowMs, () => this.awaitArrivals());
       return;
     }
@@ -229,14 +241,14 @@ export class StablePeriod {
   private awaitQuiescence(): void {
     const { network, scheduler } = this.options.cluster;
     network.conditions = perfectNetwork;
-    const untilMs = scheduler.nowMs + quietWithinMs;
+    const untilMs = this.elapsedMs + quietWithinMs;
     const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.options).heartbeatMs;
     const count = (before: ReadonlyMap<string, number>): void => {
       scheduler.schedule(countingWindowMs, () => {
         const sent = this.sent();
         const busy = [...sent].find(([link, frames]) => frames - (before.get(link) ?? 0) > maxFrames);
         if (busy === undefined) return this.end();
-        if (scheduler.nowMs < untilMs) return count(sent);
+        if (this.elapsedMs < untilMs) return count(sent);
         const [link, frames] = busy;
         const reason = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
         this.options.cluster.monitor.report({

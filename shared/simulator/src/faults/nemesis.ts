@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { type NodeId, seedRandom } from '@quorate/protocols/core';
 import { encodeOperation } from '@quorate/runtime/store';
 import type { StablePeriod } from '../checks/stable-period.js';
 import type { VirtualNode } from '../cluster/node.js';
@@ -6,6 +6,7 @@ import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { InjectedFault, ScheduledFault } from './actions.js';
 import type { DirectedLink } from './partitions.js';
 import { PlaybackFaultInjector } from './playback-fault-injector.js';
+import { sampleLogUniform } from './sampling.js';
 
 /**
  * Maximum time to wait for a leadership transfer to start a new epoch, at which point the old leader is
@@ -20,12 +21,18 @@ const isolatedWriteIntervalMs = 100;
  * divided by this number.
  */
 const restartDelayDivisor = 8;
+/** The ratio by which a tab's tuned timeout may differ from the value that suits the network. */
+const tuningRatio = 1.15;
 
 /**
  * Starts a period without faults in which liveness is checked, or returns null if none is possible. Calls
- * `ended` asynchronously when it is over.
+ * `ended` asynchronously when it is over. No node's timeout is tuned beyond `maxTunedTimeoutMs` during the period.
  */
-export type StablePeriodStarter = (seed: number, ended: () => void) => StablePeriod | null;
+export type StablePeriodStarter = (
+  seed: number,
+  maxTunedTimeoutMs: number,
+  ended: () => void,
+) => StablePeriod | null;
 
 /**
  * Injects scheduled faults into a simulation. The schedule is suspended during the fault-free periods in
@@ -40,6 +47,8 @@ export class Nemesis {
   private readonly controls: PlaybackFaultInjector;
   /** The nodes whose timeouts may have been lengthened. */
   private readonly tunedNodes = new Set<VirtualNode>();
+  /** The minimum timeout that the latest tuning fault has set, or 0. */
+  private minTimeoutMs = 0;
   private next = 0;
   private active = true;
   /** The current fault-free (stable) period, or null if none is in progress. */
@@ -73,13 +82,20 @@ export class Nemesis {
     return this.stablePeriod !== null;
   }
 
-  /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
+  /**
+   * Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. If timeouts have been
+   * lengthened, every node gets approximately the latest value, as tabs on one slow network do.
+   */
   startStablePeriod(seed: number): void {
     if (this.isStable) return;
-    this.stablePeriod = this.beginStablePeriod(seed, () => this.resume());
+    this.stablePeriod = this.beginStablePeriod(seed, this.minTimeoutMs * tuningRatio, () => this.resume());
     if (this.stablePeriod === null) return;
     // A slow leader outside the stable set would hold back the nodes inside it.
     this.resetSpeeds();
+    if (this.minTimeoutMs === 0) return;
+    const random = seedRandom(seed, 'tuned timeouts');
+    for (const node of this.cluster.nodes)
+      this.tune(node, this.minTimeoutMs * sampleLogUniform(random, 1 / tuningRatio, tuningRatio));
   }
 
   private resume(): void {
@@ -181,10 +197,14 @@ export class Nemesis {
     const { leader, nodes } = this.cluster;
     if (leader !== null && cutLeaderMs > 0) this.cut(this.linksOf(leader), cutLeaderMs);
     const followers = nodes.filter((node) => node !== leader);
-    for (const node of { all: nodes, leader: leader === null ? [] : [leader], followers }[at]) {
-      node.setMinTimeout(minTimeoutMs);
-      this.tunedNodes.add(node);
-    }
+    for (const node of { all: nodes, leader: leader === null ? [] : [leader], followers }[at])
+      this.tune(node, minTimeoutMs);
+    this.minTimeoutMs = minTimeoutMs;
+  }
+
+  private tune(node: VirtualNode, minTimeoutMs: number): void {
+    node.setMinTimeout(minTimeoutMs);
+    this.tunedNodes.add(node);
   }
 
   private sleep(

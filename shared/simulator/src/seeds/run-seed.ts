@@ -190,8 +190,11 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   const pipelining = startPipeliningClients(options, cluster);
   const hostile = run.isHostile ? new HostileClient(cluster, protocol, seed) : null;
   let isLast = false;
-  const nemesis = new Nemesis(cluster, selectActions(run.sampled, options.actions), (periodSeed, ended) =>
-    StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }),
+  const nemesis = new Nemesis(
+    cluster,
+    selectActions(run.sampled, options.actions),
+    (periodSeed, maxTunedTimeoutMs, ended) =>
+      StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, maxTunedTimeoutMs, isLast, ended }),
   );
   const changes = new MembershipChangeDriver(cluster, run.membership, seedRandom(seed, 'changes'));
   const untilMs = Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs);
