@@ -1,13 +1,17 @@
 // @module-tag seeded
 
-import { assert } from '@quorate/protocols/core';
+import { assert, seedRandom } from '@quorate/protocols/core';
 import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, it } from 'vitest';
+import { startSeedCluster } from '../../testing/seed-cluster.js';
+import { Checkpoint } from '../checkpoint.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { findSimulatedProtocol, listSimulatedProtocolNames } from '../simulated.js';
 import type { SimulatedProtocol } from '../verification.js';
+import { LogWorkload } from '../workloads/log-workload.js';
 import { runSeedSimulation } from './run-seed.js';
+import { sampleFaultAndLoadPlan } from './swarm.js';
 
 /**
  * Traces are compared only if the seed is a multiple of ten. For more and longer runs, use
@@ -52,4 +56,22 @@ describe('a seed that is rewound to checkpoints under random faults', { timeout:
     const report = runSeedSimulation({ protocol, nodes: 3, seed: 10, steps: 100, faults, checkpoints: true });
     expect(report.invariant).toBe('checkpoints');
   });
+});
+
+it('repeats the same execution from a checkpoint that was taken during a backlog of commands', () => {
+  const cluster = startSeedCluster(protocolNamed('raft'), 3);
+  const load = { ...sampleFaultAndLoadPlan(1, new Set()), clients: 0, readers: 0, hasBacklogs: true };
+  const workload = new LogWorkload(cluster, load, seedRandom(1));
+  cluster.run(60_000, Number.POSITIVE_INFINITY, () => workload.acknowledged > 0);
+  const untilMs = cluster.scheduler.nowMs + 1_000;
+  const acknowledged = workload.acknowledged;
+  const checkpoint = new Checkpoint([cluster, workload]);
+  const runAhead = (): string => {
+    cluster.run(untilMs, Number.POSITIVE_INFINITY);
+    return cluster.hash.digest();
+  };
+  const expected = runAhead();
+  expect(workload.acknowledged).toBeGreaterThan(acknowledged);
+  checkpoint.restore();
+  expect(runAhead()).toBe(expected);
 });

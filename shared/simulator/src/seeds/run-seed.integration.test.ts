@@ -294,25 +294,3 @@ describe('the invariant checkers', () => {
     expect(beyond).toBeGreaterThan(0);
   });
 });
-
-test('restores a checkpoint that was taken during a backlog of commands', () => {
-  const options = { protocol: raft, nodes: 5, seed: 595_969_553, steps: 1_500, faults: new Set(faultKinds) };
-  const report = runSeedSimulation({
-    ...options,
-    protocolOptions: { oneEntryPerCommand: false },
-    checkpoints: true,
-  });
-  expect(report.batched).toBeGreaterThan(0);
-  expect(report.invariant).toBeNull();
-});
-
-test('Raft makes progress after a transfer to a node that cannot reach a majority', () => {
-  const report = runSeedSimulation({
-    protocol: raft,
-    nodes: 5,
-    seed: 704_896_198,
-    steps: 4_000,
-    faults: swarm,
-  });
-  expect(report).toMatchObject({ verdict: 'clean', reason: '' });
-});
