@@ -37,6 +37,14 @@ describe('a fault schedule', () => {
     }
   });
 
+  test('includes slow motion that outlasts an election timeout, so that `fastElections` takes effect', () => {
+    const faults = seeds.flatMap((seed) => scheduleOf(seed, new Set(['controls'])).map(({ fault }) => fault));
+    const slow = faults.filter(
+      (fault) => fault.type === 'control' && fault.speed <= 1 / 20 && fault.forMs * fault.speed > 300,
+    );
+    expect(slow.length).toBeGreaterThan(0);
+  });
+
   test('keeps each scheduled fault unchanged when other fault kinds are disabled', () => {
     for (const seed of seeds.slice(0, 100)) {
       const actions = scheduleOf(seed);

@@ -28,6 +28,8 @@ const maxSurvivingWrites = 4;
  * `clockStallThresholdMs`).
  */
 const minSleepMs = 300;
+/** A speed at which timers use their `slowMotionMs`, and a duration that allows for an election at that speed. */
+const slowMotion = { speed: 1 / 20, maxMs: 12_000 } as const;
 /** The longest timeout that a tab sets for a slow network. */
 const maxTunedTimeoutMs = 3_000;
 /**
@@ -170,14 +172,26 @@ const faultProfiles: { readonly [kind in ScheduledFaultKind]: FaultProfile } = {
   controls: {
     chance: 0.4,
     everyMs: [1_000, 5_000],
-    sample: (random) => ({
-      type: 'control',
-      command: pickRandom(random, ['speed', 'speed', 'speed', 'speed', 'pause', 'pause', 'stop'] as const),
-      // Failover may take an election timeout at the slowest speed, which has to fit into the deadlines for progress.
-      speed: pickRandom(random, [1 / 2, 1 / 4, 1 / 10]),
-      forMs: sampleUniform(random, 100, 3_000),
-      seed: nextUint32(random),
-    }),
+    sample: (random) => {
+      const command = pickRandom(random, [
+        'speed',
+        'speed',
+        'speed',
+        'speed',
+        'pause',
+        'pause',
+        'stop',
+      ] as const);
+      const speed = pickRandom(random, [1 / 2, 1 / 4, 1 / 10, slowMotion.speed]);
+      const maxMs = command === 'speed' && speed === slowMotion.speed ? slowMotion.maxMs : 3_000;
+      return {
+        type: 'control',
+        command,
+        speed,
+        forMs: sampleUniform(random, 100, maxMs),
+        seed: nextUint32(random),
+      };
+    },
   },
   timeouts: {
     chance: 0.4,
