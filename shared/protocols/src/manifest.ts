@@ -41,9 +41,11 @@ export function findManifest(name: string): AnyProtocolManifest | null {
   return isProtocolName(name) ? manifests[name] : null;
 }
 
-/** Returns the options with which a free cluster and the playground start the named protocol. */
-export function getFreeClusterOptions(name: string): OptionOverrides {
-  return findManifest(name)?.freeClusterOptions ?? {};
+const usualGroupSize = 4;
+
+/** Returns the options with which a free cluster and the playground start the named protocol on this many nodes. */
+export function getFreeClusterOptions(name: string, nodes = usualGroupSize): OptionOverrides {
+  return findManifest(name)?.freeClusterOptions(nodes) ?? {};
 }
 
 /** Returns the names of all registered protocols, or only of those of the given kind. */

@@ -28,28 +28,9 @@ export function chooseProtocol(name: string): void {
   pickedProtocol.value = name;
 }
 
-/** Up to this many nodes, a gossip node's neighbours are most of the room, so pushing to all would be flooding. */
-const maxSmallRoomNodes = 9;
-const usualGroupSize = 4;
-
-/**
- * Leaves almost five seconds at the default speed to close a sender's tab. The last copy is still acknowledged before
- * its retransmission is due.
- */
-const staggerMs = 120;
-/** With the defaults, a broadcast could take minutes at the default speed to bypass a cut link or to cross a healed one. */
-const quickRepair = { reliable: { syncEveryMs: 200 }, gossip: { repairMs: 100, ihaveTimeoutMs: 150 } };
-
 /** Returns the options with which the lobby starts a protocol on this many nodes. */
-export function getChosenOptions(protocol: string, nodes = usualGroupSize): Options {
-  const isSmall = nodes <= maxSmallRoomNodes;
-  if (protocol === 'best-effort') return { staggerMs };
-  if (protocol === 'reliable') return { staggerMs, ...(isSmall && quickRepair.reliable) };
-  if (protocol === 'gossip')
-    return isSmall
-      ? { staggerMs: staggerMs / 2, fanOutMax: nodes <= 3 ? 1 : 2, ...quickRepair.gossip }
-      : { staggerMs };
-  return pickedOptions.value[protocol] ?? getFreeClusterOptions(protocol);
+export function getChosenOptions(protocol: string, nodes?: number): Options {
+  return pickedOptions.value[protocol] ?? getFreeClusterOptions(protocol, nodes);
 }
 
 /** Changes some of the options for a protocol's next run. */

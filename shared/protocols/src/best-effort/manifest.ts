@@ -1,3 +1,4 @@
+import { freeClusterStaggerMs } from '../common/broadcast/free-cluster.js';
 import type { ProtocolManifest } from '../core/index.js';
 import { extractEquivocationClaims } from './claims.js';
 import type { BestEffortMessage } from './messages.js';
@@ -18,7 +19,7 @@ export const bestEffortManifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: () => ({ staggerMs: freeClusterStaggerMs }),
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },

@@ -171,8 +171,8 @@ export interface Protocol<State, ClientState, Message, Options> {
   parseOptions(given: unknown): Options;
   /** The fields of `Options` that users can neither see nor set. */
   readonly limits?: { readonly [name: string]: unknown };
-  /** The options that shorten the waits in slow motion, for a run that no lesson or lab directs. */
-  readonly freeClusterOptions: Partial<Options> & OptionOverrides;
+  /** Returns the options that suit slow motion, for a run on this many nodes that no lesson or lab directs. */
+  freeClusterOptions(nodes: number): Partial<Options> & OptionOverrides;
   /**
    * Validates a received message that is addressed to the local process named `to`. Throws if it is invalid.
    */

@@ -37,7 +37,7 @@ export const customManifest = {
       `custom takes an assignment's id as assignment, and at most ${maxSourceLength} characters as source`,
     );
   },
-  freeClusterOptions: {},
+  freeClusterOptions: () => ({}),
   faultModel: {},
   invariants: {},
 } satisfies ProtocolManifest<unknown, CustomOptions>;

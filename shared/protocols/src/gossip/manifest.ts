@@ -1,3 +1,4 @@
+import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
 import type { ProtocolManifest } from '../core/index.js';
 import { extractEquivocationClaims } from './claims.js';
 import type { GossipMessage } from './messages.js';
@@ -15,7 +16,16 @@ export const gossipManifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: (nodes) =>
+    nodes > maxSmallRoomNodes
+      ? { staggerMs: freeClusterStaggerMs }
+      : {
+          staggerMs: freeClusterStaggerMs / 2,
+          fanOutMax: nodes <= 3 ? 1 : 2,
+          // With the defaults, a broadcast could take minutes in slow motion to bypass a cut link.
+          repairMs: 100,
+          ihaveTimeoutMs: 150,
+        },
   byzantineStrategies: ['equivocating'],
   // Any number of remaining nodes can continue.
   faultModel: { maxCrashes: (voters) => voters - 1 },

@@ -12,7 +12,7 @@ export const manifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
-  freeClusterOptions: {
+  freeClusterOptions: () => ({
     ...shortRetries,
     fastElections: true,
     // No election can start before the lease has expired, which lasts for the minimum election timeout.
@@ -20,7 +20,7 @@ export const manifest = {
     // A lease must outlast a heartbeat interval and a round trip.
     clockDriftPercent: 5,
     heartbeatMs: 36,
-  },
+  }),
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Multi-Paxos trusts its nodes, so no message is signed.

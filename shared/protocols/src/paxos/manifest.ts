@@ -17,7 +17,7 @@ export const manifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: () => ({}),
   byzantineStrategies: ['equivocating'],
   faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.

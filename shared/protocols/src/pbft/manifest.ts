@@ -16,7 +16,7 @@ export const manifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: { fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 },
+  freeClusterOptions: () => ({ fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 }),
   byzantineStrategies: ['equivocating', 'forge-votes', 'colluding'],
   signed: { claimOf: extractPbftEquivocationClaim },
   faultModel: {

@@ -18,7 +18,7 @@ export const manifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: { ...shortRetries, fastElections: true },
+  freeClusterOptions: () => ({ ...shortRetries, fastElections: true }),
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // Raft trusts its servers, so no message is signed.

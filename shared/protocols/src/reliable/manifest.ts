@@ -1,3 +1,4 @@
+import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
 import { maxToleratedCrashes, type ProtocolManifest } from '../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';
 import { extractEquivocationClaims } from './claims.js';
@@ -17,7 +18,11 @@ export const reliableBroadcastManifest = {
   },
   limits,
   parseOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: (nodes) => ({
+    staggerMs: freeClusterStaggerMs,
+    // With the default, a broadcast could take minutes in slow motion to cross a healed link.
+    ...(nodes <= maxSmallRoomNodes && { syncEveryMs: 200 }),
+  }),
   byzantineStrategies: ['equivocating'],
   faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.

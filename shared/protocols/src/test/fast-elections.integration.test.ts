@@ -15,7 +15,7 @@ test.each(['raft', 'zab', 'multi-paxos'] as const)(
     for (const seed of [1, 2]) {
       const { verdict } = runSeedSimulation({
         protocol,
-        protocolOptions: protocol.freeClusterOptions,
+        protocolOptions: protocol.freeClusterOptions(5),
         nodes: 5,
         seed,
         steps: 2_000,

@@ -13,7 +13,7 @@ export const zabManifest = {
   limits,
   parseOptions,
   // A tick outlasts a round trip, so that discovery repeats no message.
-  freeClusterOptions: { ...shortRetries, fastElections: true, tickMs: 60, syncLimit: 4 },
+  freeClusterOptions: () => ({ ...shortRetries, fastElections: true, tickMs: 60, syncLimit: 4 }),
   byzantineStrategies: ['equivocating'],
   faultModel: {},
   // ZAB trusts its servers, so no message is signed.

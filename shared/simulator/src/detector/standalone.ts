@@ -23,7 +23,7 @@ const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptio
     canChange: false,
   },
   parseOptions: parseDetectorOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: () => ({}),
   parseMessage: parseDetectorMessage,
   senderOf: () => 'participant',
   describe: describeDetectorMessage,

@@ -72,7 +72,7 @@ describe('PBFT with f Byzantine nodes', () => {
         seed,
         byzantineNodesWith('equivocating', 'node1'),
         false,
-        protocol.freeClusterOptions,
+        protocol.freeClusterOptions(4),
       );
       expect({ verdict, reason }, `seed ${seed}`).toEqual({ verdict: 'clean', reason: '' });
     }

@@ -296,9 +296,9 @@ function sampleRun(options: SeedSimulationOptions) {
   return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
-function selectProtocolOptions({ protocol, protocolOptions, seed }: SeedSimulationOptions): unknown {
+function selectProtocolOptions({ protocol, protocolOptions, nodes, seed }: SeedSimulationOptions): unknown {
   return protocolOptions === undefined
-    ? sampleProtocolOptions(protocol, seed)
+    ? sampleProtocolOptions(protocol, nodes, seed)
     : protocol.parseOptions(protocolOptions);
 }
 

@@ -11,11 +11,11 @@ const optionShares = { defaults: 0.35, freeCluster: 0.2 } as const;
  * Returns a seed's protocol options. More than half of the seeds use options that users run with. The others use
  * random options, whose small limits reach rare code paths.
  */
-export function sampleProtocolOptions(protocol: SimulatedProtocol, seed: number): unknown {
+export function sampleProtocolOptions(protocol: SimulatedProtocol, nodes: number, seed: number): unknown {
   const share = nextFloat(seedRandom(seed, 'source of options'));
   if (share < optionShares.defaults) return protocol.parseOptions({});
   if (share < optionShares.defaults + optionShares.freeCluster)
-    return protocol.parseOptions(protocol.freeClusterOptions);
+    return protocol.parseOptions(protocol.freeClusterOptions(nodes));
   return protocol.sampleOptions(seedRandom(seed, 'options'));
 }
 

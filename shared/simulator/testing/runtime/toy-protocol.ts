@@ -202,7 +202,7 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
     canChange: false,
   },
   parseOptions: (given) => given as ToyOptions,
-  freeClusterOptions: {},
+  freeClusterOptions: () => ({}),
   parseMessage,
   senderOf: () => 'participant',
   signed: { statementsIn: signedParts },
