@@ -17,6 +17,7 @@ import type { OverlayNodeState } from '@quorate/protocols/gossip/state.js';
  * - an anti-entropy repair, which delivers a message without adding a link
  * - a GRAFT for an earlier message, which adds a redundant link
  * - a tree optimisation, whose GRAFT may cross a PRUNE
+ * - a push that `fanOutMax` limits, because a redundant link is pruned only if it carries a duplicate
  */
 export class SpanningTreeChecker {
   private readonly eager = new Map<NodeId, readonly NodeId[]>();
@@ -32,10 +33,11 @@ export class SpanningTreeChecker {
 
   afterStep(
     node: NodeId,
-    { membership, tree }: OverlayNodeState,
+    state: OverlayNodeState,
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): void {
+    const { membership, tree } = state;
     const taken = effects.filter(({ type }) => type === 'reply').length;
     if (taken > 0) {
       this.isUndisturbed = this.isQuiet && taken === 1;
@@ -46,6 +48,7 @@ export class SpanningTreeChecker {
     if (
       neighbours !== this.neighbours.get(node) ||
       isRepair(event) ||
+      hasSkippedEagerLink(state) ||
       effects.some((effect) => isUnrelatedTreeChange(effect, this.last))
     )
       this.isUndisturbed = false;
@@ -96,6 +99,13 @@ export class SpanningTreeChecker {
       reason: `${links} eager links join ${remaining.length} nodes`,
     };
   }
+}
+
+function hasSkippedEagerLink({ options, tree }: OverlayNodeState): boolean {
+  return (
+    options.fanOutMax > 0 &&
+    tree.lazyQueue.some(({ owedTo }) => owedTo.some((node) => tree.eager.includes(node)))
+  );
 }
 
 function isRepair(event: ProcessEvent<GossipMessage>): boolean {

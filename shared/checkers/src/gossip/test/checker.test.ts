@@ -278,6 +278,21 @@ describe('invariants checked at quiescence', () => {
       expect(harness.checkAtQuiescence()).toBe('spanning-tree');
     });
 
+    it.each([
+      [0, 'c', 'spanning-tree'],
+      [1, 'a lazy peer', 'spanning-tree'],
+      [1, 'c', null],
+    ])(
+      'is skipped only if a limit skips an eager peer: fan-out %i, announced to %s',
+      (fanOutMax, peer, expected) => {
+        const state = { ...harness.state('a'), options: parseOptions({ fanOutMax }) };
+        const announcement = { origin: 'a', originIncarnation: 1, sequence: 1, round: 0 };
+        state.tree.lazyQueue.push({ announcement, owedTo: [peer] });
+        harness.checker.afterStep('a', state, tick, []);
+        expect(harness.checkAtQuiescence()).toBe(expected);
+      },
+    );
+
     it('is skipped after events that disturb the tree, such as concurrent broadcasts', () => {
       spread(2);
       expect(harness.checkAtQuiescence()).toBeNull();
