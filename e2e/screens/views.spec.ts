@@ -338,10 +338,17 @@ test('the lobby starts the selected protocol with the selected voters', async ({
 
 const readOptions = (page: Page) => page.evaluate(() => window.quorate.status().options);
 
-test('one switch in the lobby explains PreVote and CheckQuorum and turns them on @full', async ({ page }) => {
+test('one switch in the lobby explains PreVote and CheckQuorum and turns them on and off @full', async ({
+  page,
+}) => {
   await open(page, 'page=lobby&tabs=3');
-  await page.getByLabel('PreVote and CheckQuorum').check();
-  await expect(page.getByText('a leader without a quorum steps down')).toBeVisible();
+  const extensions = page.getByLabel('PreVote and CheckQuorum');
+  const explanation = page.getByText('a leader without a quorum steps down');
+  await extensions.check();
+  await expect(explanation).toBeVisible();
+  await extensions.uncheck();
+  await expect(explanation).toBeHidden();
+  await extensions.check();
   await page.getByRole('button', { name: 'Start Raft' }).click();
   await expect.poll(() => readOptions(page)).toMatchObject({ preVote: true, checkQuorum: true });
 });

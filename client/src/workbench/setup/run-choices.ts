@@ -38,6 +38,11 @@ export function chooseOptions(protocol: string, options: Options): void {
   pickedOptions.value = { ...pickedOptions.value, [protocol]: { ...getChosenOptions(protocol), ...options } };
 }
 
+/** Turns PreVote and CheckQuorum on or off for the next Raft run. */
+export function chooseRaftExtensions(isOn: boolean): void {
+  chooseOptions('raft', { preVote: isOn, checkQuorum: isOn });
+}
+
 /** The voters that the host has chosen, or null to use the suggested ones. */
 const pickedVoters = signal<readonly string[] | null>(null);
 

@@ -1,13 +1,11 @@
-import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import * as v from 'valibot';
 import { canControl, isRunActive } from '../../../cluster/cluster.js';
 import type { Feature } from '../../feature.js';
 import { useCluster } from '../../stores/index.js';
 import { raftExtensionsText } from '../../text.js';
-import { chooseOptions, getChosenOptions, getLobbyProtocol } from '../run-choices.js';
+import { chooseRaftExtensions, getChosenOptions, getLobbyProtocol } from '../run-choices.js';
 import './raft-extensions.css';
 
-const extendedRaft = { preVote: true, checkQuorum: true };
 const ExtendedRaftSchema = v.object({ preVote: v.literal(true), checkQuorum: v.literal(true) });
 
 /** Lets the host turn on PreVote and CheckQuorum for the next Raft run, and explains them while they are on. */
@@ -31,7 +29,7 @@ function ExtensionsSwitch() {
           type="checkbox"
           checked={isOn}
           disabled={isRunning}
-          onChange={() => chooseOptions('raft', isOn ? getFreeClusterOptions('raft') : extendedRaft)}
+          onChange={() => chooseRaftExtensions(!isOn)}
         />
         {text.label}
       </label>
