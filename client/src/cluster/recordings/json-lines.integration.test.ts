@@ -39,7 +39,7 @@ describe('JSON Lines recordings', () => {
     const keyframe = { ...state, type: 'keyframe', digest: 'd', speed: 0.05, paused: false } as const;
     const current = [...lines, JSON.stringify(keyframe)].join('\n');
     const source = current
-      .replace('"format":3', '"format":2')
+      .replace('"format":4', '"format":2')
       .replaceAll('"type":"speed"', '"type":"pace"')
       .replaceAll('"speed":', '"timeScale":');
     expect(source).toContain('"type":"pace"');
@@ -47,7 +47,7 @@ describe('JSON Lines recordings', () => {
   });
 
   it('writes the format and application version in the header', () => {
-    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 3, version: run.version });
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ quorate: 'run', format: 4, version: run.version });
   });
 
   it.each([
@@ -63,7 +63,7 @@ describe('JSON Lines recordings', () => {
     ['has an older format', '{"quorate":"run","format":1,"version":"0.1.0"}', { is: 'older' }],
     [
       'has a newer format',
-      '{"quorate":"run","format":4,"version":"9.1.0"}',
+      '{"quorate":"run","format":5,"version":"9.1.0"}',
       { is: 'newer', version: '9.1.0' },
     ],
     [

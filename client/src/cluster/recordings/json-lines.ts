@@ -4,14 +4,16 @@ import { parseTraceEvent } from '@quorate/runtime/trace';
 import { quorateVersion } from '@quorate/runtime/util';
 import * as v from 'valibot';
 import type { RecordedRun } from './recorded-run.js';
+import { upgradeEntry, upgradeOptions } from './upgrade.js';
 
 type RecordingEntry = RecordedRun['events'][number];
 
 /**
- * Version of the file format. Increase it when an older reader would display a new file incorrectly. New
- * event types need no increase, because older readers skip them.
+ * Version of the file format. Increase it when an older reader would reject a new file or display it
+ * incorrectly, and convert the previous format in `upgrade.ts`. New event types need no increase, because older
+ * readers skip them.
  */
-const formatVersion = 3;
+const formatVersion = 4;
 /** The format that Quorate 1.0 wrote, which is the oldest that can be read. */
 const oldestFormatVersion = 2;
 
@@ -62,10 +64,6 @@ const HeaderSchema = v.object({
   hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
   failure: v.nullable(v.object({ invariant: name, description: text, reason: text, atMs: v.nullable(ms) })),
 });
-const LegacyEventSchema = v.looseObject({
-  type: v.picklist(['pace', 'keyframe']),
-  timeScale: v.optional(v.unknown()),
-});
 const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
 
 /** Serialises a run as JSON Lines: a header, followed by one line per event. */
@@ -87,7 +85,7 @@ export function parseRecording(source: string): ParsedRecording {
   for (const [at, line] of lines.entries()) {
     if (at === 0 || line.trim() === '') continue;
     const value = parse(line);
-    const read = parseEntry(format === oldestFormatVersion ? upgradeEntry(value) : value, header.run, at + 1);
+    const read = parseEntry(format < formatVersion ? upgradeEntry(value) : value, header.run, at + 1);
     if (read === null) skippedLines += 1;
     else events.push(read);
   }
@@ -107,19 +105,14 @@ function readHeader(line: string): Omit<RecordedRun, 'events'> & { readonly form
   if (protocol === null && version !== quorateVersion)
     throw new UnreadableRecordingError({ is: 'newer', version });
   if (protocol === null) throw badLine(1, `there is no protocol ${header.output.protocol}`);
+  const { options: written } = header.output;
+  const options = format < formatVersion ? upgradeOptions(written, protocol.parseOptions({})) : written;
   try {
-    return { ...header.output, format, options: protocol.parseOptions(header.output.options) };
+    return { ...header.output, format, options: protocol.parseOptions(options) };
   } catch (error) {
     if (error instanceof OptionsError) throw badLine(1, error.message);
     throw error;
   }
-}
-
-/** Converts an event of format 2, in which the type `speed` is named `pace` and the field `timeScale`. */
-function upgradeEntry(value: unknown): unknown {
-  if (!v.is(LegacyEventSchema, value)) return value;
-  const { type, timeScale, ...rest } = value;
-  return { ...rest, type: type === 'pace' ? 'speed' : type, speed: timeScale };
 }
 
 /** Validates the JSON value of one event line. Returns null if its type is unknown to this version. */
