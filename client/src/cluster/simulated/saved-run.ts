@@ -12,8 +12,11 @@ export type SavedRun = { readonly setup: RunSetup; readonly branch: Branch };
 export const maxSavedDurationMs = 3_600_000;
 /** Maximum size of a saved run after decompression, which is enough for about 10,000 actions. */
 const maxDecodedBytes = 1024 * 1024;
-/** Version of the encoding. Increase it when `RunSetup` or `SimulationAction` changes incompatibly. */
-const formatVersion = 3;
+/**
+ * Version of the encoding. Increase it when `RunSetup`, `SimulationAction` or a protocol's options change
+ * incompatibly.
+ */
+const formatVersion = 4;
 
 /** Schema for reading the format version of any version's link. A link without one is version 1. */
 const AnyFormatSchema = v.object({ format: v.optional(v.number(), 1), nowMs: v.number() });

@@ -9,13 +9,19 @@ const branch = { actions: [{ atMs: 5, action: { type: 'crash', node: 'ada' } }],
 const encoded = encodeSavedRun({ setup, branch });
 
 test('distinguishes a run in an unsupported format from a valid or truncated one', () => {
-  for (const value of [{ nowMs: 900 }, { format: 2, nowMs: 900, actions: [] }, { format: 4, nowMs: 900 }])
+  for (const value of [{ nowMs: 900 }, { format: 2, nowMs: 900, actions: [] }, { format: 5, nowMs: 900 }])
     for (const past of ['', '1.5@', '2:1.5@']) {
       const hash = `#~${past}${Buffer.from(deflate(encodeValue(value))).toString('base64url')}`;
       expect(hasUnsupportedRun(hash)).toBe(true);
       expect(parsePlaygroundHash(hash)).toBe('damaged');
     }
   for (const text of [encoded, encoded.slice(0, -4)]) expect(hasUnsupportedRun(`#~${text}`)).toBe(false);
+});
+
+test('recognises a link from Quorate 2.0 as unsupported, because its options no longer exist', () => {
+  const options = { implicitSessions: true, leaderNoOp: false, noOpIfUncommitted: true };
+  const value = { format: 3, setup: { ...setup, options }, ...branch };
+  expect(hasUnsupportedRun(`#~${Buffer.from(deflate(encodeValue(value))).toString('base64url')}`)).toBe(true);
 });
 
 test('recognises a link with a run that was saved from a class', () => {
