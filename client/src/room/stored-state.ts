@@ -36,12 +36,12 @@ export const StoredPollAnswersSchema = v.object({
   serial: CounterSchema,
   choices: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
-  beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
+  beforeDiscussion: v.nullable(ChoicesSchema),
   /**
    * This tab's answer while it waits to be acknowledged by the tab that opened the poll. Null if no answer is
    * waiting.
    */
-  pending: v.optional(v.nullable(CounterSchema), null),
+  pending: v.nullable(CounterSchema),
 });
 export type StoredPollAnswers = v.InferOutput<typeof StoredPollAnswersSchema>;
 

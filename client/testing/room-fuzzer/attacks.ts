@@ -72,7 +72,7 @@ export function relayForgeries(tab: VirtualTab, victim: VirtualTab, random: Rand
 
 /** Builds the next document version with changed names, reusing the current version's signatures. */
 function forge({ signed, document }: RoomDocumentVersion): RoomDocumentVersion['signed'] {
-  const body = decodeValue(signed.body) as { readonly charter: Uint8Array };
+  const body = decodeValue(signed.body) as { readonly coHostList: Uint8Array };
   const names = [{ node: document.host, name: forgedDocumentTabName }];
   return {
     ...signed,

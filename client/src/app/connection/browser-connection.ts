@@ -297,11 +297,8 @@ export class BrowserConnection implements RoomConnection {
    * that were offline at the time.
    */
   async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
-    const stored = await this.#storage.load(code, nodeId);
-    const { version } = stored;
+    const stored = await this.#storage.load(code, nodeId, hostKey);
     this.#notices.isRoomDiscarded.value = stored.wasDiscarded;
-    // The stored room has a different host than the link names, so it is another room with the same code.
-    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
     return stored;
   }
 

@@ -53,7 +53,7 @@ function createOldRecord() {
 
 /** Returns a stored room whose document the host has signed, whatever its format. */
 function createRecord(document: object) {
-  const body = encodeValue({ charter: sha256(current.signed.coHostList), document });
+  const body = encodeValue({ coHostList: sha256(current.signed.coHostList), document });
   const tag = new TextEncoder().encode('quorate room document 1\n');
   const signature = createFakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
   return {
@@ -84,12 +84,23 @@ test('overwrites a room stored in an older format, even if its version number is
   expect((await storage.load(testRoomCode, host.node)).version).toEqual(current);
 });
 
-test('loads a room that version 2.0 has stored', async () => {
+test('discards a room that version 2.0 has stored, whose runs cannot resume', async () => {
   const { coHostList: charter, coHostListSignature: charterSignature, ...rest } = current.signed;
-  const holders = [{ nodeId: host.node, name: 'Ada', watch: false, admittedMs: 1, epoch: 0 }];
-  stored.record = { ...createOldRecord(), document: { charter, charterSignature, ...rest }, holders };
-  const { version, admitted } = await new RoomStorage().load(testRoomCode, host.node);
-  expect({ version, admitted }).toEqual({ version: current, admitted: holders });
+  stored.record = { ...createOldRecord(), document: { charter, charterSignature, ...rest } };
+  const loaded = await new RoomStorage().load(testRoomCode, host.node);
+  expect(loaded).toMatchObject({ version: null, wasDiscarded: true });
+});
+
+test('reports a discarded room to a tab whose address names the host', async () => {
+  const loaded = await new RoomStorage().load(testRoomCode, host.node, host.node);
+  expect(loaded).toEqual({ ...emptyStoredRoom, wasDiscarded: true });
+});
+
+test('ignores a stored room with the same code and another host', async () => {
+  const storage = new RoomStorage();
+  await storage.save({ ...emptyStoredRoom, node: host.node, version: current });
+  expect((await storage.load(testRoomCode, host.node, host.node)).version).toEqual(current);
+  expect(await storage.load(testRoomCode, host.node, createSigner().node)).toEqual(emptyStoredRoom);
 });
 
 test('resolves a save without waiting for later saves, which share one write', async () => {

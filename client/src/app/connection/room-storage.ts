@@ -32,10 +32,8 @@ type StoredRecord = {
   readonly byzantine: unknown;
   readonly answers: unknown;
   readonly groups: unknown;
-  readonly recovery?: unknown;
-  readonly admitted?: unknown;
-  /** The name of `admitted` in version 2.0. */
-  readonly holders?: unknown;
+  readonly recovery: unknown;
+  readonly admitted: unknown;
   readonly ticket: unknown;
   /**
    * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
@@ -91,20 +89,25 @@ export class RoomStorage {
 
   /**
    * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
-   * and peers send them again.
+   * and peers send them again. `hostKey` is the host's fingerprint from an invitation link. If the stored
+   * settings do not name that host, the whole state is ignored, because another room may have had the same code.
    */
-  async load(room: string, node: NodeId): Promise<StoredRoom> {
+  async load(room: string, node: NodeId, hostKey: string | null = null): Promise<StoredRoom> {
     const stored = await this.#database.use((database) => database.get('rooms', [room, node]));
     if (stored === undefined) return emptyStoredRoom;
-    const version = parseStoredVersion(stored, room);
+    const decoded = parseStoredVersion(stored, room);
+    const wasDiscarded = decoded === null;
+    const version = decoded !== null && (await isSigned(decoded)) ? decoded : null;
+    if (hostKey !== null && !version?.document.host.startsWith(hostKey))
+      return { ...emptyStoredRoom, wasDiscarded };
     const tabs = v.safeParse(v.array(StoredTabSchema), stored.tabs);
     const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
     const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     const groups = v.safeParse(StoredGroupsSchema, stored.groups);
     const recovery = v.safeParse(StoredRecoverySchema, stored.recovery);
-    const admitted = v.safeParse(StoredMembersSchema, stored.admitted ?? stored.holders);
+    const admitted = v.safeParse(StoredMembersSchema, stored.admitted);
     return {
-      version: version !== null && (await isSigned(version)) ? version : null,
+      version,
       tabs: tabs.success ? tabs.output : [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
@@ -116,7 +119,7 @@ export class RoomStorage {
       ticket: v.is(TicketSchema, stored.ticket) ? stored.ticket : null,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
-      wasDiscarded: version === null,
+      wasDiscarded,
     };
   }
 
@@ -186,19 +189,8 @@ function isSigned(version: RoomDocumentVersion): Promise<boolean> {
   return new Promise((resolve) => verifyDocumentSignatures(version, verifySignatureWithCallback, resolve));
 }
 
-/** Accepts a document that version 2.0 has stored, which has other names for two fields. */
-const StoredDocumentSchema = v.pipe(
-  v.record(v.string(), v.unknown()),
-  v.transform(({ charter, charterSignature, ...rest }) => ({
-    coHostList: charter,
-    coHostListSignature: charterSignature,
-    ...rest,
-  })),
-  SignedDocumentSchema,
-);
-
 function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
-  const signed = v.safeParse(StoredDocumentSchema, stored.document);
+  const signed = v.safeParse(SignedDocumentSchema, stored.document);
   if (!signed.success) return null;
   try {
     return decodeDocumentVersion(signed.output, room);

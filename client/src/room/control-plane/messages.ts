@@ -141,7 +141,7 @@ const ControlMessageSchema = v.variant('type', [
         kind: v.picklist(['current', 'outdated']),
         report: GroupReportSchema,
         /** See `RoomDocument.witnessed`. */
-        witnessed: v.optional(CounterSchema, 0),
+        witnessed: CounterSchema,
         ageMs: CounterSchema,
       }),
       v.object({ kind: v.literal('unchanged') }),

@@ -48,8 +48,3 @@ test('rejects a run of an unknown protocol with a message that names it', () => 
   const { issues } = v.safeParse(RunEntrySchema.entries.protocol, 'epaxos');
   expect(issues?.[0].message).toBe('this version of Quorate has no protocol named "epaxos"');
 });
-
-test('reads a run that 1.0 paused for a built-in poll', () => {
-  const stored = { ...createRunEntry('one', [host]), paused: true, stoppedAt: 'poll' };
-  expect(v.parse(RunEntrySchema, stored)).toMatchObject({ paused: true, stoppedAt: null });
-});

@@ -75,7 +75,7 @@ export const RunEntrySchema = v.object({
   /** The protocol's options, as returned by `parsePublicOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The members of a group who have left or been continued without. They are not voters until they return. */
-  excluded: v.optional(GroupMembersSchema, []),
+  excluded: GroupMembersSchema,
   /** Set if the run has started by itself, because these people joined or left the table. */
   turnover: v.exactOptional(v.object({ joined: GroupMembersSchema, left: GroupMembersSchema })),
   /** The tab that requested the run. */
@@ -86,8 +86,7 @@ export const RunEntrySchema = v.object({
   paused: v.boolean(),
   breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
   /** The chosen event at which the run has paused. Null if it is running or was paused manually. */
-  // A room stored by version 1 may have a reason that no longer exists.
-  stoppedAt: v.fallback(v.nullable(v.picklist(pauseTriggers)), null),
+  stoppedAt: v.nullable(v.picklist(pauseTriggers)),
   faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
@@ -166,7 +165,7 @@ export const RoomDocumentSchema = v.object({
    */
   changedAtMs: CounterSchema,
   /** The number of controls that a witness has accepted. */
-  witnessed: v.optional(CounterSchema, 0),
+  witnessed: CounterSchema,
   /**
    * For each signer (the host or a co-host), the number of its latest change that this version includes. The
    * signer detects from it that a change was overwritten.

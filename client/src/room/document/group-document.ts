@@ -36,11 +36,11 @@ const GroupDocumentSchema = v.object({
   /** The number of moves to another round or scene. A move without a witness counts only after a solved round. */
   progress: CounterSchema,
   /** The number of changes that start a run or change `lab` or `lesson`. */
-  steps: v.optional(CounterSchema, 0),
+  steps: CounterSchema,
   /** The number of those changes that a witness has accepted, except the runs that arrivals have started. */
-  witnessedSteps: v.optional(CounterSchema, 0),
+  witnessedSteps: CounterSchema,
   /** The number of times that two members have reaffirmed the document after a break. */
-  reaffirmed: v.optional(CounterSchema, 0),
+  reaffirmed: CounterSchema,
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
   isCalling: v.optional(v.boolean(), false),

@@ -114,7 +114,7 @@ function signDocument(
   document: RoomDocument,
   done: OnSigned,
 ): void {
-  const body = encodeValue({ charter: sha256(coHostList), document });
+  const body = encodeValue({ coHostList: sha256(coHostList), document });
   const parts = { coHostList, coHostListSignature, body, key: signer.publicKey };
   signer.sign(encodePolicy(extractPolicy(parts, decoded, document)), (signature) => {
     if (signature === null) return done(null);

@@ -50,7 +50,7 @@ async function isAccepted(signed: SignedDocument): Promise<boolean> {
 /** Signs an arbitrary document, bypassing the checks that correct code performs. */
 function forge(base: RoomDocumentVersion, signer: Signer, document: Partial<RoomDocument>): SignedDocument {
   const forged = { ...base.document, version: base.document.version + 1, ...document };
-  const body = encodeValue({ charter: sha256(base.signed.coHostList), document: forged });
+  const body = encodeValue({ coHostList: sha256(base.signed.coHostList), document: forged });
   const parts = { ...base.signed, body, key: signer.publicKey };
   return {
     ...parts,

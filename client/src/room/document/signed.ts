@@ -60,11 +60,8 @@ const CoHostListSchema = v.object({
 export type CoHostList = v.InferOutput<typeof CoHostListSchema>;
 
 const BodySchema = v.object({
-  /**
-   * The digest of the co-host list. It prevents the document from being combined with another list.
-   * The field's name is among the signed bytes of stored rooms, and therefore cannot change.
-   */
-  charter: bytesOf(32),
+  /** The digest of the co-host list. It prevents the document from being combined with another list. */
+  coHostList: bytesOf(32),
   document: RoomDocumentSchema,
 });
 
@@ -139,7 +136,7 @@ export function decodeDocumentVersion(signed: SignedDocument, code: string): Roo
   const { document } = body;
   if (document.code !== code || coHostList.code !== code)
     throw new InvalidDocumentVersionError('it belongs to another room');
-  if (!equalBytes(body.charter, sha256(signed.coHostList)))
+  if (!equalBytes(body.coHostList, sha256(signed.coHostList)))
     throw new InvalidDocumentVersionError('it is bound to another co-host list');
   if (hasPrivilegedSpare(document, coHostList.coHosts))
     throw new InvalidDocumentVersionError('a spare node has a seat or a role');

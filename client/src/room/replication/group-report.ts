@@ -52,8 +52,8 @@ export const maxEarlierGroupDocuments = 6;
 const StoredGroupDocumentSchema = v.object({
   document: v.nullable(SignedGroupDocumentSchema),
   /** The id of the assigned lab, or null for another activity. */
-  lab: v.optional(v.nullable(v.string()), null),
-  changes: v.optional(StoredChangesSchema, []),
+  lab: v.nullable(v.string()),
+  changes: StoredChangesSchema,
 });
 export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema>;
 
@@ -61,13 +61,13 @@ export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema
 export const StoredGroupsSchema = v.object({
   ...StoredGroupDocumentSchema.entries,
   /** The documents of earlier assignments, oldest first. */
-  earlier: v.optional(v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)), []),
+  earlier: v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)),
   reports: v.pipe(
     v.array(
       v.object({
         key: GroupKeySchema,
         report: GroupReportSchema,
-        witnessed: v.optional(CounterSchema, 0),
+        witnessed: CounterSchema,
         /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
         lostAtMs: v.nullable(v.number()),
       }),

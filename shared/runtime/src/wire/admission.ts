@@ -34,8 +34,7 @@ export function encodeCoHostList(
   { version, coHosts, appointments }: CoHostList,
   count?: number,
 ): Uint8Array {
-  // Stored rooms carry signatures on these tags, so they cannot change.
-  return encodeStatement(appointments ? 'extensible charter' : 'charter', [
+  return encodeStatement(appointments ? 'extensible co-host list' : 'co-host list', [
     code,
     version,
     coHosts.slice(0, count),
