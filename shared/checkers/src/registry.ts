@@ -1,7 +1,7 @@
 import { listDisabledRules } from '@quorate/protocols/core';
 import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
 import { createDeliveryInvariants } from './common/broadcast-invariants.js';
-import { getLeaseInvariants } from './common/log-invariants.js';
+import { getLeaseInvariants } from './common/invariants.js';
 import type { TraceInvariant } from './core/index.js';
 import { traceInvariants as multiPaxosTraceInvariants } from './multi-paxos/invariants.js';
 import { traceInvariants as paxosTraceInvariants } from './paxos/invariants.js';

@@ -12,7 +12,7 @@ import type { MessageMutator, RunnableProtocol } from './faults/index.js';
 import { bestEffortMutator } from './mutators/best-effort.js';
 import { gossipMutator } from './mutators/gossip.js';
 import { multiPaxosMutator } from './mutators/multi-paxos.js';
-import { paxosMutator } from './mutators/paxos.js';
+import { paxosMutator } from './mutators/consensus.js';
 import { pbftMutator } from './mutators/pbft/mutator.js';
 import { raftMutator } from './mutators/raft.js';
 import { reliableMutator } from './mutators/reliable.js';

@@ -2,7 +2,7 @@ import { seedRandom } from '@quorate/protocols/core';
 import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import { decodeFrame, encodeFrame } from '@quorate/runtime/wire';
 import { generateMalformedBytes, isValidationError } from '../src/fuzz/index.js';
-import { HeapGrowthMeter } from './heap.js';
+import { HeapGrowthMeter } from './memory.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
 
 const message = {

@@ -17,7 +17,7 @@ import { decodeFrame, encodeFrame } from '@quorate/runtime/wire';
 import { createIdealisedCrypto } from '../src/cluster/crypto.js';
 import { generateMalformedBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
 import { type HarnessNode, harnessRunId, RuntimeHarness } from '../testing/runtime/index.js';
-import { HeapGrowthMeter } from './heap.js';
+import { HeapGrowthMeter } from './memory.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
 import { countRetainedValues } from './retained.js';
 

@@ -1,6 +1,6 @@
 import { defineInvariants, getInvariant } from '@quorate/protocols/core';
 import type { Finding } from '../common/log-checker.js';
-import { getLogTraceInvariants, logInvariantDescriptions } from '../common/log-invariants.js';
+import { getLogTraceInvariants, logInvariantDescriptions } from '../common/invariants.js';
 import type { TraceInvariant } from '../core/index.js';
 
 const descriptions = {

@@ -1,6 +1,6 @@
 import { readIncarnation, writeIncarnation } from '../common/broadcast/incarnation.js';
 import { summariseDeliveries } from '../common/broadcast/observe.js';
-import { encodeBroadcastReply } from '../common/broadcast/reply.js';
+import { encodeBroadcastReply } from '../common/broadcast/ids.js';
 import {
   addSequenceNumber,
   addSequenceNumbersUpTo,

@@ -1,4 +1,4 @@
-import { sampleBestEffortOptions } from '@quorate/simulator/samplers/best-effort.js';
+import { sampleBestEffortOptions } from '@quorate/simulator/samplers/broadcast.js';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptions } from '../options.js';

@@ -1,1 +1,1 @@
-export { decodeBroadcastReply } from './reply.js';
+export { decodeBroadcastReply } from './ids.js';

@@ -1,4 +1,4 @@
-import { evictOldest } from './evict-oldest.js';
+import { evictOldest } from './collections.js';
 
 /** The capacity and refill rate of a token bucket, in tokens and optionally also in bytes. Any may be infinite. */
 export type RateLimits = {

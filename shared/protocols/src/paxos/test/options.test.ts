@@ -1,4 +1,4 @@
-import { samplePaxosOptions } from '@quorate/simulator/samplers/paxos.js';
+import { samplePaxosOptions } from '@quorate/simulator/samplers/consensus.js';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptions } from '../options.js';

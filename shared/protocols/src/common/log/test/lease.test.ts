@@ -1,4 +1,4 @@
-import { getLeaseInvariants } from '@quorate/checkers/common/log-invariants.js';
+import { getLeaseInvariants } from '@quorate/checkers/common/invariants.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { type DiskContents, type Effect, emptyDisk } from '../../../core/index.js';

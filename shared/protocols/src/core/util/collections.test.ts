@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { evictOldest } from './evict-oldest.js';
+import { evictOldest } from './collections.js';
 
 test('evicts the oldest entries until the collection fits its limit', () => {
   const names = new Set(['a', 'b', 'c', 'd']);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HeapGrowthMeter, maxHeapGrowthBytes } from './heap.js';
+import { HeapGrowthMeter, maxHeapGrowthBytes } from './memory.js';
 import { FuzzFailures } from './outcome.js';
 
 test('HeapGrowthMeter reports excessive heap growth from live objects, but not from objects that can be garbage-collected', () => {
