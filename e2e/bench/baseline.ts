@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import type { ResultTable } from '@quorate/simulator/cli/results.js';
+import type { ResultTable } from '@quorate/simulator/cli/output.js';
 import { repositoryRoot } from '../support/root.js';
 import { log } from './report-parts.js';
 import { median, summariseSamples } from './statistics.js';

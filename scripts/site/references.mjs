@@ -20,7 +20,7 @@ const fence = (language, code) => `~~~~${language}\n${code}\n~~~~`;
  * @returns {Promise<Record<string, string>>}
  */
 export async function generateReferences() {
-  const { formatResults } = await importCompiled('shared/simulator/dist/cli/results.js');
+  const { formatResults } = await importCompiled('shared/simulator/dist/cli/output.js');
   const results = Object.entries(JSON.parse(readSource('docs/results.json')));
   const grader = await importCompiled('shared/grader/dist/cli/program.js');
   const simulator = await importCompiled('shared/simulator/dist/cli/program.js');

@@ -1,5 +1,5 @@
+import { maxVoters } from '@quorate/protocols/core';
 import type { Group, GroupWork } from './groups.js';
-import { maxVoters } from './limits.js';
 
 /** Highest group number. A full room in groups of three fits. */
 export const maxGroups = 48;

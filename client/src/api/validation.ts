@@ -1,4 +1,10 @@
-import { minClusterSpeed, type NodeId, OptionsError, serverInstanceName } from '@quorate/protocols/core';
+import {
+  maxVoters,
+  minClusterSpeed,
+  type NodeId,
+  OptionsError,
+  serverInstanceName,
+} from '@quorate/protocols/core';
 import {
   type Breakpoint,
   breakpointSchema,
@@ -23,7 +29,6 @@ import {
 } from '@quorate/runtime/faults';
 import * as v from 'valibot';
 import { mapError, QuorateError } from './error.js';
-import { maxVoters } from './limits.js';
 import type { Fault as FaultInput, ManualStepRequest, StartOptions } from './types.js';
 
 /* Validates the arguments of API calls, in a room and in a simulation. Scripts can pass values of any type. */

@@ -1,3 +1,4 @@
+import { maxVoters } from '@quorate/protocols/core';
 import { mountCluster } from '../../src/app/mount.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
@@ -27,7 +28,6 @@ import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
 const query = new URLSearchParams(location.search);
 const number = (name: string, otherwise: number): number => Number(query.get(name) ?? otherwise);
 const tabs = number('tabs', 5);
-const maxVoters = 9;
 
 const dev = new SimulatedConnection(tabs, number('tab', 2));
 

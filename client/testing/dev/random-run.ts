@@ -1,6 +1,12 @@
-import { type AnyProtocol, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
+import {
+  type AnyProtocol,
+  maxVoters,
+  nextInt,
+  pickRandom,
+  type RandomState,
+  seedRandom,
+} from '@quorate/protocols/core';
 import { QuorateError } from '../../src/api/error.js';
-import { maxVoters } from '../../src/api/limits.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';

@@ -1,4 +1,4 @@
-import { formatResults } from '@quorate/simulator/cli/results.js';
+import { formatResults } from '@quorate/simulator/cli/output.js';
 import type { CDPSession, Page } from 'puppeteer-core';
 import { startServer } from '../../support/server.js';
 import { generousRaftTimeouts, getItemOrThrow } from '../../support/tabs.js';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatResults, saveResults } from '@quorate/simulator/cli/results.js';
+import { formatResults, saveResults } from '@quorate/simulator/cli/output.js';
 import type { Browser, Page } from 'puppeteer-core';
 import { hidePages, launchBrowserWithBackgroundTabs, openPageInRoom } from '../../support/background.js';
 import { repositoryRoot } from '../../support/root.js';

@@ -1,5 +1,5 @@
 import { chromium } from '@playwright/test';
-import { formatResults, saveResults } from '@quorate/simulator/cli/results.js';
+import { formatResults, saveResults } from '@quorate/simulator/cli/output.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServerIn } from '../../support/server.js';
 import { type Sample, tabulate } from '../baseline.js';

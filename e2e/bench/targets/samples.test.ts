@@ -1,4 +1,4 @@
-import { formatResults } from '@quorate/simulator/cli/results.js';
+import { formatResults } from '@quorate/simulator/cli/output.js';
 import { expect, test } from 'vitest';
 import { collectRuns, tabulateTargets } from './samples.js';
 

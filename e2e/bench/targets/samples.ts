@@ -1,4 +1,4 @@
-import type { ResultTable } from '@quorate/simulator/cli/results.js';
+import type { ResultTable } from '@quorate/simulator/cli/output.js';
 import { log } from '../report-parts.js';
 import { median } from '../statistics.js';
 

@@ -1,4 +1,4 @@
-import { formatResults, readResults, saveResults } from '@quorate/simulator/cli/results.js';
+import { formatResults, readResults, saveResults } from '@quorate/simulator/cli/output.js';
 import { startServer } from '../../support/server.js';
 import { getItemOrThrow } from '../../support/tabs.js';
 import { measureLesson, measureSubmissions } from '../class/classroom.js';

@@ -1,4 +1,4 @@
-import { formatResults, type ResultTable, saveResults } from '@quorate/simulator/cli/results.js';
+import { formatResults, type ResultTable, saveResults } from '@quorate/simulator/cli/output.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServerIn } from '../../support/server.js';
 import type { TargetCommandOptions } from '../options.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser } from '@playwright/test';
 import { getOwn } from '@quorate/protocols/core';
-import { formatResults } from '@quorate/simulator/cli/results.js';
+import { formatResults } from '@quorate/simulator/cli/output.js';
 import { canCreateNetworkNamespaces } from '../../support/namespaces.js';
 import { repositoryRoot } from '../../support/root.js';
 import { getHostTab, type Tab, waitForLeader } from '../../support/tabs.js';

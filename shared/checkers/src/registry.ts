@@ -1,13 +1,12 @@
 import { listDisabledRules } from '@quorate/protocols/core';
 import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
-import { createDeliveryInvariants } from './common/broadcast-invariants.js';
-import { getLeaseInvariants } from './common/invariants.js';
+import { createDeliveryInvariants, getLeaseInvariants } from './common/invariants.js';
 import type { TraceInvariant } from './core/index.js';
-import { traceInvariants as multiPaxosTraceInvariants } from './multi-paxos/invariants.js';
-import { traceInvariants as paxosTraceInvariants } from './paxos/invariants.js';
-import { traceInvariants as pbftTraceInvariants } from './pbft/invariants.js';
-import { traceInvariants as raftTraceInvariants } from './raft/invariants.js';
-import { traceInvariants as zabTraceInvariants } from './zab/invariants.js';
+import { multiPaxosTraceInvariants } from './multi-paxos/invariants.js';
+import { paxosTraceInvariants } from './paxos/invariants.js';
+import { pbftTraceInvariants } from './pbft/invariants.js';
+import { raftTraceInvariants } from './raft/invariants.js';
+import { zabTraceInvariants } from './zab/invariants.js';
 
 /** The protocol options that enable an additional invariant. Each protocol has at most one of them. */
 type InvariantOptions = { readonly leaseReads: boolean; readonly fifo: boolean };

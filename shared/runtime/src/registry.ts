@@ -9,14 +9,9 @@ import { raft } from '@quorate/protocols/raft';
 import { reliableBroadcastProtocol } from '@quorate/protocols/reliable';
 import { zab } from '@quorate/protocols/zab';
 import type { MessageMutator, RunnableProtocol } from './faults/index.js';
-import { bestEffortMutator } from './mutators/best-effort.js';
-import { gossipMutator } from './mutators/gossip.js';
-import { multiPaxosMutator } from './mutators/multi-paxos.js';
-import { paxosMutator } from './mutators/consensus.js';
+import { bestEffortMutator, gossipMutator, reliableMutator } from './mutators/broadcast.js';
+import { multiPaxosMutator, paxosMutator, raftMutator, zabMutator } from './mutators/consensus.js';
 import { pbftMutator } from './mutators/pbft/mutator.js';
-import { raftMutator } from './mutators/raft.js';
-import { reliableMutator } from './mutators/reliable.js';
-import { zabMutator } from './mutators/zab.js';
 
 /** All registered protocols, with their mutators. CONTRIBUTING.md explains how to add one. */
 export const protocols: Readonly<Record<ProtocolName, RunnableProtocol>> = {

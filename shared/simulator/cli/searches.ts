@@ -1,7 +1,7 @@
 // The searches of `npm run test:sweep` that this command line performs.
 
 import { listProtocolNames } from '@quorate/protocols/manifest';
-import { fuzzTargetNames } from '../fuzzers/index.js';
+import { fuzzTargetNames } from '../fuzzers/targets.js';
 import { type ListedMutant, listMutants } from '../mutants/index.js';
 import { listSimulatedProtocolNames } from '../src/index.js';
 import { loadRoomMutants } from './room-fuzzer.js';

@@ -3,6 +3,7 @@ import {
   isDeliveredBroadcast,
   type NodeId,
   nextFloat,
+  type OptionOverrides,
   pickRandom,
   type RandomState,
   seedRandom,
@@ -17,9 +18,21 @@ import { decodeFrame, encodeFrame } from '@quorate/runtime/wire';
 import { createIdealisedCrypto } from '../src/cluster/crypto.js';
 import { generateMalformedBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
 import { type HarnessNode, harnessRunId, RuntimeHarness } from '../testing/runtime/index.js';
-import { HeapGrowthMeter } from './memory.js';
+import { countRetainedValues, HeapGrowthMeter } from './memory.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
-import { countRetainedValues } from './retained.js';
+
+/**
+ * Options that lower each protocol's memory limits, so that its bounded data structures fill up early. Any later
+ * growth counts as a leak.
+ */
+const smallLimits: { readonly [protocol: string]: OptionOverrides } = {
+  'multi-paxos': { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
+  raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
+  zab: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
+  pbft: { checkpointInterval: 16, window: 32 },
+  reliable: { storeMax: 256 },
+  gossip: { storedMessagesMax: 256 },
+};
 
 /** Number of frames per batch. `batchMs` of virtual time pass after each batch. */
 const batchFrames = 50;
@@ -151,7 +164,7 @@ export class FloodedCluster {
     node.boot();
     this.#harness.startRun(node, {
       protocol,
-      options: protocol.parseOptions(protocol.faultModel.smallLimits ?? {}),
+      options: protocol.parseOptions(smallLimits[protocol.name] ?? {}),
       instances,
     });
   }

@@ -3,7 +3,7 @@
 import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, test } from 'vitest';
-import { fuzzTargetNames, runFuzzTarget } from './index.js';
+import { fuzzTargetNames, runFuzzTarget } from './targets.js';
 
 const [seed = 1] = listSeeds([20_251_125], 1);
 

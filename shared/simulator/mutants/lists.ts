@@ -1,4 +1,6 @@
-import { bestEffortMutants, gossipMutants, reliableMutants } from './broadcast/index.js';
+import { bestEffortMutants } from './broadcast/best-effort.js';
+import { gossipMutants } from './broadcast/gossip.js';
+import { reliableMutants } from './broadcast/reliable.js';
 import { detectorMutants } from './detector.js';
 import { multiPaxosMutants } from './multi-paxos.js';
 import type { BaseMutant, ListedMutant, Mutant, MutantList } from './mutant.js';

@@ -1,7 +1,7 @@
-import { leaseTimingMutants } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'protocols/src/multi-paxos/acceptor';
+const commonLease = 'protocols/src/common/log/lease';
 const leader = 'protocols/src/multi-paxos/leader';
 const learner = 'protocols/src/multi-paxos/learner';
 const lease = 'protocols/src/multi-paxos/extensions/lease';
@@ -265,6 +265,39 @@ const restarts: readonly Mutant[] = [
   },
 ];
 
+const leaseTimingSearch = {
+  nodes: 3,
+  maxSeeds: 3000,
+  foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
+};
+
+/**
+ * Mutants (deliberate bugs) in the timing of Multi-Paxos’s leases.
+ * Only simulations that pause the cluster or change its speed (the `controls` fault kind) can detect them.
+ */
+const leaseTimingMutants: readonly Mutant[] = [
+  {
+    name: 'grant-ignores-leader-speed',
+    description: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
+    edits: [{ file: commonLease, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
+    ...leaseTimingSearch,
+  },
+  {
+    name: 'restart-forgets-leader-speed',
+    description: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
+    edits: [{ file: commonLease, find: 'if (stored !== undefined)', replace: 'if (false)' }],
+    ...leaseTimingSearch,
+  },
+  {
+    name: 'lease-read-while-paused',
+    description: 'A paused leader serves no read from its lease.',
+    edits: [
+      { file: commonLease, find: '!isPaused && holdsLease(lease, now)', replace: 'holdsLease(lease, now)' },
+    ],
+    ...leaseTimingSearch,
+  },
+];
+
 /** Mutants of reads and leases. */
 const reads: readonly Mutant[] = [
   {
@@ -341,7 +374,7 @@ const reads: readonly Mutant[] = [
     description: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
-        file: 'protocols/src/common/log/lease',
+        file: commonLease,
         find: 'return electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
         replace: 'return electionTimeoutMinMs * (1 + clockDriftPercent / 100);',
       },
@@ -392,7 +425,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'shorter-timeout-shortens-grant',
     description: 'A follower that shortens its timeouts still honours the whole lease that it has granted.',
-    edits: [{ file: 'protocols/src/common/log/lease', find: 'if (remaining > 0)', replace: 'if (false)' }],
+    edits: [{ file: commonLease, find: 'if (remaining > 0)', replace: 'if (false)' }],
     nodes: 3,
     maxSeeds: 3000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],

@@ -14,7 +14,6 @@ import {
   describeRequestAnswer,
   evaluateCondition,
 } from './conditions.js';
-import { formatMessage, toTranscriptEventLine } from './event-line.js';
 import { formatBroadcastOrPropose, formatScriptCondition, formatStoreCommand } from './format.js';
 import { NodeResolver } from './node-resolver.js';
 import {
@@ -24,7 +23,7 @@ import {
   type ScriptStep,
   stripQuietlyModifier,
 } from './steps.js';
-import { StepTranscript } from './transcript.js';
+import { formatMessage, StepTranscript, toTranscriptEventLine } from './transcript.js';
 
 /**
  * Maximum time for which a `settle` step waits for pending messages and writes to finish. Far longer than any

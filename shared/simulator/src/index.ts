@@ -16,8 +16,11 @@ export { maxFaultPhaseMs } from './faults/schedule.js';
 export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';
 export type { InteractiveCluster } from './history/interactive-cluster.js';
-export { listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
-export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
+export {
+  listMeasuredProtocols,
+  measureCommandCostUnderLoad,
+  measureSingleCommandCost,
+} from './scripted/cost.js';
 export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
 export * from './scripted/scripted-cluster.js';
 export {
@@ -35,8 +38,7 @@ export {
   type SimulationTask,
 } from './seeds/seed-task.js';
 export { type ShrinkResult, shrinkFailingFaults } from './seeds/shrink.js';
-export { describeTraceEventBody } from './seeds/transcript.js';
-export { TranscriptLog } from './seeds/transcript-log.js';
+export { describeTraceEventBody, TranscriptLog } from './seeds/transcript.js';
 export { findSimulatedProtocol, listSimulatedProtocolNames, simulatedProtocols } from './simulated.js';
 export { type SimulatedProtocol, withoutVerification } from './verification.js';
 export type { SeedVerdict } from './workloads/workload-types.js';

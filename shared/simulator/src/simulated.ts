@@ -18,14 +18,14 @@ import { reliableBroadcastProtocol } from '@quorate/protocols/reliable';
 import { zab } from '@quorate/protocols/zab';
 import { findProtocol } from '@quorate/runtime/registry';
 import { standaloneDetector } from './detector/standalone.js';
-import { sampleBestEffortOptions } from './samplers/broadcast.js';
-import { sampleGossipOptions } from './samplers/gossip.js';
-import { sampleMultiPaxosOptions } from './samplers/multi-paxos.js';
-import { samplePaxosOptions } from './samplers/consensus.js';
-import { samplePbftOptions } from './samplers/pbft.js';
-import { sampleRaftOptions } from './samplers/raft.js';
-import { sampleReliableOptions } from './samplers/reliable.js';
-import { sampleZabOptions } from './samplers/zab.js';
+import { sampleBestEffortOptions, sampleGossipOptions, sampleReliableOptions } from './samplers/broadcast.js';
+import {
+  sampleMultiPaxosOptions,
+  samplePaxosOptions,
+  samplePbftOptions,
+  sampleRaftOptions,
+  sampleZabOptions,
+} from './samplers/consensus.js';
 import type { SimulatedProtocol, Verification } from './verification.js';
 
 /** All registered protocols, with their mutators, checkers and samplers. */

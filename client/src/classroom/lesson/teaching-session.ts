@@ -1,5 +1,5 @@
 import { effect, type Signal, signal, untracked } from '@preact/signals';
-import type { NodeId } from '@quorate/protocols/core';
+import { maxVoters, type NodeId } from '@quorate/protocols/core';
 import type { CourseEntry, Scene } from '../../activities/lesson/lesson.js';
 import { LessonRunner } from '../../activities/lesson/lesson-runner.js';
 import type { PlaybackClock } from '../../activities/lesson/playback-clock.js';
@@ -14,7 +14,6 @@ import {
 } from '../../activities/stage/watch-script.js';
 import { QuorateError } from '../../api/error.js';
 import type { LessonReplay } from '../../api/lessons.js';
-import { maxVoters } from '../../api/limits.js';
 import type { LessonProgress, LessonWording, QuorateApi } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';

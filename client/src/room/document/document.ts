@@ -1,4 +1,4 @@
-import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/protocols/core';
+import { CounterSchema, maxVoters, minClusterSpeed, type NodeId, type RunId } from '@quorate/protocols/core';
 import { computeEncodedLength, maxPayloadPreviewLength } from '@quorate/protocols/encoding';
 import { listProtocolNames } from '@quorate/protocols/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/runtime';
@@ -12,7 +12,6 @@ import {
   signalingLimits,
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { maxVoters } from '../../api/limits.js';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../api/types.js';
 import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';

@@ -1,8 +1,7 @@
-import { CounterSchema } from '@quorate/protocols/core';
+import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { LabProgress } from '../../api/labs.js';
-import { maxVoters } from '../../api/limits.js';
 import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './lesson.js';
 
 const maxRounds = 8;

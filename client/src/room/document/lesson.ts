@@ -1,9 +1,8 @@
-import { CounterSchema } from '@quorate/protocols/core';
+import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { byzantineStrategies } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { maxVoters } from '../../api/limits.js';
 
 export const maxScenes = 10;
 /**

@@ -2,6 +2,7 @@ import {
   clientInstanceName,
   findLeader,
   isLeader,
+  maxVoters,
   type NodeId,
   type Observation,
   type RunId,
@@ -9,7 +10,6 @@ import {
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { maxVoters } from '../../api/limits.js';
 import type { ClusterStatus, NodeSummary } from '../../api/types.js';
 
 /** The part of the `quorate.status()` result that is derived from the states that nodes report. */

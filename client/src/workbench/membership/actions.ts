@@ -1,9 +1,10 @@
+import { maxVoters } from '@quorate/protocols/core';
 import { isTabResponding } from '../../api/availability.js';
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo, QuorateApi } from '../../api/types.js';
 import { canControl, getRunId, supportsReconfiguration } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { findRejoinedVoters, maxVoters, minVoters } from '../../cluster/state/membership/voters.js';
+import { findRejoinedVoters, minVoters } from '../../cluster/state/membership/voters.js';
 import { type Action, controlRoom, controlRun } from '../actions/action.js';
 import type { Stores } from '../stores/index.js';
 import { getCurrentGroup, getRoomInfo } from '../stores/room.js';

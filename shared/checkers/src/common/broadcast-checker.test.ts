@@ -1,4 +1,4 @@
-import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/ids.js';
+import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/reply.js';
 import {
   type BroadcastId,
   type DeliveredBroadcast,

@@ -1,4 +1,4 @@
-import { decodeBroadcastReply } from '@quorate/protocols/common/broadcast/ids.js';
+import { decodeBroadcastReply } from '@quorate/protocols/common/broadcast/reply.js';
 import {
   type BroadcastId,
   type DeliveredBroadcast,

@@ -1,6 +1,6 @@
 import { defineInvariants } from '@quorate/protocols/core';
-import type { Finding } from '../common/log-checker.js';
 import { getLogTraceInvariants, logInvariantDescriptions } from '../common/invariants.js';
+import type { Finding } from '../common/log-checker.js';
 import type { TraceInvariant } from '../core/index.js';
 
 const descriptions = {
@@ -24,7 +24,10 @@ export const multiPaxosInvariants = defineInvariants(descriptions);
  * The Multi-Paxos invariants that can be checked from the nodes' trace events alone, without access to their
  * internal state.
  */
-export const traceInvariants: readonly TraceInvariant[] = getLogTraceInvariants(multiPaxosInvariants, {
-  agreement: 'agreement',
-  epochMonotonic: 'promise-kept',
-});
+export const multiPaxosTraceInvariants: readonly TraceInvariant[] = getLogTraceInvariants(
+  multiPaxosInvariants,
+  {
+    agreement: 'agreement',
+    epochMonotonic: 'promise-kept',
+  },
+);

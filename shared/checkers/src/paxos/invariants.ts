@@ -24,7 +24,7 @@ export type InvariantName = keyof typeof descriptions;
 export const paxosInvariants = defineInvariants(descriptions);
 
 /** The Paxos invariants that can be checked from the accepted and learned values in traces. */
-export const traceInvariants: readonly TraceInvariant[] = [
+export const paxosTraceInvariants: readonly TraceInvariant[] = [
   {
     ...getInvariant(paxosInvariants, 'one-value-per-ballot'),
     kind: 'one-value',

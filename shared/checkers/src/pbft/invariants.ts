@@ -42,7 +42,7 @@ export type InvariantName = keyof typeof descriptions;
 export const pbftInvariants = defineInvariants(descriptions);
 
 /** The PBFT invariants that can be checked from the events that nodes record (their traces). */
-export const traceInvariants: readonly TraceInvariant[] = [
+export const pbftTraceInvariants: readonly TraceInvariant[] = [
   { ...getInvariant(pbftInvariants, 'agreement'), kind: 'applied' },
   { ...getInvariant(pbftInvariants, 'one-prepared'), kind: 'prepared' },
   { ...getInvariant(pbftInvariants, 'executed-in-order'), kind: 'in-order' },

@@ -1,6 +1,6 @@
 import { defineInvariants, getInvariant } from '@quorate/protocols/core';
-import type { Finding } from '../common/log-checker.js';
 import { getLogTraceInvariants, logInvariantDescriptions } from '../common/invariants.js';
+import type { Finding } from '../common/log-checker.js';
 import type { TraceInvariant } from '../core/index.js';
 
 const descriptions = {
@@ -39,7 +39,7 @@ export const raftInvariants = defineInvariants(descriptions);
  * The Raft invariants that can be checked from the events that nodes record (their traces). A node's votes
  * and terms are not compared across a restart.
  */
-export const traceInvariants: readonly TraceInvariant[] = [
+export const raftTraceInvariants: readonly TraceInvariant[] = [
   {
     ...getInvariant(raftInvariants, 'election-safety'),
     kind: 'leads',

@@ -1,8 +1,14 @@
 import {
+  hasSequenceNumber,
+  type SequenceNumberSet,
+} from '@quorate/protocols/common/broadcast/sequence-set.js';
+import {
   type DeliveredBroadcast,
   type DiskContents,
+  type DiskOp,
   defineInvariants,
   type Effect,
+  emptyDisk,
   formatBroadcastId,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
@@ -10,20 +16,20 @@ import {
   type NodeId,
   type ProcessEvent,
   type Violation,
+  type WriteId,
 } from '@quorate/protocols/core';
 import type { OriginSequenceNumbers, ReliableMessage } from '@quorate/protocols/reliable/messages.js';
 import type { ReliableBroadcastOptions } from '@quorate/protocols/reliable/options.js';
 import { parsePersistedState } from '@quorate/protocols/reliable/recovery.js';
-import type { ReliableBroadcastState } from '@quorate/protocols/reliable/state.js';
-import { BroadcastChecker, commonInvariantDescriptions } from '../common/broadcast-checker.js';
 import {
-  applyCompletedWrites,
-  createNodeDiskModel,
-  hasAllMessagesOnDisk,
-  hasMessageOnDisk,
-  type NodeDiskModel,
-  recordPendingWrites,
-} from './disk-mirror.js';
+  createOriginState,
+  getOwnProperty,
+  type LogEntry,
+  type OriginState,
+  type ReliableBroadcastState,
+} from '@quorate/protocols/reliable/state.js';
+import { applyEntryToSummary, getEntryOrigin } from '@quorate/protocols/reliable/store.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../common/broadcast-checker.js';
 
 const descriptions = {
   ...commonInvariantDescriptions,
@@ -273,4 +279,67 @@ function checkSentIsDurable(node: NodeId, mirror: NodeDiskModel, message: Reliab
         : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
     }
   }
+}
+
+/** The checker's model of one node's disk, built from the node's writes and their completion events. */
+type NodeDiskModel = {
+  readonly isUniform: boolean;
+  origins: { [origin: NodeId]: OriginState };
+  /** The writes that have been issued but have not completed. */
+  readonly pending: { readonly write: WriteId; readonly ops: readonly DiskOp[] }[];
+};
+
+function createNodeDiskModel(isUniform: boolean): NodeDiskModel {
+  return { isUniform, origins: parsePersistedState(emptyDisk, isUniform).origins, pending: [] };
+}
+
+/**
+ * Updates the model of a node's disk with the writes that this event reports as complete. Call it before
+ * checking the node's reaction to the event.
+ */
+function applyCompletedWrites(mirror: NodeDiskModel, event: ProcessEvent<unknown>): void {
+  if (event.type === 'start') return restart(mirror, event.disk);
+  if (event.type !== 'persisted') return;
+  while (mirror.pending[0] !== undefined && mirror.pending[0].write <= event.write) {
+    for (const op of mirror.pending.shift()?.ops ?? [])
+      if (op.kind === 'append') apply(mirror, op.value as LogEntry);
+  }
+}
+
+function recordPendingWrites(mirror: NodeDiskModel, effects: readonly Effect<unknown>[]): void {
+  for (const effect of effects) {
+    if (effect.type === 'persist') mirror.pending.push({ write: effect.write, ops: effect.ops });
+  }
+}
+
+/**
+ * Returns whether each of these messages has at some time been written to the node's disk, or recorded there
+ * as lost.
+ */
+function hasAllMessagesOnDisk(
+  { origins }: NodeDiskModel,
+  name: NodeId,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
+): boolean {
+  const have = getOwnProperty(origins, name)?.have ?? { upTo: 0, ahead: [] };
+  return upTo <= have.upTo && ahead.every((sequence) => hasSequenceNumber(have, sequence));
+}
+
+/**
+ * Returns whether this message has at some time been written to the node's disk, or recorded there as lost.
+ */
+function hasMessageOnDisk({ origins }: NodeDiskModel, name: NodeId, sequence: number): boolean {
+  const have = getOwnProperty(origins, name)?.have;
+  return have !== undefined && hasSequenceNumber(have, sequence);
+}
+
+function restart(mirror: NodeDiskModel, disk: DiskContents): void {
+  mirror.pending.length = 0;
+  mirror.origins = parsePersistedState(disk, mirror.isUniform).origins;
+}
+
+function apply(mirror: NodeDiskModel, entry: LogEntry): void {
+  const origin = getOwnProperty(mirror.origins, getEntryOrigin(entry)) ?? createOriginState();
+  mirror.origins[getEntryOrigin(entry)] = origin;
+  applyEntryToSummary(entry, mirror.isUniform, origin);
 }

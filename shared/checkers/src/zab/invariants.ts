@@ -1,6 +1,6 @@
 import { defineInvariants, getInvariant } from '@quorate/protocols/core';
-import type { Finding } from '../common/log-checker.js';
 import { getLogTraceInvariants, logInvariantDescriptions } from '../common/invariants.js';
+import type { Finding } from '../common/log-checker.js';
 import type { TraceInvariant } from '../core/index.js';
 
 const descriptions = {
@@ -31,7 +31,7 @@ export type InvariantFinding = Finding<keyof typeof descriptions>;
 export const invariants = defineInvariants(descriptions);
 
 /** The ZAB invariants that can be checked from the events that nodes record (their traces). */
-export const traceInvariants: readonly TraceInvariant[] = [
+export const zabTraceInvariants: readonly TraceInvariant[] = [
   { ...getInvariant(invariants, 'one-leader-per-epoch'), kind: 'leads', role: 'leading' },
   { ...getInvariant(invariants, 'one-promise-per-epoch'), kind: 'votes', note: 'epoch-promised' },
   ...getLogTraceInvariants(invariants, { agreement: 'agreement', epochMonotonic: 'epochs-monotonic' }),

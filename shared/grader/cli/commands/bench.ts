@@ -1,7 +1,6 @@
 import { pickRandom, seedRandom } from '@quorate/protocols/core';
 import { createIntegerOptionParser } from '@quorate/simulator/cli/arguments.js';
-import { formatMarkdownTable, showProgress } from '@quorate/simulator/cli/output.js';
-import { saveResults } from '@quorate/simulator/cli/results.js';
+import { formatMarkdownTable, saveResults, showProgress } from '@quorate/simulator/cli/output.js';
 import { runInOrder } from '@quorate/simulator/cli/seed-pool.js';
 import { Command } from 'commander';
 import { loadCorpus } from '../../corpus/corpus.js';

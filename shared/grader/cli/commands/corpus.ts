@@ -1,8 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { seedRandom, shuffled } from '@quorate/protocols/core';
 import { createIntegerOptionParser } from '@quorate/simulator/cli/arguments.js';
-import { formatMarkdownTable, showProgress } from '@quorate/simulator/cli/output.js';
-import { saveResults } from '@quorate/simulator/cli/results.js';
+import { formatMarkdownTable, saveResults, showProgress } from '@quorate/simulator/cli/output.js';
 import { Command, Option } from 'commander';
 import { loadCorpus } from '../../corpus/corpus.js';
 import {
@@ -13,8 +12,14 @@ import {
   type Program,
   programKinds,
 } from '../corpus/programs.js';
-import { classify, summarise, summaryColumns } from '../corpus/summary.js';
-import { runTrials, type Trial, type TrialReport } from '../corpus/trial.js';
+import {
+  classify,
+  runTrials,
+  summarise,
+  summaryColumns,
+  type Trial,
+  type TrialReport,
+} from '../corpus/trial.js';
 
 type Options = {
   readonly only?: Program['kind'];

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { listCorrect, listGenerated, type Program } from './programs.js';
-import { summarise } from './summary.js';
-import { runSeed } from './trial.js';
+import { runSeed, summarise } from './trial.js';
 
 const createProgram = (name: string, source: string): Program => ({
   assignment: 'ping',

@@ -1,5 +1,5 @@
-import { deferredSends, directCalls } from '../common-edits.js';
 import type { Corpus } from '../corpus.js';
+import { deferredSends, directCalls } from '../corpus.js';
 
 export const corpus: Corpus = {
   correct: {

@@ -1,5 +1,5 @@
-import { deferredSends, directCalls } from '../common-edits.js';
 import type { Corpus, Edits } from '../corpus.js';
+import { deferredSends, directCalls } from '../corpus.js';
 
 const forget = (field: string, initial: string): Edits => [
   ['onTimer(node)', `onStart(node) { node.durable.${field} = ${initial}; }, $&`],

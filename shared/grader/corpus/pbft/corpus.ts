@@ -1,5 +1,5 @@
-import { deferredSends } from '../common-edits.js';
 import type { Corpus, Style } from '../corpus.js';
+import { deferredSends } from '../corpus.js';
 import { normalCaseMistakes } from './normal-case.js';
 import { partialCheckMistakes } from './partial-checks.js';
 import { timerMistakes } from './timers.js';

@@ -1,5 +1,5 @@
-import { deferredSends } from '../common-edits.js';
 import type { Corpus } from '../corpus.js';
+import { deferredSends } from '../corpus.js';
 
 const relay = /node.broadcast.*\n.*/;
 const ack = "node.send(from, { type: 'Ack'";

@@ -12,6 +12,7 @@ import {
   type Observation,
   type ProcessEvent,
   type ProcessInit,
+  type RateLimits,
   type RequestId,
   type WriteId,
 } from '@quorate/protocols/core';
@@ -46,7 +47,6 @@ import {
   summariseOutput,
   truncateTraceField,
 } from './values.js';
-import { measureWork, workLimits } from './work.js';
 
 /** A program's message. It travels as JSON text, because MessagePack cannot carry every JSON value unchanged. */
 export type CustomMessage = { readonly json: string };
@@ -364,4 +364,21 @@ function crash(problem: Note['data'] | null): CustomEffect[] {
   assert(problem !== null, 'a node stops only with a reason');
   const line = problem['line'] === null ? '' : ` (line ${problem['line']})`;
   return [note('program-failed', problem), { type: 'crash', reason: `${problem['explanation.en']}${line}` }];
+}
+
+/**
+ * The work allowed for each source of a program's inputs, in cluster time. A unit of work is one handler call, one
+ * action, or about a millisecond of computation.
+ */
+const workLimits: RateLimits = { burst: 3_000, perSecond: 1_000 };
+const fuelPerUnit = 100_000;
+const charactersPerUnit = 10_000;
+
+type Usage = { readonly fuel: number; readonly characters: number };
+
+/** Returns the units of work in one call, given its number of actions and the sandbox's usage before and after it. */
+function measureWork(actions: number, before: Usage, after: Usage): number {
+  const computation =
+    (after.fuel - before.fuel) / fuelPerUnit + (after.characters - before.characters) / charactersPerUnit;
+  return 1 + actions + computation;
 }

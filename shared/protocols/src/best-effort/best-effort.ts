@@ -1,6 +1,6 @@
 import { readIncarnation, writeIncarnation } from '../common/broadcast/incarnation.js';
 import { summariseDeliveries } from '../common/broadcast/observe.js';
-import { encodeBroadcastReply } from '../common/broadcast/ids.js';
+import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import {
   addSequenceNumber,
   addSequenceNumbersUpTo,
@@ -32,6 +32,7 @@ import {
   releaseLinksTimerName,
   requestLinksToReceivers,
 } from './receivers.js';
+import type { BestEffortStepContext } from './state.js';
 import {
   type BestEffortState,
   createPeer,
@@ -40,7 +41,6 @@ import {
   type PendingMessage,
   type ReceivedFromSender,
 } from './state.js';
-import type { BestEffortStepContext } from './step.js';
 
 /**
  * Maximum number of broadcasts queued at start-up, while the node writes its incarnation number (restart

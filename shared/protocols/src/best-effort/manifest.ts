@@ -1,6 +1,6 @@
+import { createBroadcastClaim } from '../common/broadcast/claims.js';
 import { freeClusterStaggerMs } from '../common/broadcast/free-cluster.js';
-import type { ProtocolManifest } from '../core/index.js';
-import { extractEquivocationClaims } from './claims.js';
+import { type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { BestEffortMessage } from './messages.js';
 import { type BestEffortOptions, limits, parseOptions } from './options.js';
 
@@ -11,12 +11,7 @@ export const bestEffortManifest = {
   name: 'best-effort',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' } },
-  voters: {
-    min: 2,
-    // The room document lists at most nine voters. All other tabs take part as non-voters.
-    max: 9,
-    canChange: false,
-  },
+  voters: { min: 2, max: maxVoters, canChange: false },
   limits,
   parseOptions,
   freeClusterOptions: () => ({ staggerMs: freeClusterStaggerMs }),
@@ -25,3 +20,11 @@ export const bestEffortManifest = {
   faultModel: { maxCrashes: (voters) => voters - 1 },
   invariants: { claims: extractEquivocationClaims },
 } satisfies ProtocolManifest<BestEffortMessage, BestEffortOptions>;
+
+/**
+ * Returns what a message asserts, namely that a broadcast id has a certain payload. Receivers compare these
+ * claims to detect a sender that equivocates.
+ */
+function extractEquivocationClaims(message: BestEffortMessage): readonly LazyClaim[] {
+  return message.type === 'broadcast' ? [createBroadcastClaim(message)] : [];
+}

@@ -1,7 +1,7 @@
 import type { NodeId } from '../core/index.js';
 import { maxTrackedNodes } from './messages.js';
+import type { BestEffortStepContext } from './state.js';
 import { createPeer, type PendingMessage } from './state.js';
-import type { BestEffortStepContext } from './step.js';
 
 /*
  * Tracks the receivers of a broadcast. In a large room, nodes are not all linked to each other, but every

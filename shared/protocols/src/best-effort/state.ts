@@ -1,5 +1,6 @@
 import type { SequenceNumberSet } from '../common/broadcast/sequence-set.js';
-import type { NodeId, ProcessInit, RequestId } from '../core/index.js';
+import type { NodeId, ProcessInit, RequestId, StepContext } from '../core/index.js';
+import type { BestEffortMessage } from './messages.js';
 import type { BestEffortOptions } from './options.js';
 
 /**
@@ -47,6 +48,8 @@ export type BestEffortState = {
   givenUp: number;
   isTimerSet: boolean;
 };
+
+export type BestEffortStepContext = StepContext<BestEffortState, BestEffortMessage>;
 
 /**
  * Creates the initial state, in which the only known peers are the configured core nodes (`voters`). Other

@@ -1,5 +1,5 @@
 import type { Index } from '../core/index.js';
-import { decodeTrustedValue, encodeValue } from '../encoding/index.js';
+import { decodeTrustedValue, encodeValue, tryDecodeValue } from '../encoding/index.js';
 import { chatPath, mentionsChatPath } from './chat.js';
 import {
   type Command,
@@ -8,7 +8,7 @@ import {
   storeLimits,
   tryDecodeOperation,
 } from './command.js';
-import { decodeLogCommand, tryDecodeValue } from './envelope.js';
+import { decodeLogCommand } from './envelope.js';
 
 /*
  * A batch is one operation that holds several commands of one client. It takes one sequence number and one log entry,

@@ -1,5 +1,5 @@
 import { maxNodeIdLength, type NodeId } from '../core/index.js';
-import { decodeValue, encodeValue, WireError } from '../encoding/index.js';
+import { decodeValue, encodeValue, tryDecodeValue, WireError } from '../encoding/index.js';
 import { isEncodableText } from './command.js';
 
 /**
@@ -38,6 +38,20 @@ export function isResultDiscarded(answer: StoreAnswer | null): boolean {
 /** An operation that changes nothing in the store, and only takes a sequence number in its session. */
 export const noOperation: Uint8Array = new Uint8Array(0);
 
+const sessionIdsPerIncarnation = 2 ** 32;
+
+/**
+ * Returns an id for a session that the client's first command opens. `incarnation` is at least 1, so the id is above any
+ * log index. `random` distinguishes the client from others, and from its own incarnations before it lost its disk.
+ */
+export function chooseSessionId(incarnation: number, random: number): number {
+  return incarnation * sessionIdsPerIncarnation + (random % sessionIdsPerIncarnation);
+}
+
+export function isChosenByClient(id: number): boolean {
+  return id >= sessionIdsPerIncarnation;
+}
+
 export function encodeEnvelope(envelope: CommandEnvelope): Uint8Array {
   const { client, session, sequence, firstUnanswered, operation } = envelope;
   return encodeValue([client, session, sequence, firstUnanswered, operation]);
@@ -50,16 +64,6 @@ export function decodeLogCommand(bytes: Uint8Array): CommandEnvelope | null {
   const [client, session, sequence, firstUnanswered, operation] = fields as readonly unknown[];
   if (!isName(client) || !isCount(session) || !isCount(sequence) || !isCount(firstUnanswered)) return null;
   return operation instanceof Uint8Array ? { client, session, sequence, firstUnanswered, operation } : null;
-}
-
-/** Decodes a value, or returns null if the bytes are invalid. */
-export function tryDecodeValue(bytes: Uint8Array): unknown {
-  try {
-    return decodeValue(bytes);
-  } catch (error) {
-    if (error instanceof WireError) return null;
-    throw error;
-  }
 }
 
 /**
@@ -109,18 +113,4 @@ export function tryDecodeAnswer(bytes: Uint8Array): StoreAnswer | null {
     if (error instanceof TypeError || error instanceof WireError) return null;
     throw error;
   }
-}
-
-const sessionIdsPerIncarnation = 2 ** 32;
-
-/**
- * Returns an id for a session that the client's first command opens. `incarnation` is at least 1, so the id is above any
- * log index. `random` distinguishes the client from others, and from its own incarnations before it lost its disk.
- */
-export function chooseSessionId(incarnation: number, random: number): number {
-  return incarnation * sessionIdsPerIncarnation + (random % sessionIdsPerIncarnation);
-}
-
-export function isChosenByClient(id: number): boolean {
-  return id >= sessionIdsPerIncarnation;
 }

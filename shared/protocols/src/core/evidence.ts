@@ -1,3 +1,5 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import type { NodeId } from './ids.js';
 
 /**
@@ -40,3 +42,8 @@ export type LazyClaim = { readonly slot: `${ClaimSlotKind} ${string}`; readonly 
 
 /** Maximum length of the `slot` and `what` strings of a `Claim`, both of which are sent over the network. */
 export const maxClaimLength = 64;
+
+/** Returns the first 8 bytes of a SHA-256 hash in hexadecimal, which distinguish values in claims and traces. */
+export function computeShortDigest(bytes: Uint8Array): string {
+  return bytesToHex(sha256(bytes).subarray(0, 8));
+}

@@ -1,7 +1,7 @@
 import { findProtocol } from '@quorate/runtime/registry';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { ReceivedNodeIdSchema } from './util/node-name.js';
+import { ReceivedNodeIdSchema } from './ids.js';
 
 describe('node id validation', () => {
   test.each(['n1', 'a'.repeat(64), 'constructor'])('accepts %s', (id) => {

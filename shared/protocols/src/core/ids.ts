@@ -1,3 +1,6 @@
+import * as v from 'valibot';
+import { isWellFormed } from './util/bytes.js';
+
 /** Identifies a node: 26 characters of lower-case base32, derived from the tab's public key. */
 export type NodeId = string;
 /**
@@ -22,3 +25,17 @@ export type RequestId = number;
 export function compareIds(a: NodeId, b: NodeId): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
+
+/** Maximum length of a node id in a message. */
+export const maxNodeIdLength = 64;
+
+/**
+ * Validates a node id received from a peer. It rejects `__proto__`, which cannot be a key of a plain object.
+ * It also rejects malformed Unicode (lone surrogates), because encoding could make two such ids equal.
+ */
+export const ReceivedNodeIdSchema = v.pipe(
+  v.string(),
+  v.minLength(1),
+  v.maxLength(maxNodeIdLength),
+  v.check((id) => id !== '__proto__' && isWellFormed(id), 'invalid node id'),
+);

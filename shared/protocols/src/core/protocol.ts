@@ -3,8 +3,7 @@ import type { AcceptedCommandBatch, DiskOp, WrittenEntry } from './disk.js';
 import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, InstanceName, NodeId } from './ids.js';
 import type { ProcessPlacement, ProtocolInstances } from './instances.js';
-import type { PermittedSender } from './senders.js';
-import type { Signed } from './signed.js';
+import type { PermittedSender, Signed } from './messages.js';
 
 /**
  * The service that a protocol provides.
@@ -18,6 +17,12 @@ import type { Signed } from './signed.js';
  * A `broadcast` and a `decision` output each delivered or chosen payload as a `DeliveredBroadcast`.
  */
 export type ProtocolKind = 'log' | 'broadcast' | 'decision' | 'custom';
+
+/**
+ * Maximum number of voters (nodes that count towards a quorum) in a run. Raft applies the same limit separately to
+ * its learners. The number of other nodes is not limited.
+ */
+export const maxVoters = 9;
 
 /** The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code. */
 export type MutationStrategy = 'equivocating' | 'forge-votes' | 'colluding';
@@ -97,27 +102,10 @@ export interface FaultModel<Options> {
    * requirement.
    */
   links?(options: Options): Partial<LinkAssumptions>;
-  /**
-   * Options that lower the protocol's memory limits, so that its bounded data structures fill up early. The
-   * fuzzer treats any later growth as a leak.
-   */
-  readonly smallLimits?: OptionOverrides;
 }
 
 /** Values for some of a protocol's options. `parseOptions` validates them. */
 export type OptionOverrides = { readonly [option: string]: number | boolean };
-
-/** Describes how to measure the cost of one command, and what result to expect (see docs/costs.md). */
-export type CostModel = {
-  /** Returns the number of messages that, according to the paper, are sent before the client gets its reply. */
-  messagesPerCommand(nodes: number): number;
-  /** The number of message delays until the reply, for a client on the leader's node and on another node. */
-  readonly delays: readonly [atLeader: number, elsewhere: number];
-  /** Options that slow the protocol's timers down as far as possible, so that few heartbeats are counted. */
-  readonly quietOptions: OptionOverrides;
-  /** Options that let concurrent commands share their messages, if the defaults do not. */
-  readonly batchingOptions?: { readonly [option: string]: boolean | number };
-};
 
 /** What a protocol exposes so that checkers and other nodes can detect a violation of its invariants. */
 export interface ProtocolInvariants<State, Message> {
@@ -222,8 +210,6 @@ export interface Protocol<State, ClientState, Message, Options> {
   criticalTimeoutMs?(options: Options): number;
   /** The time after which the runtime fails a user's request with `timeout`. If absent, the process must end it. */
   readonly requestTimeoutMs?: number;
-  /** Absent if the protocol is not included in the cost measurements. */
-  readonly cost?: CostModel;
 }
 
 /**

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { OptionsError, type ProtocolManifest } from '../core/index.js';
+import { maxVoters, OptionsError, type ProtocolManifest } from '../core/index.js';
 
 /**
  * Maximum length of a user's source code. It duplicates `programLimits.sourceLength`, because importing that
@@ -29,7 +29,7 @@ export const customManifest = {
   name: 'custom',
   kind: 'custom',
   instances: { server: { runsAt: 'servers' } },
-  voters: { min: 2, max: 9, canChange: false },
+  voters: { min: 2, max: maxVoters, canChange: false },
   parseOptions(given: unknown): CustomOptions {
     const parsed = v.safeParse(optionsSchema, given);
     if (parsed.success) return parsed.output;

@@ -7,6 +7,7 @@ import {
   type Observation,
   type Process,
   type ProcessEvent,
+  type ProtocolInstance,
 } from '../core/index.js';
 import { startGracePeriod, toTimeExcludingPauses } from './awake-time.js';
 import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heartbeat.js';
@@ -33,6 +34,24 @@ export const failureDetector: Process<DetectorState, DetectorMessage, DetectorOp
   step,
   observe,
 };
+
+/**
+ * Wraps the failure detector so that a protocol can list it among its processes (`instances`). `read`
+ * extracts the detector's options from the protocol's options.
+ *
+ * The protocol's message type must include `DetectorMessage`, and its `parseMessage` must pass those messages
+ * to `parseDetectorMessage`.
+ */
+export function createFailureDetectorLayer<Message extends { readonly type: string }, Options>(
+  read: (options: Options) => DetectorOptions,
+  runsAt: 'servers' | 'all' = 'servers',
+): ProtocolInstance<DetectorState, Message | DetectorMessage, Options> {
+  const process: Process<DetectorState, DetectorMessage, Options> = {
+    ...failureDetector,
+    create: (init) => failureDetector.create({ ...init, options: read(init.options) }),
+  };
+  return { process, runsAt };
+}
 
 function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effect<DetectorMessage>[] {
   const current: DetectorStepContext = { state, now: toTimeExcludingPauses(state, event.now), effects: [] };

@@ -1,7 +1,7 @@
 import type { NodeId } from '../core/index.js';
-import { findIndirectProbeHelpers, sendPingReq } from './indirect-probes.js';
 import { rotateMonitoredNodeIfDue, sampleItems } from './monitoring.js';
 import { addInterval, computeIntervalStats } from './phi.js';
+import { type DetectorState, getMemberStatusReport } from './state.js';
 import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
 
 /** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
@@ -63,4 +63,18 @@ export function onHeartbeat({ state, now }: DetectorStepContext, node: NodeId, s
     watch.intervalStats = computeIntervalStats(watch.intervals, state.options);
   }
   watch.lastHeartbeatAt = now;
+}
+
+/**
+ * Returns the nodes that can probe `target` indirectly (SWIM section 3.1): all other connected members that
+ * are alive.
+ */
+export function findIndirectProbeHelpers({ members, linked }: DetectorState, target: NodeId): NodeId[] {
+  return Object.keys(linked).filter((node) => members[node]?.status === 'alive' && node !== target);
+}
+
+export function sendPingReq(step: DetectorStepContext, helper: NodeId, target: NodeId): void {
+  const { state } = step;
+  const held = getMemberStatusReport(state, target);
+  send(step, helper, { type: 'pingReq', sequence: state.sequence, target, held });
 }

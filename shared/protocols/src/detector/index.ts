@@ -1,5 +1,4 @@
-export { failureDetector } from './detector.js';
-export { createFailureDetectorLayer } from './instance.js';
+export { createFailureDetectorLayer, failureDetector } from './detector.js';
 export {
   type DetectorMessage,
   describeDetectorMessage,

@@ -1,6 +1,5 @@
 import type { NodeId } from '../core/index.js';
-import { sendPing } from './heartbeat.js';
-import { findIndirectProbeHelpers, sendPingReq } from './indirect-probes.js';
+import { findIndirectProbeHelpers, sendPing, sendPingReq } from './heartbeat.js';
 import {
   applyMemberUpdate,
   confirmFailure,

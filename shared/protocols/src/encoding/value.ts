@@ -79,3 +79,13 @@ export function decodeValue(bytes: Uint8Array, limits?: SizeLimits): unknown {
     throw new WireError('malformed', 'invalid encoded value: it has a forbidden object key');
   }
 }
+
+/** Like `decodeValue`, but returns null if the bytes are invalid. */
+export function tryDecodeValue(bytes: Uint8Array): unknown {
+  try {
+    return decodeValue(bytes);
+  } catch (error) {
+    if (error instanceof WireError) return null;
+    throw error;
+  }
+}

@@ -1,4 +1,12 @@
-import type { Effect, Process, ProcessEvent } from '../core/index.js';
+import { summariseDeliveries } from '../common/broadcast/observe.js';
+import {
+  type Effect,
+  emptyLogObservation,
+  formatNodeList,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+} from '../core/index.js';
 import { onFanOutGossip, onFanOutPeerChange, spreadToRandomPeers } from './fan-out.js';
 import {
   onMembershipMessage,
@@ -10,7 +18,6 @@ import {
 } from './hyparview/hyparview.js';
 import { markNeighbourAlive } from './hyparview/keepalives.js';
 import type { BroadcastMessage, GossipMessage, MembershipMessage, PlumtreeMessage } from './messages.js';
-import { summariseStateForDisplay } from './observe.js';
 import type { GossipOptions } from './options.js';
 import { setAntiEntropyTimer } from './plumtree/anti-entropy.js';
 import { applyMembershipChanges, onPlumtreeMessage, onPlumtreeTimeout } from './plumtree/plumtree.js';
@@ -132,4 +139,40 @@ function handleCommonEvent(
     default:
       return [];
   }
+}
+
+/**
+ * Returns the summary of a node that the UI displays: its views, its tree links and its message counts per
+ * origin.
+ */
+function summariseStateForDisplay(state: GossipState): Observation {
+  const { origin, store } = state;
+  const counts = new Map<string, number>();
+  for (const { origin: from, ranges } of Object.values(store.streams)) {
+    const received = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+    counts.set(from, (counts.get(from) ?? 0) + received);
+  }
+  const common = {
+    incarnation: origin.incarnation,
+    broadcast: origin.nextSequence - 1,
+    stored: store.order.length,
+    held: store.heldCount,
+    ...summariseDeliveries([...counts]),
+  };
+  if (state.kind === 'fan-out') {
+    return { ...emptyLogObservation, role: 'member', detail: { linked: state.linked.length, ...common } };
+  }
+  const { membership, tree } = state;
+  return {
+    ...emptyLogObservation,
+    role: 'member',
+    detail: {
+      eager: tree.eager.join(' '),
+      lazy: tree.lazy.join(' '),
+      passive: formatNodeList(membership.passive),
+      lost: membership.lost.join(' '),
+      missing: tree.missingCount,
+      ...common,
+    },
+  };
 }

@@ -1,6 +1,6 @@
+import { createBroadcastClaim } from '../common/broadcast/claims.js';
 import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
-import type { ProtocolManifest } from '../core/index.js';
-import { extractEquivocationClaims } from './claims.js';
+import type { LazyClaim, ProtocolManifest } from '../core/index.js';
 import type { GossipMessage } from './messages.js';
 import { type GossipOptions, limits, parseOptions } from './options.js';
 
@@ -31,3 +31,20 @@ export const gossipManifest = {
   faultModel: { maxCrashes: (voters) => voters - 1 },
   invariants: { claims: extractEquivocationClaims },
 } satisfies ProtocolManifest<GossipMessage, GossipOptions>;
+
+/**
+ * Returns the claims in a message ("this broadcast id has this payload"), which are used to detect
+ * equivocation. Relayed broadcasts are skipped, because a relay could have altered them.
+ */
+export function extractEquivocationClaims(message: GossipMessage): readonly LazyClaim[] {
+  switch (message.type) {
+    case 'gossip':
+      return message.round === 0 ? [createBroadcastClaim(message.message)] : [];
+    case 'repair':
+      return message.messages.flatMap((missed) =>
+        missed.round === 0 ? [createBroadcastClaim(missed.message)] : [],
+      );
+    default:
+      return [];
+  }
+}

@@ -24,8 +24,4 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
     return message.type === 'gossip' ? [message.message] : [];
   },
   staggerMs: ({ staggerMs }) => staggerMs,
-  faultModel: {
-    ...gossipManifest.faultModel,
-    smallLimits: { storedMessagesMax: 256 },
-  },
 };

@@ -1,3 +1,3 @@
-export { manifest as multiPaxosManifest } from './manifest.js';
+export { multiPaxosManifest } from './manifest.js';
 export type { MultiPaxosOptions } from './options.js';
 export { multiPaxos } from './protocol.js';

@@ -1,13 +1,13 @@
 import {
   type ClientState,
+  describeClientMessage,
   isForwardedRequest,
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
 import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
-import type { PermittedSenderTable, Protocol } from '../core/index.js';
-import { describeMultiPaxosMessage } from './describe.js';
-import { manifest } from './manifest.js';
+import type { MessageDisplayInfo, PermittedSenderTable, Protocol } from '../core/index.js';
+import { multiPaxosManifest } from './manifest.js';
 import { type MultiPaxosMessage, type Proposal, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
 import type { MultiPaxosOptions } from './options.js';
@@ -29,10 +29,10 @@ const senders: PermittedSenderTable<MultiPaxosMessage> = {
 
 /** The Multi-Paxos protocol definition, as used by the runtime and the simulator. */
 export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessage, MultiPaxosOptions> = {
-  ...manifest,
+  ...multiPaxosManifest,
   instances: {
-    server: { ...manifest.instances.server, process: multiPaxosServer },
-    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
+    server: { ...multiPaxosManifest.instances.server, process: multiPaxosServer },
+    client: { ...multiPaxosManifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   isSentOnRequest: isForwardedRequest,
@@ -55,16 +55,63 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
       roundTripMs: electionTimeoutMinMs / 2,
       heartbeatMs,
     }),
-    smallLimits: { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
   },
   invariants: {
-    ...manifest.invariants,
+    ...multiPaxosManifest.invariants,
     holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
     evidenceNotes: [leaseReadTraceCode],
   },
-  cost: {
-    messagesPerCommand: (n) => 2 * (n - 1),
-    delays: [2, 4],
-    quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
-  },
 };
+
+/** Summarises a Multi-Paxos message for display. */
+function describeMultiPaxosMessage(message: MultiPaxosMessage): MessageDisplayInfo {
+  switch (message.type) {
+    case 'prepare':
+      return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { after: message.after } };
+    case 'promise': {
+      const { ballot: epoch, chosenIndex, accepted } = message;
+      return { kind: 'Promise', epoch, entries: accepted.length, answer: 'yes', summary: { chosenIndex } };
+    }
+    case 'refused':
+      return {
+        kind: 'Refused',
+        epoch: message.ballot,
+        entries: 0,
+        answer: 'no',
+        summary: { promised: message.promised },
+      };
+    case 'accept': {
+      const { ballot: epoch, slot, values, chosenIndex } = message;
+      return { kind: 'Accept', epoch, entries: values.length, summary: { slot, chosenIndex } };
+    }
+    case 'accepted': {
+      const { ballot: epoch, slot, count } = message;
+      return { kind: 'Accepted', epoch, entries: 0, answer: 'yes', summary: { slot, count } };
+    }
+    case 'heartbeat': {
+      const { ballot: epoch, chosenIndex, round } = message;
+      return { kind: 'Heartbeat', epoch, entries: 0, summary: { chosenIndex, round } };
+    }
+    case 'heartbeatAck':
+      return {
+        kind: 'HeartbeatAck',
+        epoch: message.ballot,
+        entries: 0,
+        answer: 'yes',
+        summary: { round: message.round },
+      };
+    case 'fetch':
+      return { kind: 'Fetch', epoch: 0, entries: 0, summary: { from: message.from } };
+    case 'learn': {
+      const { from, chosen, chosenIndex } = message;
+      return { kind: 'Learn', epoch: 0, entries: chosen.length, summary: { from, chosenIndex } };
+    }
+    case 'snapshot':
+      return { kind: 'Snapshot', epoch: message.ballot, entries: 0, summary: { index: message.index } };
+    case 'clientRequests':
+    case 'controlRequest':
+    case 'clusterServers':
+    case 'clientResponses':
+      return describeClientMessage(message);
+  }
+}

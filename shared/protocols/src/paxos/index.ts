@@ -1,4 +1,4 @@
-export { manifest as paxosManifest } from './manifest.js';
+export { paxosManifest } from './manifest.js';
 export type { PaxosOptions } from './options.js';
 export { paxos } from './protocol.js';
 export { assignRoles } from './roles.js';

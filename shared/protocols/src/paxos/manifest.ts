@@ -1,20 +1,16 @@
-import { majority, type ProtocolManifest } from '../core/index.js';
-import { extractPaxosEquivocationClaims } from './claims.js';
+import { type LazyClaim, majority, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { PaxosMessage } from './messages.js';
 import { limits, type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
+import { computeValueId } from './value.js';
 
 /** The manifest of single-decree Paxos: the metadata that the UI needs without loading the implementation. */
-export const manifest = {
+export const paxosManifest = {
   name: 'paxos',
   kind: 'decision',
   // A non-voter acts as a learner and forwards its user's value to a proposer.
   instances: { server: { runsAt: 'all' } },
-  voters: {
-    min: 3,
-    max: 9,
-    canChange: false,
-  },
+  voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
   freeClusterOptions: () => ({}),
@@ -32,4 +28,13 @@ function crashesTolerated(voters: number, options: PaxosOptions): number {
   const names = Array.from({ length: voters }, (_, i) => `${i}`);
   const { proposers, acceptors } = assignRoles(names, options);
   return Math.min(proposers.length - 1, acceptors.length - majority(acceptors.length));
+}
+
+/**
+ * Returns the statement in a message that is used to detect equivocation: which value the sender proposes or
+ * accepts in a ballot. A correct node never names two values for the same ballot.
+ */
+function extractPaxosEquivocationClaims(message: PaxosMessage): readonly LazyClaim[] {
+  if (message.type !== 'accept' && message.type !== 'accepted') return [];
+  return [{ slot: `${message.type} ${message.ballot}`, what: () => computeValueId(message.value) }];
 }

@@ -1,7 +1,5 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { ReceivedNodeIdSchema } from '../core/index.js';
+import { computeShortDigest, ReceivedNodeIdSchema } from '../core/index.js';
 import {
   decodeValue,
   encodeValue,
@@ -10,16 +8,9 @@ import {
 } from '../encoding/index.js';
 import type { PaxosValue } from './messages.js';
 
-/** Length of a value's digest in bytes. Other digests in trace events have the same length. */
-const digestBytes = 8;
-
 /** Returns a string that identifies a value by its submitter and the digest of its payload. */
 export function computeValueId({ by, payload }: PaxosValue): string {
-  return `${by}/${digestOf(payload)}`;
-}
-
-function digestOf(payload: Uint8Array): string {
-  return bytesToHex(sha256(payload).subarray(0, digestBytes));
+  return `${by}/${computeShortDigest(payload)}`;
 }
 
 /**
@@ -40,7 +31,7 @@ export function summarizeValue({ by, payload }: PaxosValue): ValueSummary {
   const summary = {
     by,
     value: formatPayloadPreview(payload, maxPayloadPreviewLength),
-    digest: digestOf(payload),
+    digest: computeShortDigest(payload),
   };
   summaryCache.set(payload, summary);
   return summary;

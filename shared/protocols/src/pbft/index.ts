@@ -1,2 +1,2 @@
-export { manifest as pbftManifest } from './manifest.js';
+export { pbftManifest } from './manifest.js';
 export { pbft } from './protocol.js';

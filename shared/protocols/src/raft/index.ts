@@ -1,2 +1,2 @@
-export { manifest as raftManifest } from './manifest.js';
+export { raftManifest } from './manifest.js';
 export { raft } from './protocol.js';

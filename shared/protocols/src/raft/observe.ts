@@ -1,7 +1,7 @@
 import { countUnansweredRequests } from '../common/client/index.js';
 import type { Index, LeadershipStatus, NodeId, Observation } from '../core/index.js';
-import { entryDigest } from './claims.js';
 import { lastIndex } from './log.js';
+import { entryDigest } from './manifest.js';
 import type { LeaderRole, RaftState } from './state.js';
 
 export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {

@@ -1,13 +1,13 @@
 import {
   type ClientState,
+  describeClientMessage,
   isForwardedRequest,
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
-import type { PermittedSenderTable, Protocol, WrittenEntry } from '../core/index.js';
-import { describeRaftMessage } from './describe.js';
+import type { MessageDisplayInfo, PermittedSenderTable, Protocol, WrittenEntry } from '../core/index.js';
 import type { LogEntry } from './log.js';
-import { manifest } from './manifest.js';
+import { raftManifest } from './manifest.js';
 import { parseMessage, type RaftMessage } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
@@ -35,10 +35,10 @@ const senders: PermittedSenderTable<RaftMessage> = {
 
 /** The Raft protocol definition, as used by the runtime and the simulator. */
 export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
-  ...manifest,
+  ...raftManifest,
   instances: {
-    server: { ...manifest.instances.server, process: raftServer },
-    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
+    server: { ...raftManifest.instances.server, process: raftServer },
+    client: { ...raftManifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   isSentOnRequest: isForwardedRequest,
@@ -67,21 +67,69 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       heartbeatMs,
       toleratesPartialConnectivity: preVote && checkQuorum,
     }),
-    smallLimits: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
   },
   invariants: {
-    ...manifest.invariants,
+    ...raftManifest.invariants,
     // These notes are evidence of double votes and of a second leader.
     evidenceNotes: ['vote-granted', 'second-leader'],
-  },
-  cost: {
-    messagesPerCommand: (n) => 2 * (n - 1),
-    delays: [2, 4],
-    quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };
 
 function getContent(entry: LogEntry): WrittenEntry['command'] {
   if (entry.kind === 'command') return entry.command;
   return entry.kind === 'noop' ? 'no-op' : 'configuration';
+}
+
+/** Summarises a Raft message for display. */
+export function describeRaftMessage(message: RaftMessage): MessageDisplayInfo {
+  const { type } = message;
+  const kind = type.charAt(0).toUpperCase() + type.slice(1);
+  switch (message.type) {
+    case 'requestPreVote':
+    case 'requestVote': {
+      const { lastLogIndex, lastLogTerm } = message;
+      return { kind, epoch: message.term, entries: 0, summary: { lastLogIndex, lastLogTerm } };
+    }
+    case 'requestPreVoteResponse':
+    case 'requestVoteResponse':
+      return {
+        kind,
+        epoch: message.term,
+        entries: 0,
+        answer: message.voteGranted ? 'yes' : 'no',
+        summary: {},
+      };
+    case 'timeoutNow':
+      return { kind, epoch: message.term, entries: 0, summary: {} };
+    case 'appendEntries': {
+      const { prevLogIndex, prevLogTerm, leaderCommit } = message;
+      const summary = { prevLogIndex, prevLogTerm, leaderCommit };
+      return { kind, epoch: message.term, entries: message.entries.length, summary };
+    }
+    case 'appendEntriesResponse': {
+      if (message.success) {
+        const { matchIndex } = message;
+        return { kind, epoch: message.term, entries: 0, answer: 'yes', summary: { matchIndex } };
+      }
+      const { conflictTerm, conflictIndex } = message;
+      return {
+        kind,
+        epoch: message.term,
+        entries: 0,
+        answer: 'no',
+        summary: { conflictTerm, conflictIndex },
+      };
+    }
+    case 'installSnapshot': {
+      const { lastIncludedIndex, lastIncludedTerm } = message;
+      return { kind, epoch: message.term, entries: 0, summary: { lastIncludedIndex, lastIncludedTerm } };
+    }
+    case 'installSnapshotResponse':
+      return { kind, epoch: message.term, entries: 0, summary: { matchIndex: message.matchIndex } };
+    case 'clientRequests':
+    case 'controlRequest':
+    case 'clusterServers':
+    case 'clientResponses':
+      return describeClientMessage(message);
+  }
 }

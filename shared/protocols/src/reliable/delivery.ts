@@ -1,4 +1,4 @@
-import { encodeBroadcastReply } from '../common/broadcast/ids.js';
+import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import { maxWindowSize } from '../common/broadcast/schemas.js';
 import { addSequenceNumber, hasSequenceNumber } from '../common/broadcast/sequence-set.js';
 import { addTraceNote, assert, majority, type NodeId, type RequestId, type WriteId } from '../core/index.js';

@@ -1,7 +1,7 @@
+import { createBroadcastClaim } from '../common/broadcast/claims.js';
 import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
-import { maxToleratedCrashes, type ProtocolManifest } from '../core/index.js';
+import { type LazyClaim, maxToleratedCrashes, maxVoters, type ProtocolManifest } from '../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';
-import { extractEquivocationClaims } from './claims.js';
 import type { ReliableMessage } from './messages.js';
 import { limits, parseOptions, type ReliableBroadcastOptions } from './options.js';
 
@@ -10,12 +10,7 @@ export const reliableBroadcastManifest = {
   name: 'reliable',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' }, [detectorInstanceName]: { runsAt: 'all' } },
-  voters: {
-    min: 2,
-    // The room document lists at most nine voters. All other tabs take part as non-voters.
-    max: 9,
-    canChange: false,
-  },
+  voters: { min: 2, max: maxVoters, canChange: false },
   limits,
   parseOptions,
   freeClusterOptions: (nodes) => ({
@@ -30,3 +25,11 @@ export const reliableBroadcastManifest = {
   },
   invariants: { claims: extractEquivocationClaims },
 } satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableBroadcastOptions>;
+
+/**
+ * Returns the claims in a message ("this broadcast id has this payload"), which are used to detect
+ * equivocation. Relayed broadcasts are skipped, because a relay could have altered them.
+ */
+function extractEquivocationClaims(message: ReliableMessage): readonly LazyClaim[] {
+  return message.type === 'broadcast' ? message.messages.map(createBroadcastClaim) : [];
+}

@@ -56,6 +56,5 @@ export const reliableBroadcastProtocol: Protocol<
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest
     // rounds. They stay pending until then.
     links: ({ syncEveryMs }) => ({ toleratesPartialConnectivity: syncEveryMs > 0 }),
-    smallLimits: { storeMax: 256 },
   },
 };

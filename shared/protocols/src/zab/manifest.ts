@@ -1,8 +1,14 @@
-import { maxVoters, shortRetries } from '../common/client/index.js';
-import type { ProtocolManifest } from '../core/index.js';
-import { extractZabClaims } from './claims.js';
+import { shortRetries } from '../common/client/index.js';
+import {
+  computeShortDigest,
+  type LazyClaim,
+  maxVoters,
+  type NodeId,
+  type ProtocolManifest,
+} from '../core/index.js';
 import type { ZabMessage } from './messages.js';
 import { limits, parseOptions, type ZabOptions } from './options.js';
+import { formatZxid } from './zxid.js';
 
 /** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
 export const zabManifest = {
@@ -19,3 +25,19 @@ export const zabManifest = {
   // ZAB trusts its servers, so no message is signed.
   invariants: { claims: extractZabClaims },
 } satisfies ProtocolManifest<ZabMessage, ZabOptions>;
+
+/**
+ * Extracts the claims in a ZAB message: assertions that a correct server never contradicts, and that
+ * receivers compare to detect equivocation. A server proposes one transaction per zxid, and promises each
+ * epoch to one leader.
+ */
+function extractZabClaims(message: ZabMessage, self: NodeId): readonly LazyClaim[] {
+  if (message.type === 'propose')
+    return message.transactions.flatMap(({ zxid, command }) =>
+      zxid.epoch === message.epoch
+        ? [{ slot: `transaction ${formatZxid(zxid)}`, what: () => computeShortDigest(command) }]
+        : [],
+    );
+  if (message.type !== 'ackEpoch' || !message.isPromise) return [];
+  return [{ slot: `promise ${message.epoch}`, what: () => self }];
+}

@@ -1,3 +1,4 @@
+import { decodeLogCommand, maxSessions } from '../commands/index.js';
 import {
   acceptClientRequests,
   type ClientRequest,
@@ -9,11 +10,10 @@ import {
 import { lastIndex, sumEntryBytesInRange } from '../common/log/index.js';
 import type { NodeId } from '../core/index.js';
 import { advanceCommit } from './broadcast.js';
-import { recordProposedSequence, splitByClientOrder } from './client-order.js';
 import { queueLinearizableReads } from './extensions/reads.js';
 import { lastZxid, type Transaction } from './history.js';
 import { replicateToFollower } from './replication.js';
-import type { LeadingRole } from './state.js';
+import type { LeadingRole, ProposedSequence } from './state.js';
 import { appendTransactions, send, type ZabStepContext } from './step.js';
 import { nextZxid } from './zxid.js';
 
@@ -73,4 +73,54 @@ function propose(
   for (const [node, follower] of Object.entries(role.followers))
     replicateToFollower(step, role, node, follower);
   advanceCommit(step, role);
+}
+
+/*
+ * The leader's part of FIFO client order. It proposes a write only if it has proposed the session's previous write, or
+ * if the client no longer waits for any earlier one. Primary order then keeps the writes in order across leader changes.
+ * A late copy of an abandoned write is harmless, because the store ignores sequence numbers below `firstUnanswered`.
+ */
+
+/** Separates the requests that the leader may accept from the writes that have overtaken an earlier write. */
+function splitByClientOrder(
+  { proposedSequences }: LeadingRole,
+  client: NodeId,
+  requests: readonly ClientRequest[],
+): { readonly inOrder: readonly ClientRequest[]; readonly early: readonly ClientRequest[] } {
+  const inOrder: ClientRequest[] = [];
+  const early: ClientRequest[] = [];
+  let last = proposedSequences.find((each) => each.client === client);
+  for (const request of requests) {
+    const command = request.mode === 'read' ? null : decodeLogCommand(request.body);
+    if (command === null) inOrder.push(request);
+    else if (command.sequence > Math.max(command.firstUnanswered, getSequence(last, command.session) + 1))
+      early.push(request);
+    else {
+      inOrder.push(request);
+      last = advance(last, command);
+    }
+  }
+  return { inOrder, early };
+}
+
+/** Records that the leader has proposed a write, so that it accepts the session's next one. */
+function recordProposedSequence({ proposedSequences }: LeadingRole, body: Uint8Array): void {
+  const command = decodeLogCommand(body);
+  if (command === null) return;
+  const at = proposedSequences.findIndex(({ client }) => client === command.client);
+  if (at >= 0) proposedSequences[at] = advance(proposedSequences[at], command);
+  else proposedSequences.push(advance(undefined, command));
+  // Dropping a record is safe: its client resends from its first unanswered write, as it does for a new leader.
+  if (proposedSequences.length > maxSessions) proposedSequences.shift();
+}
+
+function getSequence(last: ProposedSequence | undefined, session: number): number {
+  return last?.session === session ? last.sequence : 0;
+}
+
+function advance(
+  last: ProposedSequence | undefined,
+  { client, session, sequence }: ProposedSequence,
+): ProposedSequence {
+  return { client, session, sequence: Math.max(sequence, getSequence(last, session)) };
 }

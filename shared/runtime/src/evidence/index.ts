@@ -1,3 +1,8 @@
-export { type DecodedStatement, parseEvidence, type UnverifiedEvidence } from './signed.js';
-export { decodeStatement, encodeStatement } from './statement.js';
+export {
+  type DecodedStatement,
+  decodeStatement,
+  encodeStatement,
+  parseEvidence,
+  type UnverifiedEvidence,
+} from './signed.js';
 export { UnsignedEquivocationDetector } from './unsigned-equivocation-detector.js';

@@ -1,7 +1,7 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type { AnyProtocolManifest, NodeId, RunId, Signed } from '@quorate/protocols/core';
+import { encodeCanonical, tryDecodeValue } from '@quorate/protocols/encoding';
 import type { SignedBytes, TraceEventBody } from '../trace/index.js';
-import { decodeStatement } from './statement.js';
 
 /**
  * One of two conflicting signed statements that prove equivocation: its signed bytes, its signature, the node
@@ -65,4 +65,23 @@ function read(
   const said = protocol.signed?.claimOf?.(decoded, voters) ?? null;
   if (said === null || said.slot !== slot) return null;
   return { what: said.what, statement: { bytes, signature: hexToBytes(signature), from, decoded } };
+}
+
+/** Returns the bytes that a signature covers: the room, run, instance, signer, statement type and body. */
+export function encodeStatement(room: string, run: RunId, part: Signed<unknown>): Uint8Array {
+  return encodeCanonical([room, run, part.instance, part.signer, part.statement, part.body]);
+}
+
+/**
+ * Decodes bytes from `encodeStatement`. Returns null if they are malformed or belong to another room or run.
+ * The result has no signature.
+ */
+export function decodeStatement(bytes: Uint8Array, room: string, run: RunId): Signed<unknown> | null {
+  const fields = tryDecodeValue(bytes);
+  if (!Array.isArray(fields) || fields.length !== 6) return null;
+  const [inRoom, inRun, instance, signer, statement, body]: unknown[] = fields;
+  if (inRoom !== room || inRun !== run) return null;
+  if (typeof instance !== 'string' || typeof signer !== 'string' || typeof statement !== 'string')
+    return null;
+  return { signer, instance, statement, body, signature: null };
 }

@@ -1,7 +1,7 @@
 import { parseMessage, type RaftMessage } from '@quorate/protocols/raft/messages.js';
 import { describe, expect, it } from 'vitest';
 import { commandEntry, makeAppendEntries } from '../../../protocols/src/raft/test/index.js';
-import { raftMutator } from './raft.js';
+import { raftMutator } from './consensus.js';
 
 const append = (...texts: readonly string[]): RaftMessage =>
   makeAppendEntries([{ term: 2, kind: 'noop' }, ...texts.map((text) => commandEntry(2, text))], {

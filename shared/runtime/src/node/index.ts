@@ -1,14 +1,12 @@
 export * from './breakpoints/breakpoint.js';
-export { type PauseTrigger, pauseTriggers } from './breakpoints/breakpoint.js';
 export * from './disk/disk-area.js';
-export * from './disk/disk-error.js';
 export * from './disk/group-disk.js';
 export type { EquivocationProof } from './evidence/statements.js';
 export { slowMotionTransitMs } from './limits.js';
 export { LinkRequests } from './links/link-requests.js';
-export { type RuntimeOptions, realTimeTraceOptions } from './options.js';
+export { ProgramFailure, type RuntimeOptions, realTimeTraceOptions } from './options.js';
 export * from './ports.js';
-export { ProgramFailure } from './program-failure.js';
+export * from './ports.js';
 export type { Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export { Runtime } from './runtime.js';

@@ -96,3 +96,8 @@ export const realTimeTraceOptions = {
     maxMergedBatches: 64,
   },
 } as const satisfies Partial<RuntimeOptions>;
+
+/** The cause that a runtime reports to `onFailure` when a user's program has stopped its node. */
+export class ProgramFailure extends Error {
+  override readonly name = 'ProgramFailure';
+}

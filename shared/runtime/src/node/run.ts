@@ -8,13 +8,12 @@ import {
   truncateText,
 } from '@quorate/protocols/core';
 import type { AdversarySpec, FaultWithId } from '../faults/index.js';
-import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
+import { formatMessageId, maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
 import type { Frame } from '../wire/index.js';
 import { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
 import { Instance } from './instance.js';
 import { InboundPipeline } from './messages/inbound.js';
-import { formatMessageId } from './messages/message-id.js';
 import { OutboundPipeline } from './messages/outbound.js';
 import type { NodeServices } from './node-services.js';
 import { RunServices } from './run-services.js';

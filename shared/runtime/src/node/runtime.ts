@@ -1,10 +1,9 @@
 import type { AdminAction, InstanceName, NodeId, RequestId, RunId } from '@quorate/protocols/core';
 import type { AdversarySpec, FaultWithId } from '../faults/index.js';
-import type { TraceLimits } from '../trace/index.js';
+import { formatMessageId, type TraceLimits } from '../trace/index.js';
 import { decodeFrame, type Frame } from '../wire/index.js';
 import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.js';
 import type { Instance } from './instance.js';
-import { formatMessageId } from './messages/message-id.js';
 import { type NodeControl, NodeServices } from './node-services.js';
 import type { RuntimeOptions } from './options.js';
 import type { FrameCostClass } from './quotas.js';

@@ -27,6 +27,14 @@ export type MessageLossReason =
  */
 export type MessageId = string;
 
+/** Returns a message's id in the trace, which is unique across all incarnations of the sender. */
+export function formatMessageId(
+  sender: NodeId,
+  { incarnation, message }: { incarnation: number; message: number },
+): MessageId {
+  return `${sender}:${incarnation}:${message}`;
+}
+
 /** The kind of injected network fault that affected a message. */
 export type MessageFaultKind = 'cut' | 'drop' | 'delay' | 'duplicate';
 

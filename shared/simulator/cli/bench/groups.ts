@@ -2,8 +2,7 @@ import { Command } from 'commander';
 import { maxSeed } from '../../src/index.js';
 import { createIntegerListParser, createIntegerOptionParser } from '../arguments.js';
 import { bundleForNode } from '../bundle.js';
-import { formatMarkdownTable, showProgress } from '../output.js';
-import { saveResults } from '../results.js';
+import { formatMarkdownTable, saveResults, showProgress } from '../output.js';
 import { formatTraffic, type Traffic } from './hall.js';
 
 type Options = {

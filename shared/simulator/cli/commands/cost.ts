@@ -5,7 +5,7 @@ import {
   measureSingleCommandCost,
 } from '../../src/index.js';
 import type { TableRow } from '../output.js';
-import { formatResults, saveResults } from '../results.js';
+import { formatResults, saveResults } from '../output.js';
 
 const columns = [
   'protocol',

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { fuzzTargetNames, runFuzzTarget } from '../../fuzzers/index.js';
+import { fuzzTargetNames, runFuzzTarget } from '../../fuzzers/targets.js';
 import { createIntegerOptionParser } from '../arguments.js';
 
 type Options = { readonly target?: string; readonly count: number; readonly seed: number };

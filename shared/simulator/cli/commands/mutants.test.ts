@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listMutants } from '../../mutants/index.js';
 import { loadRoomMutants } from '../room-fuzzer.js';
-import { sampleMutants, selectMutants } from '../mutation/selection.js';
+import { sampleMutants, selectMutants } from './mutants.js';
 
 const all = listMutants(await loadRoomMutants());
 

@@ -1,10 +1,12 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import path from 'node:path';
 import { Command, Option } from 'commander';
+import * as v from 'valibot';
 import { type ListedMutant, listMutants } from '../../mutants/index.js';
 import { createIntegerOptionParser } from '../arguments.js';
-import { readDetectingSeed, writeDetectingSeed } from '../mutation/detecting-seeds.js';
+import { repositoryRoot } from '../bundle.js';
 import { createSimulate, detectMutant } from '../mutation/runner.js';
-import { sampleMutants, selectMutants } from '../mutation/selection.js';
 import { loadRoomMutants } from '../room-fuzzer.js';
 import { runInOrder } from '../seed-pool.js';
 
@@ -84,4 +86,63 @@ async function checkMutant(
       `note: seed ${recordedSeed} is stale. To save the new one: npm run mutants -- ${id} --record`,
     );
   return true;
+}
+
+/** A mutant with a higher seed limit can take minutes to detect once its recorded seed is stale. */
+const maxSampleSeeds = 200;
+
+/**
+ * Returns the mutants with these IDs or in these sets, or all mutants if `names` is empty. Throws a `RangeError`
+ * that lists the alternatives to an unknown name.
+ */
+export function selectMutants(
+  all: readonly ListedMutant[],
+  names: readonly string[],
+): readonly ListedMutant[] {
+  if (names.length === 0) return all;
+  return names.flatMap((name) => {
+    const selected = all.filter(({ set, id }) => name === set || name === id);
+    if (selected.length > 0) return selected;
+    const sameSet = all.filter(({ set }) => name.startsWith(`${set}/`)).map(({ id }) => id);
+    const known = sameSet.length > 0 ? sameSet : [...new Set(all.map(({ set }) => set))];
+    throw new RangeError(`there is no mutant or set "${name}". Available: ${known.join(', ')}.`);
+  });
+}
+
+/**
+ * Returns one mutant per invariant: the one with the lowest seed limit among those that only this invariant may
+ * detect. An invariant is left out if it has no such mutant within `maxSampleSeeds`.
+ */
+export function sampleMutants(mutants: readonly ListedMutant[]): readonly ListedMutant[] {
+  const candidates = mutants
+    .filter(({ foundBy, maxSeeds }) => foundBy.length === 1 && maxSeeds <= maxSampleSeeds)
+    .sort((a, b) => a.maxSeeds - b.maxSeeds);
+  return candidates.filter(
+    (mutant) => mutant === candidates.find(({ foundBy }) => foundBy[0] === mutant.foundBy[0]),
+  );
+}
+
+/** A generated file with the seed that last detected each mutant, by set and by name. It omits seed 1. */
+const file = path.join(repositoryRoot, 'shared/simulator/mutants/detecting-seeds.json');
+const FileSchema = v.record(v.string(), v.record(v.string(), v.number()));
+type DetectingSeeds = v.InferOutput<typeof FileSchema>;
+
+function readFile(): DetectingSeeds {
+  return v.parse(FileSchema, JSON.parse(readFileSync(file, 'utf8')));
+}
+
+/** Returns the seed that last detected a mutant, or 1 if none is recorded. */
+function readDetectingSeed({ set, name }: ListedMutant): number {
+  return readFile()[set]?.[name] ?? 1;
+}
+
+/** Saves the seed that detects a mutant, and deletes the seeds of mutants that are not among `all`. */
+function writeDetectingSeed(all: readonly ListedMutant[], mutant: ListedMutant, detectingSeed: number): void {
+  const before = readFile();
+  const after: DetectingSeeds = {};
+  for (const { set, name, id } of all) {
+    const seed = id === mutant.id ? detectingSeed : (before[set]?.[name] ?? 1);
+    if (seed !== 1) after[set] = { ...after[set], [name]: seed };
+  }
+  writeFileSync(file, `${JSON.stringify(after, null, 2)}\n`);
 }

@@ -1,9 +1,7 @@
 import type { MutantList } from '../mutant.js';
-import { agreementMutants } from './agreement.js';
+import { agreementMutants, pbftClientMutants } from './agreement.js';
 import { byzantineMutants } from './byzantine.js';
-import { catchUpMutants } from './catch-up.js';
-import { checkpointMutants } from './checkpoints.js';
-import { pbftClientMutants } from './clients.js';
+import { catchUpMutants, checkpointMutants } from './checkpoints.js';
 import { durabilityMutants } from './durability.js';
 import { viewChangeMutants } from './views.js';
 

@@ -3,6 +3,12 @@ import type { Mutant } from '../mutant.js';
 const follower = 'protocols/src/raft/follower';
 const durability = 'protocols/src/common/log/durability';
 
+const configuration = 'protocols/src/raft/configuration';
+const leader = 'protocols/src/raft/leader';
+const applying = 'protocols/src/common/log/apply-state';
+
+const snapshotsFile = 'protocols/src/raft/extensions/snapshots';
+
 /** Mutants of Raft's log replication and of followers' acknowledgements (section 5.3). */
 export const replicationMutants: readonly Mutant[] = [
   {
@@ -158,5 +164,149 @@ export const replicationMutants: readonly Mutant[] = [
     nodes: 3,
     maxSeeds: 20,
     foundBy: ['leader-append-only', 'node-assertion'],
+  },
+];
+
+/** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
+export const commitmentMutants: readonly Mutant[] = [
+  {
+    name: 'commit-old-term-by-count',
+    description:
+      'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
+    edits: [
+      {
+        file: leader,
+        find: 'logs.getTermAtIndex(log, index) !== term',
+        replace: 'false',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum'],
+  },
+  {
+    name: 'commit-one-copy-short',
+    description: 'An entry is committed once a majority holds it (5.3).',
+    edits: [
+      {
+        file: configuration,
+        find: 'return kthLargest(nodes.map(value), majority(nodes.length));',
+        replace: 'return kthLargest(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
+      },
+    ],
+    nodes: 5,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum'],
+  },
+  {
+    name: 'count-own-unwritten-entries',
+    description: "The leader's own copy counts once it is on its own disk (dissertation 10.2.1).",
+    edits: [
+      {
+        file: leader,
+        find: 'node === self ? durability.durableIndex : getReplicatedIndex(getFollowerProgress(leader, node))',
+        replace:
+          'node === self ? logs.lastIndex(log) : getReplicatedIndex(getFollowerProgress(leader, node))',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum'],
+  },
+  {
+    name: 'commit-beyond-the-last-new-entry',
+    description:
+      'A follower’s commit index never passes the last entry that the message confirmed (Figure 2, rule 5).',
+    edits: [
+      {
+        file: 'protocols/src/raft/follower',
+        find: 'const commitIndex = Math.min(leaderCommit, matched);',
+        replace: 'const commitIndex = Math.min(leaderCommit, logs.lastIndex(state.log));',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 130,
+    foundBy: ['state-machine-safety'],
+  },
+  {
+    name: 'apply-before-commit',
+    description: 'A server applies only committed entries (5.3).',
+    edits: [
+      {
+        file: applying,
+        find: 'state.commitIndex <= state.dispatchedIndex) return;',
+        replace: 'log.offset + log.entries.length <= state.dispatchedIndex) return;',
+      },
+      {
+        file: applying,
+        find: 'index <= state.commitIndex; index++',
+        replace: 'index <= log.offset + log.entries.length; index++',
+      },
+      {
+        file: applying,
+        find: 'state.dispatchedIndex = state.commitIndex;',
+        replace: 'state.dispatchedIndex = log.offset + log.entries.length;',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['index-order', 'state-machine-safety'],
+  },
+];
+
+/** Mutants of how Raft takes, sends and installs snapshots (section 7). */
+export const snapshotMutants: readonly Mutant[] = [
+  {
+    name: 'snapshot-with-a-later-configuration',
+    description: 'A snapshot carries the configuration of its last included index (7).',
+    edits: [
+      {
+        file: snapshotsFile,
+        find: 'const configuration = getConfigurationAtIndex(state, index);',
+        replace: 'const configuration = state.configurations.at(-1);',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 60,
+    foundBy: ['configuration-in-force'],
+  },
+  {
+    name: 'ack-a-snapshot-before-durable',
+    description: 'A follower acknowledges a snapshot once it is on stable storage (7).',
+    edits: [
+      {
+        file: snapshotsFile,
+        find: "step.effects.push({ type: 'installSnapshot', index, meta, ops });",
+        replace:
+          "step.effects.push({ type: 'installSnapshot', index, meta, ops }); sendWhenDurable(step, from, { type: 'installSnapshotResponse', term: state.currentTerm, matchIndex: index });",
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
+  },
+  {
+    name: 'snapshot-without-sessions',
+    description: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
+    edits: [
+      { file: 'runtime/src/store/store', find: 'sessions: this.sessions.state(),', replace: 'sessions: [],' },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['equal-stores', 'node-assertion'],
+  },
+  {
+    name: 'install-a-stale-snapshot',
+    description: 'A snapshot of entries that are already committed is ignored (7).',
+    edits: [
+      {
+        file: snapshotsFile,
+        find: 'state.installing !== null || index <= state.commitIndex) {',
+        replace: 'state.installing !== null) {',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 600,
+    foundBy: ['commit-monotonic', 'node-assertion'],
   },
 ];

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../testing/runtime/index.js';
 import { perfectNetwork } from '../cluster/network.js';
 import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
-import { TranscriptLog } from '../seeds/transcript-log.js';
+import { TranscriptLog } from '../seeds/transcript.js';
 import { simulatedProtocols } from '../simulated.js';
 import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';

@@ -1,4 +1,2 @@
-export { mutateBytes, randomBytes } from './bytes.js';
-export { generateMalformedBytes } from './inputs.js';
-export { isValidationError } from './validation-error.js';
+export { generateMalformedBytes, isValidationError, mutateBytes, randomBytes } from './inputs.js';
 export { mutateValue } from './values.js';

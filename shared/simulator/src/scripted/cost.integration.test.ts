@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readResults } from '../../cli/results.js';
+import { readResults } from '../../cli/output.js';
 import { listMeasuredProtocols, measureSingleCommandCost } from './cost.js';
 
 describe.each(listMeasuredProtocols())(

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { listMeasuredProtocols } from './cost.js';
-import { measureCommandCostUnderLoad } from './load-cost.js';
+import { listMeasuredProtocols, measureCommandCostUnderLoad } from './cost.js';
 
 const loaded = listMeasuredProtocols().flatMap(({ sizeUnderLoad: nodes, ...protocol }) =>
   nodes === null ? [] : [{ ...protocol, nodes }],

@@ -13,7 +13,7 @@ import { simulatedProtocols } from '../simulated.js';
 import type { SimulatedProtocol } from '../verification.js';
 import { formsBatches, runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
 import { createSimulatedNodeIds } from './seed-cluster.js';
-import { TranscriptLog } from './transcript-log.js';
+import { TranscriptLog } from './transcript.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();

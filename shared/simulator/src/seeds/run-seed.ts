@@ -41,7 +41,7 @@ import {
 } from '../workloads/workload-types.js';
 import { createSimulatedNodeIds, SeedCluster } from './seed-cluster.js';
 import { sampleFaultAndLoadPlan, sampleProtocolOptions } from './swarm.js';
-import type { TranscriptLog } from './transcript-log.js';
+import type { TranscriptLog } from './transcript.js';
 
 /**
  * How long a run with too many Byzantine nodes continues after its first violation. This gives the replicas

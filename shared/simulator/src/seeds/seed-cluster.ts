@@ -20,9 +20,7 @@ import type { DirectedLink } from '../faults/partitions.js';
 import { isValidationError } from '../fuzz/index.js';
 import type { SimulatedProtocol } from '../verification.js';
 import { createViolationOutcome, type SeedOutcome } from '../workloads/workload-types.js';
-import { TraceHash } from './trace-hash.js';
-import { formatTraceEventLine } from './transcript.js';
-import { describeFrameForTranscript, type TranscriptLog } from './transcript-log.js';
+import { describeFrameForTranscript, formatTraceEventLine, type TranscriptLog } from './transcript.js';
 
 export type SeedClusterOptions = {
   readonly protocol: SimulatedProtocol;
@@ -307,4 +305,27 @@ function createNetwork(
 
 function sampleConnectTimeoutMs(nodeSeed: number): number {
   return nextInt(seedRandom(nodeSeed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs;
+}
+
+/** A running FNV-1a hash of a simulation's events, used to check that two runs are identical. */
+class TraceHash {
+  private low = 0x811c9dc5;
+  private high = 0x01000193;
+
+  add(line: string): void {
+    let low = this.low;
+    let high = this.high;
+    for (let i = 0; i < line.length; i++) {
+      low = Math.imul(low ^ line.charCodeAt(i), 0x01000193);
+      high = Math.imul(high ^ low, 0x85ebca6b);
+    }
+    this.low = low;
+    this.high = high;
+  }
+
+  /** Returns the hash as 16 hex digits. */
+  digest(): string {
+    const hex = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
+    return hex(this.high) + hex(this.low);
+  }
 }

@@ -17,7 +17,7 @@ import { withPatchedProtocolRole } from '../../testing/runtime/index.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation, type SeedSimulationReport } from '../seeds/run-seed.js';
 import { shrinkFailingFaults } from '../seeds/shrink.js';
-import { TranscriptLog } from '../seeds/transcript-log.js';
+import { TranscriptLog } from '../seeds/transcript.js';
 import { simulatedProtocols } from '../simulated.js';
 import type { SimulatedProtocol } from '../verification.js';
 

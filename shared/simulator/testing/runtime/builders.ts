@@ -1,5 +1,5 @@
 import { chooseSessionId, encodeEnvelope } from '@quorate/protocols/commands';
-import type { NodeId, Signed } from '@quorate/protocols/core';
+import type { AnyProtocol, NodeId, Process, Signed } from '@quorate/protocols/core';
 import type { Crypto } from '@quorate/runtime';
 import { encodeOperation } from '@quorate/runtime/store';
 import type { Scheduler } from '@quorate/runtime/util';
@@ -130,3 +130,36 @@ export function slowCrypto(firstDelaysMs: readonly number[], laterMs = 1) {
     };
   };
 }
+
+type AnyProcess = Process<unknown, unknown, unknown>;
+
+/**
+ * Returns a copy of the protocol in which some functions of its server or client are replaced. Tests use it
+ * to inject a bug or to observe the protocol.
+ */
+export function withPatchedProtocolRole<Patched extends AnyProtocol>(
+  protocol: Patched,
+  name: 'server' | 'client',
+  change: (process: AnyProcess) => Partial<AnyProcess>,
+): Patched {
+  const instance = protocol.instances[name];
+  if (instance === undefined) throw new RangeError(`${protocol.name} has no ${name}`);
+  const process = { ...instance.process, ...change(instance.process) };
+  return { ...protocol, instances: { ...protocol.instances, [name]: { ...instance, process } } };
+}
+
+/**
+ * PBFT options with small limits, so that a test reaches checkpoints, the high watermark and view changes
+ * within a few hundred steps.
+ */
+export const smallPbftOptions = {
+  checkpointInterval: 4,
+  window: 8,
+  requestsPerBatchMax: 4,
+  oneEntryPerCommand: false,
+  viewTimeoutMs: 200,
+  viewTimeoutMaxMs: 800,
+  statusMs: 50,
+  retryMinMs: 100,
+  retryMaxMs: 500,
+} as const;

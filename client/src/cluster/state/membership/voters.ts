@@ -1,4 +1,4 @@
-import { maxToleratedCrashes, type NodeId } from '@quorate/protocols/core';
+import { maxToleratedCrashes, maxVoters, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { NodeInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from './tabs.js';
@@ -7,7 +7,6 @@ import { getEligibleVoterTabs } from './tabs.js';
 export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };
 
 export const minVoters = 3;
-export const maxVoters = 9;
 /** Maximum number of voters to suggest. More than five are hard to follow on screen. */
 const maxSuggestedVoters = 5;
 

@@ -1,4 +1,4 @@
-import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/ids.js';
+import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/reply.js';
 import { type Effect, emptyDisk, type ProcessEvent } from '@quorate/protocols/core';
 import { maxMissingMessages } from '@quorate/protocols/gossip/limits.js';
 import type { BroadcastMessage, GossipMessage } from '@quorate/protocols/gossip/messages.js';

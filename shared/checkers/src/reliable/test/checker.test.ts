@@ -1,4 +1,4 @@
-import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/ids.js';
+import { encodeBroadcastReply } from '@quorate/protocols/common/broadcast/reply.js';
 import type { Effect, ProcessEvent, Violation } from '@quorate/protocols/core';
 import type { BroadcastRecord, ReliableMessage } from '@quorate/protocols/reliable/messages.js';
 import { parseOptions } from '@quorate/protocols/reliable/options.js';

@@ -4,8 +4,7 @@
  */
 
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
-import { sampleTexts } from '../common/values.js';
-import { allowWork, longOutageMs } from '../common/workload.js';
+import { allowWork, longOutageMs, sampleTexts } from '../common/workload.js';
 import { type BrachaCluster, type BrachaMessage, getThresholds } from './formats.js';
 import type { Obligations } from './obligations.js';
 

@@ -3,7 +3,7 @@
 import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/protocols/core';
 import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { describe, expect, it } from 'vitest';
-import { deferredSends, directCalls } from '../../../corpus/common-edits.js';
+import { deferredSends, directCalls } from '../../../corpus/corpus.js';
 import { loadEngine } from '../../../testing/programs.js';
 import { compileProgram, listNodeIds, type NodeInput, Sandbox } from '../../sdk/index.js';
 import {

@@ -1,14 +1,13 @@
 import { clipText, nextInt } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { programLimits, type Tagged, taggedSchema } from '../../sdk/index.js';
-import { runWithFaults } from '../harness/faults.js';
 import { type Format, type Formats, findFormatError } from '../harness/formats.js';
+import { runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { Step } from '../harness/types.js';
 import { assignmentsText } from '../languages.js';
 import { type Callback, callbackSchema, integer, list, text } from './definition.js';
-import { removeControlCharacters } from './error.js';
-import { describeIssue } from './issues.js';
+import { describeIssue, removeControlCharacters } from './error.js';
 import { type AssignmentSandbox, type HostFunction, UsageError } from './sandbox.js';
 
 /** The members of the `cluster` that an assignment file's tests receive. docs/course-assignments.md describes them. */

@@ -2,9 +2,8 @@ import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
 import { type EngineInstance, isWithinDepthLimit, programLimits, saveInstance } from '../../sdk/index.js';
 import { type Callback, type CourseDefinition, definitionSchema } from './definition.js';
-import { AssignmentError } from './error.js';
+import { AssignmentError, describeIssue, findLine, listLandmarks } from './error.js';
 import { guestSource } from './guest.js';
-import { describeIssue, findLine, listLandmarks } from './issues.js';
 
 export type AssignmentFile = { readonly name: string; readonly source: string };
 

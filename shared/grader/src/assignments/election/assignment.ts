@@ -1,8 +1,8 @@
 import { nextInt } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
-import { faultStages, runWithFaults } from '../harness/faults.js';
 import { defineFormat, type MessageOf, naturalNumber } from '../harness/formats.js';
+import { faultStages, runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { ElectionChecker } from './checker.js';

@@ -2,8 +2,13 @@
 
 import { nextBoolean, pickRandom, shuffled } from '@quorate/protocols/core';
 import { listSends, quote, type ViolationText } from '../common/rules.js';
-import { awkwardTexts } from '../common/values.js';
-import { allowWork, longOutageMs, sampleBroadcast, secondWithSlackMs } from '../common/workload.js';
+import {
+  allowWork,
+  awkwardTexts,
+  longOutageMs,
+  sampleBroadcast,
+  secondWithSlackMs,
+} from '../common/workload.js';
 import type { CallSite } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { deadlineMs, type GossipCluster } from './formats.js';

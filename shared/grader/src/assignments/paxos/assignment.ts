@@ -1,5 +1,5 @@
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
-import { faultStages } from '../harness/faults.js';
+import { faultStages } from '../harness/nemesis.js';
 import type { AssignmentsText } from '../languages.js';
 import { PaxosChecker } from './checker.js';
 import { formats } from './formats.js';

@@ -2,9 +2,8 @@
 
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
 import { listSends } from '../common/rules.js';
-import { sampleTexts, sampleValues } from '../common/values.js';
-import { allowWork, expectCompletion, longOutageMs } from '../common/workload.js';
-import { type RandomFaultKind, runWithFaults } from '../harness/faults.js';
+import { allowWork, expectCompletion, longOutageMs, sampleTexts, sampleValues } from '../common/workload.js';
+import { type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { getMajority, getOwner, type PaxosCluster, type PaxosMessage } from './formats.js';

@@ -1,5 +1,5 @@
 import { assert, nextBoolean, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
-import { sampleTexts } from '../common/values.js';
+import { sampleTexts } from '../common/workload.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import { PbftChecker } from './checker.js';
 import {

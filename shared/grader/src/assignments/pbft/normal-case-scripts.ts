@@ -1,7 +1,7 @@
 /* Tests of one replica against scripted peers, for stages 1 and 2. */
 
 import { nextBoolean, pickRandom, shuffled } from '@quorate/protocols/core';
-import { awkwardTexts } from '../common/values.js';
+import { awkwardTexts } from '../common/workload.js';
 import { type Cluster, Peers } from './adversary.js';
 import { highWatermark, type Message, type PrePrepare, type Request, type VoteType } from './formats.js';
 import { listFalseVotes, listImitations, listInvalidProposals } from './invalid-messages.js';

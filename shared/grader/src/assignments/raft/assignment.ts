@@ -3,19 +3,19 @@ import { ElectionRules } from '../election/rules.js';
 import { createElectionTests, scheduleElections } from '../election/tests.js';
 import { VoterRules } from '../election/voter-rules.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
-import { faultStages, runWithFaults } from '../harness/faults.js';
+import { faultStages, runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { RaftChecker } from './checker.js';
 import { runBareMajority, runKeysAndValues, runLongLog, runRequests } from './clients.js';
 import { RaftDriver } from './driver.js';
 import { formats } from './formats.js';
-import { runLeaderChanges } from './leader-changes.js';
 import { LogRules } from './log-rules.js';
 import { peerMessages, runLogComparison, runLogTimers, ScriptedLeaders } from './one-node.js';
 import {
   runFigure8,
   runLaggingCandidate,
+  runLeaderChanges,
   runRetransmission,
   runSecondTerm,
   runStaleLeader,

@@ -3,7 +3,7 @@
 import { nextInt, shuffled } from '@quorate/protocols/core';
 import { getMajority } from '../election/rules.js';
 import type { RaftDriver } from './driver.js';
-import { awkwardKeys, awkwardValues } from './workload.js';
+import { awkwardKeys, awkwardValues } from './driver.js';
 
 /** Sends requests to followers, to a candidate, and then concurrently to the leader. */
 export function runRequests(driver: RaftDriver): void {

@@ -1,7 +1,7 @@
 import { BroadcastChecker, type BroadcastOptions, BroadcastRules } from '../common/broadcast.js';
 import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
-import { faultStages } from '../harness/faults.js';
 import type { MessageOf } from '../harness/formats.js';
+import { faultStages } from '../harness/nemesis.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, formats } from './formats.js';
 import { LinkMonitor } from './link-monitor.js';

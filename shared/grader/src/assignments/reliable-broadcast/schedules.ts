@@ -1,14 +1,14 @@
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
-import { awkwardTexts } from '../common/values.js';
 import {
   allowWork,
+  awkwardTexts,
   expectCompletion,
   longOutageMs,
   sampleBroadcast,
   scheduleBroadcasts,
   secondWithSlackMs,
 } from '../common/workload.js';
-import { type RandomFaultKind, runWithFaults } from '../harness/faults.js';
+import { type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, deadlineMs } from './formats.js';
 import type { LinkMonitor } from './link-monitor.js';

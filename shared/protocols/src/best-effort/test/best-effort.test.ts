@@ -5,7 +5,7 @@ import {
   extractSentMessages,
   ProcessHarness,
 } from '../../../testing/index.js';
-import { decodeBroadcastReply } from '../../common/broadcast/ids.js';
+import { decodeBroadcastReply } from '../../common/broadcast/reply.js';
 import { bestEffortServer } from '../best-effort.js';
 import type { BestEffortMessage } from '../messages.js';
 import { parseOptions } from '../options.js';

@@ -1,1 +1,1 @@
-export { decodeBroadcastReply } from './ids.js';
+export { decodeBroadcastReply } from './reply.js';

@@ -7,8 +7,7 @@ import type {
   RequestId,
   WriteId,
 } from '../../core/index.js';
-import type { ClusterConfigurationId } from './configuration-id.js';
-import type { ClientMessage } from './messages.js';
+import type { ClientMessage, ClusterConfigurationId } from './messages.js';
 import type { ClientOptions } from './options.js';
 
 /**

@@ -12,7 +12,6 @@ import {
   type RequestId,
 } from '../../core/index.js';
 import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
-import { initialClusterConfigurationId } from './configuration-id.js';
 import {
   advanceInFifoOrder,
   alignWriteRetries,
@@ -22,6 +21,7 @@ import {
   isUserCommand,
 } from './fifo-order.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
+import { initialClusterConfigurationId } from './messages.js';
 import type { ClientOptions } from './options.js';
 import {
   enqueueRequest,

@@ -3,13 +3,14 @@ import { listEntryOperations, mayClientSubmitCommand } from '../../commands/inde
 import {
   type AdminAction,
   createWholeNumberSchema,
+  type Epoch,
   type Index,
-  maxNodeIdLength,
+  type MessageDisplayInfo,
+  maxVoters,
   type NodeId,
   type PermittedSenderTable,
   ReceivedNodeIdSchema,
 } from '../../core/index.js';
-import { type ClusterConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
  * One request from a client. The body of a `write` is a command in its envelope, and that of a `read` is the bare command.
@@ -66,6 +67,7 @@ export type ClientResponses = {
   readonly applied: Index;
   readonly responses: readonly ClientResponse[];
 };
+
 /**
  * A message that lists the cluster's current servers. It is sent to a client whose list is out of date, so
  * that it knows whose responses to accept.
@@ -75,6 +77,22 @@ export type ClusterServersMessage = {
   readonly configuration: ClusterConfigurationId;
   readonly servers: readonly NodeId[];
 };
+
+/**
+ * Identifies a configuration by the term and index of its log entry. The initial configuration has term 0 and
+ * index 0.
+ */
+export type ClusterConfigurationId = { readonly term: Epoch; readonly index: Index };
+
+export const initialClusterConfigurationId: ClusterConfigurationId = { term: 0, index: 0 };
+
+/**
+ * Returns whether configuration `a` is newer than `b`. As for logs (Raft, section 5.4.1), the term is
+ * compared before the index.
+ */
+export function isNewerConfiguration(a: ClusterConfigurationId, b: ClusterConfigurationId): boolean {
+  return a.term > b.term || (a.term === b.term && a.index > b.index);
+}
 
 /** A message between a client and a server. All leader-based protocols share these types. */
 export type ClientMessage = ClientRequests | AdminRequestMessage | ClientResponses | ClusterServersMessage;
@@ -130,8 +148,6 @@ export function isForwardedRequest(message: object): boolean {
   return 'hops' in message && message.hops === 1;
 }
 
-/** Maximum length of a node id. */
-export const maxMessageNodeIdLength = maxNodeIdLength;
 /** Maximum size in bytes of a command together with its session header, however the options are set. */
 export const maxCommandBytes = 257 * 1024;
 
@@ -213,3 +229,34 @@ export const clientMessageSchemas = {
     ),
   }),
 } satisfies { readonly [Type in ClientMessage['type']]: v.GenericSchema<unknown, ClientMessage> };
+
+/** Summarises a client message for display. */
+export function describeClientMessage(message: ClientMessage): MessageDisplayInfo {
+  switch (message.type) {
+    case 'clientRequests': {
+      const { hops, requests } = message;
+      const summary = { requests: requests.length, hops };
+      return { kind: 'ClientRequests', epoch: 0, entries: requests.length, summary };
+    }
+    case 'controlRequest': {
+      const { action, hops } = message;
+      const asked = action.kind === 'reconfigure' ? action.voters.join(' ') : action.to;
+      return {
+        kind: 'ControlRequest',
+        epoch: 0,
+        entries: 0,
+        summary: { action: action.kind, asked, hops },
+      };
+    }
+    case 'clusterServers': {
+      const { configuration, servers } = message;
+      const summary = { index: configuration.index, servers: servers.join(' ') };
+      return { kind: 'ClusterServers', epoch: 0, entries: 0, summary };
+    }
+    case 'clientResponses': {
+      const ok = message.responses.filter(({ status }) => status === 'ok').length;
+      const summary = { ok, others: message.responses.length - ok, leader: message.leader };
+      return { kind: 'ClientResponses', epoch: 0, entries: 0, answer: ok > 0 ? 'yes' : 'no', summary };
+    }
+  }
+}

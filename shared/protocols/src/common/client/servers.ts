@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { mayAdoptPeerCounter, type NodeId, ReceivedNodeIdSchema } from '../../core/index.js';
+import { maxVoters, mayAdoptPeerCounter, type NodeId, ReceivedNodeIdSchema } from '../../core/index.js';
 import type { ClientState, ClientStepContext } from './client-state.js';
-import { isNewerConfiguration, maxVoters } from './configuration-id.js';
 import {
   type ClientMessage,
   type ClusterServersMessage,
   clientMessageSchemas,
+  isNewerConfiguration,
   votersSchema,
 } from './messages.js';
 

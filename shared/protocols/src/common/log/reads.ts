@@ -2,6 +2,12 @@ import { addTraceNote, type Index, type StepContext } from '../../core/index.js'
 import type { PendingRead, UnansweredRequests } from '../client/index.js';
 
 /**
+ * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
+ * uses it to detect stale reads.
+ */
+export const leaseReadTraceCode = 'read-by-lease';
+
+/**
  * The client requests that a leader has not yet answered. Reads do not enter the log. Each waits until a
  * quorum acknowledges a later heartbeat, which confirms that this server is still the leader (ReadIndex; Raft
  * dissertation, section 6.4).
@@ -81,9 +87,3 @@ function queryStoreForReads<Message>(
     effects.push({ type: 'query', query, operation, atIndex });
   }
 }
-
-/**
- * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
- * uses it to detect stale reads.
- */
-export const leaseReadTraceCode = 'read-by-lease';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFailureDetectorLayer } from '../instance.js';
+import { createFailureDetectorLayer } from '../detector.js';
 import { parseDetectorOptions } from '../options.js';
 import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './detector.js';
 

@@ -30,10 +30,9 @@ import {
   send,
   setTimer,
 } from '../step.js';
-import { isNeighbour } from './links.js';
+import { isNeighbour, tryConsumeReplyQuota } from './links.js';
 import { stopTrackingMissingMessage } from './missing.js';
 import { deliverAndForward } from './push.js';
-import { tryConsumeReplyQuota } from './quota.js';
 
 export function setAntiEntropyTimer(step: OverlayStepContext): void {
   const { tree, options } = step.state;

@@ -16,9 +16,8 @@ import {
   send,
   setTimer,
 } from '../step.js';
-import { isNeighbour, makeLinkEager, makeLinkLazy } from './links.js';
+import { isNeighbour, makeLinkEager, makeLinkLazy, tryConsumeReplyQuota } from './links.js';
 import { findMissingMessage, stopTrackingMissingMessage } from './missing.js';
-import { tryConsumeReplyQuota } from './quota.js';
 
 /** Delivers a local broadcast and pushes it to the neighbours (Broadcast in Algorithm 1). */
 export function broadcast(step: OverlayStepContext, message: BroadcastMessage): void {

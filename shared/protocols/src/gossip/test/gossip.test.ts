@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { encodeTestPayload } from '../../../testing/index.js';
-import { decodeBroadcastReply } from '../../common/broadcast/ids.js';
+import { decodeBroadcastReply } from '../../common/broadcast/reply.js';
 import { emptyDisk, type NodeId, OptionsError } from '../../core/index.js';
 import { gossipServer } from '../gossip.js';
 import { parseOptions } from '../options.js';

@@ -1,4 +1,4 @@
-import { sampleGossipOptions } from '@quorate/simulator/samplers/gossip.js';
+import { sampleGossipOptions } from '@quorate/simulator/samplers/broadcast.js';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { type GossipOptions, limits, optionSpecs } from '../options.js';

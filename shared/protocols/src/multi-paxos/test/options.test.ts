@@ -1,4 +1,4 @@
-import { sampleMultiPaxosOptions } from '@quorate/simulator/samplers/multi-paxos.js';
+import { sampleMultiPaxosOptions } from '@quorate/simulator/samplers/consensus.js';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptions } from '../options.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { extractPbftEquivocationClaim } from '../claims.js';
+import { extractPbftEquivocationClaim } from '../manifest.js';
 import { makeSignedStatement } from './message-builders.js';
 
 const voters = ['a', 'b', 'c', 'd'];

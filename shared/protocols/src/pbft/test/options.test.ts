@@ -1,4 +1,4 @@
-import { samplePbftOptions } from '@quorate/simulator/samplers/pbft.js';
+import { samplePbftOptions } from '@quorate/simulator/samplers/consensus.js';
 import { expect, test } from 'vitest';
 import { OptionsError, seedRandom } from '../../core/index.js';
 import { defaultOptions, type PbftOptions, parseOptions } from '../options.js';

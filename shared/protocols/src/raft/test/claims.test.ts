@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { extractRaftEquivocationClaims } from '../claims.js';
+import { extractRaftEquivocationClaims } from '../manifest.js';
 import type { RaftMessage } from '../messages.js';
 import { makeAppendEntries, makeVoteResponse } from './index.js';
 

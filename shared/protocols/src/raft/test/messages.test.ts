@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../../encoding/index.js';
-import { describeRaftMessage as describeMessage } from '../describe.js';
 import { parseMessage, type RaftMessage } from '../messages.js';
 import { defaultOptions, parseOptions } from '../options.js';
-import { raft } from '../protocol.js';
+import { describeRaftMessage as describeMessage, raft } from '../protocol.js';
 import { commandEntry } from './index.js';
 
 const messages: readonly RaftMessage[] = [

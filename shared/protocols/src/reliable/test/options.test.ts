@@ -1,4 +1,4 @@
-import { sampleReliableOptions } from '@quorate/simulator/samplers/reliable.js';
+import { sampleReliableOptions } from '@quorate/simulator/samplers/broadcast.js';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptions } from '../options.js';

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { createMalformedMessages } from '../../../testing/index.js';
 import { InvalidMessageError } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../encoding/index.js';
-import { describeZabMessage } from '../describe.js';
 import { parseMessage, type ZabMessage } from '../messages.js';
 import { maxTransactionsPerMessage } from '../options.js';
+import { describeZabMessage } from '../protocol.js';
 import { initialZxid } from '../zxid.js';
 import {
   makeAck,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { maxGroupCommitBytes } from '../limits.js';
 import type { EncodedDiskOp } from '../ports.js';
+import { DiskError } from '../ports.js';
 import type { DiskArea } from './disk-area.js';
-import { DiskError } from './disk-error.js';
 import { type DiskBatch, type FullDiskContents, GroupCommitDisk, replayStoredBatch } from './group-disk.js';
 
 const set = (key: string, size = 1): EncodedDiskOp => ({ kind: 'set', key, value: new Uint8Array(size) });

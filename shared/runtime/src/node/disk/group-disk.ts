@@ -1,8 +1,8 @@
 import { assert } from '@quorate/protocols/core';
 import { maxGroupCommitBytes } from '../limits.js';
 import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
+import { DiskError, type DiskStats } from '../ports.js';
 import { computeBatchSizeBytes, DiskArea, emptyAreaContents } from './disk-area.js';
-import { DiskError, type DiskStats } from './disk-error.js';
 
 /** The changes of one `write` or `remove` call. `ops` is null for a removal. */
 export type DiskBatch = { readonly area: string; readonly ops: readonly EncodedDiskOp[] | null };

@@ -15,7 +15,6 @@ import type { RunSpec } from '../run-spec.js';
 const frameSenders: { readonly [Kind in Frame['kind']]: PermittedSender } = {
   message: 'participant',
   snapshotChunk: 'server',
-  // Observers also receive snapshots.
   snapshotAck: 'participant',
   statementRequest: 'server',
   statements: 'server',

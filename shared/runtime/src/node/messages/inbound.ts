@@ -1,4 +1,5 @@
 import { type InstanceName, type NodeId, serverInstanceName } from '@quorate/protocols/core';
+import { formatMessageId } from '../../trace/index.js';
 import type { Frame } from '../../wire/index.js';
 import type { EquivocationDetector } from '../evidence/equivocation-detector.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
@@ -8,7 +9,6 @@ import type { ArrivedSnapshot, SnapshotExchange } from '../snapshots/snapshot-ex
 import { type MessageStepKind, messageStepDelayMs } from '../time/message-steps.js';
 import type { ManualStepError } from '../time/stepping.js';
 import { Inbox } from './inbox.js';
-import { formatMessageId } from './message-id.js';
 import type { OutboundPipeline } from './outbound.js';
 
 type MessageFrame = Extract<Frame, { kind: 'message' }>;

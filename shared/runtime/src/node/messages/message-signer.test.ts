@@ -2,7 +2,70 @@ import type { AnyProtocol, Signed } from '@quorate/protocols/core';
 import { createFakeCrypto, toyProtocol } from '@quorate/simulator/testing/runtime';
 import { describe, expect, it } from 'vitest';
 import type { Crypto } from '../index.js';
-import { MessageSigner } from './message-signer.js';
+import { deepCopyPlainData, MessageSigner, SignatureCache } from './message-signer.js';
+
+/** Returns a distinct signature for each number. */
+const signature = (number: number): Uint8Array => Uint8Array.of(number >> 8, number & 0xff);
+const statementBytes = (size: number, first = 1): Uint8Array => new Uint8Array(size).fill(first, 0, 1);
+
+describe('SignatureCache', () => {
+  it('reports a hit only if both the signed bytes and the signature are identical', () => {
+    const cache = new SignatureCache();
+    cache.add(statementBytes(10), signature(1));
+    expect(cache.has(statementBytes(10), signature(1))).toBe(true);
+    expect(cache.has(statementBytes(10, 2), signature(1))).toBe(false);
+    expect(cache.has(statementBytes(10), signature(2))).toBe(false);
+  });
+
+  it('caches statements of up to 4 KiB', () => {
+    const cache = new SignatureCache();
+    for (const size of [4_096, 4_097]) cache.add(statementBytes(size), signature(size));
+    expect([4_096, 4_097].map((size) => cache.has(statementBytes(size), signature(size)))).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  it('evicts the oldest entries once the cache exceeds 4 MiB', () => {
+    const cache = new SignatureCache();
+    const size = 4_096 - signature(0).length;
+    const add = (number: number): void => cache.add(statementBytes(size), signature(number));
+    const isCached = (number: number): boolean => cache.has(statementBytes(size), signature(number));
+    for (let number = 0; number < 1_024; number++) add(number);
+    for (let i = 0; i < 10; i++) add(0);
+    expect([0, 1, 2].map(isCached)).toEqual([true, true, true]);
+    add(1_024);
+    add(1_025);
+    // Statement 0 was added again, so it is no longer the oldest.
+    expect([0, 1, 2, 3, 1_025].map(isCached)).toEqual([true, false, false, true, true]);
+  });
+});
+
+describe('deepCopyPlainData', () => {
+  it('returns an equal copy that is independent of the original', () => {
+    const original = { list: [[1], { deep: 'a' }, null], bytes: Uint8Array.of(1), none: undefined, is: true };
+    const copy = deepCopyPlainData(original);
+    expect(copy).toEqual(original);
+    const [numbers, inner] = original.list as [number[], { deep: string }];
+    numbers.push(2);
+    inner.deep = 'b';
+    original.list.push(null);
+    expect(copy).toMatchObject({ list: [[1], { deep: 'a' }, null] });
+  });
+
+  it('shares byte arrays instead of copying them', () => {
+    const bytes = new Uint8Array(3);
+    expect(deepCopyPlainData([bytes])[0]).toBe(bytes);
+  });
+
+  it('accepts objects without a prototype and rejects anything but plain data', () => {
+    expect(deepCopyPlainData(Object.assign(Object.create(null), { a: 1 }))).toEqual({ a: 1 });
+    for (const value of [new Map(), new Date(0), () => 0, Symbol('x')]) {
+      for (const wrapped of [value, [value], { value }])
+        expect(() => deepCopyPlainData(wrapped)).toThrow('plain data');
+    }
+  });
+});
 
 type Statement = Signed<number>;
 /** A protocol whose messages are lists of statements. */

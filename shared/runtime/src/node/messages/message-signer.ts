@@ -1,8 +1,14 @@
-import { type AnyProtocol, type NodeId, type RunId, type Signed, WeakCache } from '@quorate/protocols/core';
+import {
+  type AnyProtocol,
+  assert,
+  equalBytes,
+  type NodeId,
+  type RunId,
+  type Signed,
+  WeakCache,
+} from '@quorate/protocols/core';
 import { encodeStatement } from '../../evidence/index.js';
 import type { Crypto } from '../ports.js';
-import { deepCopyPlainData } from './plain-copy.js';
-import { SignatureCache } from './signature-cache.js';
 
 export type MessageSignerOptions = {
   readonly crypto: Crypto;
@@ -167,4 +173,93 @@ export class MessageSigner {
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
+}
+
+/**
+ * Deep-copies plain data (numbers, strings, booleans, null, `Uint8Array`, and arrays and objects of these).
+ * Byte arrays are treated as immutable and shared. Throws `AssertionFailed` on any other value, which the
+ * state, events and messages of a `Process` must not contain.
+ */
+export function deepCopyPlainData<T>(value: T): T {
+  return copyAny(value) as T;
+}
+
+function copyAny(value: unknown): unknown {
+  return isPrimitive(value) ? value : copy(value);
+}
+
+function copy(value: object): object {
+  if (Array.isArray(value)) {
+    const items: unknown[] = value.slice();
+    for (let i = 0; i < items.length; i++) {
+      const item = items[i];
+      if (!isPrimitive(item)) items[i] = copy(item);
+    }
+    return items;
+  }
+  if (value instanceof Uint8Array) return value;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  assert(prototype === Object.prototype || prototype === null, 'plain data holds no instances of classes');
+  // Spreading and then replacing fields is several times faster than building the object field by field.
+  const fields: { [key: string]: unknown } = { ...value };
+  for (const key in fields) {
+    const field = fields[key];
+    if (!isPrimitive(field)) fields[key] = copy(field);
+  }
+  return fields;
+}
+
+function isPrimitive(value: unknown): value is string | number | boolean | null | undefined {
+  const type = typeof value;
+  assert(type !== 'function' && type !== 'symbol', 'plain data holds no functions or symbols');
+  return type !== 'object' || value === null;
+}
+
+/** Maximum total size of the signature cache, in bytes. It holds about 10,000 typical signed statements. */
+const maxBytes = 4 * 1024 * 1024;
+/**
+ * Maximum size of a cached statement, in bytes. A larger one would evict many small ones that are likely to
+ * recur.
+ */
+const maxStatementBytes = 4 * 1024;
+
+/**
+ * Remembers recently verified signatures, so that they need not be verified again. This helps because PBFT's
+ * messages often embed earlier signed messages. A hit requires identical bytes and signature.
+ */
+export class SignatureCache {
+  /**
+   * The signed bytes of each verified statement, keyed by its signature as a string with one character per
+   * byte.
+   */
+  private readonly statements = new Map<string, Uint8Array>();
+  private bytes = 0;
+
+  has(bytes: Uint8Array, signature: Uint8Array): boolean {
+    const known = this.statements.get(keyOf(signature));
+    return known !== undefined && equalBytes(known, bytes);
+  }
+
+  add(bytes: Uint8Array, signature: Uint8Array): void {
+    if (bytes.length > maxStatementBytes) return;
+    const name = keyOf(signature);
+    this.drop(name);
+    this.statements.set(name, bytes);
+    this.bytes += bytes.length + name.length;
+    for (const [oldest] of this.statements) {
+      if (this.bytes <= maxBytes) return;
+      this.drop(oldest);
+    }
+  }
+
+  private drop(name: string): void {
+    const bytes = this.statements.get(name);
+    if (bytes === undefined) return;
+    this.statements.delete(name);
+    this.bytes -= bytes.length + name.length;
+  }
+}
+
+function keyOf(signature: Uint8Array): string {
+  return String.fromCharCode(...signature);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Outbox } from './outbox.js';
+import { Outbox } from './outbound.js';
 
 /**
  * Creates an outbox for testing. Also returns the list of sent messages, and a function that finishes signing

@@ -1,5 +1,6 @@
 import {
   clientInstanceName,
+  type Effect,
   type InstanceName,
   type NodeId,
   nextUint32,
@@ -13,12 +14,11 @@ import {
   type ManualPlay,
   requireSupportedBehaviours,
 } from '../../faults/index.js';
+import { formatMessageId } from '../../trace/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
 import type { RunServices } from '../run-services.js';
 import { isUnbatched, listCurrentServers } from '../run-spec.js';
-import { formatMessageId } from './message-id.js';
-import { Outbox } from './outbox.js';
 
 /** Processes a run's outgoing messages: mutates them if this node is Byzantine, signs them, and sends them subject to injected faults. */
 export class OutboundPipeline {
@@ -145,6 +145,90 @@ export class OutboundPipeline {
     if (lostTo === 'cut' || lostTo === 'drop') return tracer.lost(name, id, self, to, lostTo);
     for (let copy = 0; copy < copies; copy++) {
       if (!options.ports.network.send(to, bytes, 'protocol')) tracer.lost(name, id, self, to, 'no-link');
+    }
+  }
+}
+
+/**
+ * Returns the delay, in cluster ms, of each effect of one step that sends a copy of this node's own broadcast. In slow
+ * motion the copies leave one by one, so that a person can crash the sender between two of them. Returns null if
+ * nothing is delayed.
+ */
+export function staggerCopies(
+  run: RunServices,
+  effects: readonly Effect<unknown>[],
+): ReadonlyMap<Effect<unknown>, number> | null {
+  const { node, spec } = run;
+  const totalMs = run.transitMs(spec.protocol.staggerMs?.(spec.options) ?? 0);
+  // A single step can deliver only a message that has been sent.
+  if (totalMs === 0 || node.clock.paused) return null;
+  const copies = effects
+    .filter((effect) => effect.type === 'send')
+    .filter(({ message }) =>
+      spec.protocol.broadcastsIn?.(message, node.self).some(({ origin }) => origin === node.self),
+    );
+  if (copies.length < 2) return null;
+  // Spares come last. One that runs in the sender's tab crashes with it, and could not relay its copy.
+  const spares = node.options.membershipOf?.(spec.run)?.spares ?? [];
+  const rank = (receiver: NodeId): number => Number(spares.some((spare) => spare.node === receiver));
+  const receivers = [...new Set(copies.map(({ to }) => to))].sort((a, b) => rank(a) - rank(b));
+  const intervalMs = totalMs / Math.max(1, receivers.length - 1);
+  return new Map(copies.map((copy) => [copy, receivers.indexOf(copy.to) * intervalMs]));
+}
+
+type PendingMessage = { ready: boolean; message: unknown; readonly send: (message: unknown) => void };
+
+/**
+ * Keeps outgoing messages in order per peer while they are signed asynchronously. The messages to one peer
+ * can fill at most half of the outbox.
+ */
+export class Outbox {
+  private readonly max: number;
+  private readonly peers = new Map<NodeId, PendingMessage[]>();
+  private count = 0;
+
+  constructor(max: number) {
+    this.max = max;
+  }
+
+  /**
+   * Queues a message. `prepare` produces its final form, synchronously or later, and `send` is called with it
+   * in queue order. Returns false if the outbox is full and the message is dropped.
+   */
+  add(
+    to: NodeId,
+    prepare: (done: (message: unknown) => void) => void,
+    send: (message: unknown) => void,
+  ): boolean {
+    const queue = this.peers.get(to);
+    if ((queue?.length ?? 0) + 1 > this.max - this.count) return false;
+    const pending: PendingMessage = { ready: false, message: null, send };
+    if (queue === undefined) this.peers.set(to, [pending]);
+    else queue.push(pending);
+    this.count += 1;
+    prepare((message) => {
+      pending.message = message;
+      pending.ready = true;
+      this.drain(to);
+    });
+    return true;
+  }
+
+  /** Discards all pending messages. */
+  close(): void {
+    this.peers.clear();
+    this.count = 0;
+  }
+
+  private drain(to: NodeId): void {
+    for (;;) {
+      const queue = this.peers.get(to);
+      const first = queue?.[0];
+      if (queue === undefined || first?.ready !== true) return;
+      queue.shift();
+      this.count -= 1;
+      if (queue.length === 0) this.peers.delete(to);
+      first.send(first.message);
     }
   }
 }

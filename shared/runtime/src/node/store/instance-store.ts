@@ -16,7 +16,7 @@ import type { ProcessLoop } from '../process-loop.js';
 import type { RunServices } from '../run-services.js';
 import { digestField } from '../snapshots/snapshot-digest.js';
 import type { LocalSnapshot } from '../snapshots/snapshot-exchange.js';
-import { toDeliveryEvent } from '../tracing/delivery-event.js';
+import { toDeliveryEvent } from '../tracing/run-tracer.js';
 
 type AnyEffect = Effect<unknown>;
 type Query = Extract<AnyEffect, { type: 'query' }>;

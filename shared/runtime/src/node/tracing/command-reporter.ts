@@ -1,10 +1,17 @@
 import { decodeLogCommand } from '@quorate/protocols/commands';
-import { equalBytes, evictOldest, truncateText, type WrittenEntry } from '@quorate/protocols/core';
+import {
+  type AcceptedCommandBatch,
+  equalBytes,
+  evictOldest,
+  truncateText,
+  type WrittenEntry,
+} from '@quorate/protocols/core';
 import { describeEntry, formatLogEntryText } from '../../store/index.js';
 import {
   type InternalLogEntryKind,
   maxCommandTextLength,
   maxLogEntriesPerEvent,
+  maxProposedCommandsPerEvent,
   type TraceEventBody,
 } from '../../trace/index.js';
 
@@ -84,4 +91,35 @@ export function getInternalKind(command: WrittenEntry['command']): InternalLogEn
   if (typeof command === 'string') return command;
   if (decodeLogCommand(command)?.operation.length === 0) return 'no-op';
   return formatLogEntryText(command) === null ? 'corrupt' : null;
+}
+
+/** Maximum number of proposals reported per flush. If more were accepted, the newest are reported. */
+const maxPending = 8;
+
+/** Reports to the trace the commands that this node has accepted but that are not committed yet. */
+export class ProposalReporter {
+  private waiting: readonly AcceptedCommandBatch[] = [];
+
+  add(proposals: readonly AcceptedCommandBatch[]): void {
+    if (proposals.length > 0) this.waiting = [...this.waiting, ...proposals].slice(-maxPending);
+  }
+
+  /**
+   * Returns a `proposed` trace event for each proposal accepted since the last call. It skips proposals that
+   * consist only of internal commands, such as no-ops.
+   */
+  takeEvents(): readonly Extract<TraceEventBody, { type: 'proposed' }>[] {
+    const waiting = this.waiting;
+    this.waiting = [];
+    return waiting.flatMap(({ sequence, epoch, digest, commands }) => {
+      const entries = commands.slice(0, maxProposedCommandsPerEvent).flatMap((command) => {
+        const written = describeEntry(command);
+        if (written === null) return [];
+        const { author, text, request } = written;
+        return [[author, truncateText(text, maxCommandTextLength), request] as const];
+      });
+      if (entries.length === 0 && commands.length > 0) return [];
+      return [{ type: 'proposed', sequence, epoch, digest, entries }];
+    });
+  }
 }

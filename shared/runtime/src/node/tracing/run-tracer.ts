@@ -1,4 +1,5 @@
 import {
+  computeShortDigest,
   type DeliveredBroadcast,
   type DiskContents,
   type DiskOp,
@@ -17,6 +18,7 @@ import {
 import { formatPayloadPreview, maxPayloadPreviewLength } from '@quorate/protocols/encoding';
 import { describeEntry, formatOperationText } from '../../store/index.js';
 import {
+  formatMessageId,
   type MessageLossReason,
   maxCommandTextLength,
   maxLogEntriesPerEvent,
@@ -24,13 +26,10 @@ import {
   type TraceEventBody,
 } from '../../trace/index.js';
 import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
-import { formatMessageId } from '../messages/message-id.js';
 import type { NodeServices } from '../node-services.js';
 import type { ProcessLoop } from '../process-loop.js';
 import { isUnbatched, listCurrentServers, type RunSpec } from '../run-spec.js';
-import { CommandReporter, getInternalKind } from './command-reporter.js';
-import { toDeliveryEvent } from './delivery-event.js';
-import { ProposalReporter } from './proposal-reporter.js';
+import { CommandReporter, getInternalKind, ProposalReporter } from './command-reporter.js';
 import { RecentCommands } from './recent-commands.js';
 
 type CommittedEntry = Extract<Effect<unknown>, { type: 'commit' }>['entries'][number];
@@ -191,4 +190,15 @@ function summarizeEntry(content: WrittenEntry['command']): MessageDisplayInfo['s
   if (command !== null) return { value: truncateText(command.text, maxCommandTextLength) };
   const entry = getInternalKind(content);
   return entry === null ? {} : { entry };
+}
+
+/** Builds the trace event for a delivered broadcast: its id, and its payload's size, digest and preview. */
+export function toDeliveryEvent(
+  { origin, originIncarnation, sequence, payload }: DeliveredBroadcast,
+  isRecovered: boolean,
+): Extract<TraceEventBody, { type: 'delivery' }> {
+  const digest = computeShortDigest(payload);
+  const preview = formatPayloadPreview(payload, maxPayloadPreviewLength);
+  const id = { origin, originIncarnation, sequence };
+  return { type: 'delivery', ...id, bytes: payload.length, digest, preview, isRecovered };
 }

@@ -4,10 +4,10 @@ import { encodeEnvelope } from '../../../commands/index.js';
 import {
   createMessageParser,
   InvalidMessageError,
+  maxVoters,
   parseNamedOptions,
   seedRandom,
 } from '../../../core/index.js';
-import { maxVoters } from '../configuration-id.js';
 import {
   type ClientMessage,
   clientMessageSchemas,

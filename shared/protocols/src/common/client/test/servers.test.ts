@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isNewerConfiguration, maxVoters } from '../configuration-id.js';
-import { maxMessageNodeIdLength } from '../messages.js';
+import { maxNodeIdLength, maxVoters } from '../../../core/index.js';
+import { isNewerConfiguration } from '../messages.js';
 import { getServersToTry, isValidVoterList } from '../servers.js';
 import { createClientWithSession, TestClient } from './client.js';
 
@@ -15,7 +15,7 @@ test.each<[string, number, number, boolean]>([
 });
 
 test('accepts only non-empty voter lists of distinct, valid ids within the size limit', () => {
-  const nodes = Array.from({ length: maxVoters }, (_, i) => `${i}`.padEnd(maxMessageNodeIdLength, 'x'));
+  const nodes = Array.from({ length: maxVoters }, (_, i) => `${i}`.padEnd(maxNodeIdLength, 'x'));
   expect(isValidVoterList(nodes)).toBe(true);
   expect(isValidVoterList(['a'])).toBe(true);
   for (const wrong of [[], [...nodes, 'a'], ['a', 'a'], ['a', ''], ['__proto__'], [`${nodes[0]}x`, 'a']])

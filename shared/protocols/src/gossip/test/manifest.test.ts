@@ -1,6 +1,6 @@
-import { extractEquivocationClaims } from '@quorate/protocols/gossip/claims.js';
 import { expect, it } from 'vitest';
-import { makeGossipMessage, makeTestBroadcastMessage } from '../../../protocols/src/gossip/test/node.js';
+import { extractEquivocationClaims } from '../manifest.js';
+import { makeGossipMessage, makeTestBroadcastMessage } from './node.js';
 
 it('only a broadcast received directly from its origin is used for equivocation detection', () => {
   const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));

@@ -1,1 +1,0 @@
-export { fuzzTargetNames, runFuzzTarget } from './targets.js';
