@@ -5,7 +5,7 @@ export * from './course/load.js';
 export * from './harness/assignment.js';
 export * from './harness/describe.js';
 export * from './harness/formats.js';
-export { faultStages, type RandomFaultKind, runWithFaults } from './harness/nemesis.js';
+export { runWithFaults } from './harness/nemesis.js';
 export * from './harness/tester.js';
 export type { HarnessText } from './harness/text.js';
 export type * from './harness/types.js';
