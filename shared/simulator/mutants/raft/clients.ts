@@ -95,8 +95,8 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'runtime/src/store/sessions',
-        find: 'if (session?.client !== client) return',
-        replace: 'if (session === undefined) return',
+        find: 'if (session?.client !== client)',
+        replace: 'if (session === undefined)',
       },
       keepUsedUpSession,
     ],
