@@ -15,7 +15,7 @@ import { repositoryRoot } from './process.mjs';
 function runScript(file, script, config) {
   const env = { PATH: '', npm_lifecycle_event: script, ...config };
   // An undetected option must not start a server or a sweep, so the arguments are invalid.
-  const args = [`scripts/${file}`, '--site'];
+  const args = [...`scripts/${file}`.split(' '), '--site'];
   return spawnSync(process.execPath, args, { cwd: repositoryRoot, env, encoding: 'utf8' });
 }
 
@@ -25,7 +25,7 @@ it.each([
   ['start.mjs', 'start', 'npm_config_trust_proxy', '10.0.0.2', '--trust-proxy'],
   ['site/main.mjs', 'site', 'npm_config_solutions', '', '--no-solutions'],
   ['sweep.mjs', 'test:sweep', 'npm_config_minutes', 'true', '--minutes'],
-  ['cli.mjs', 'mutants', 'npm_config_record', 'true', '--record'],
+  ['cli.mjs simulator', 'mutants', 'npm_config_record', 'true', '--record'],
   ['bench.mjs', 'bench', 'npm_config_tabs', 'true', '--tabs'],
   ['pictures.mjs', 'pictures', 'npm_config_fixtures', 'true', '--fixtures'],
 ])('%s, run as %s, stops if npm has set %s', (file, script, variable, value, option) => {
@@ -42,7 +42,8 @@ it('ignores npm’s own settings, even if an option has the same name', () => {
 
 it.each([
   ['start --cert=a --key b --https --silent -- --site', 'did not pass on --https --cert --key.'],
-  ['run cli --format=csv --no-shrink -- --site', 'did not pass on --format --no-shrink.'],
+  ['run cli --format=csv -- --site', 'did not pass on --format.'],
+  ['run sim --no-shrink -- --site', 'did not pass on --no-shrink.'],
   ['start --silent -- --https --site', 'use: npm run site'],
 ])('npm %s stops with "%s"', (command, message) => {
   const cache = mkdtempSync(path.join(tmpdir(), 'npm-'));

@@ -41,7 +41,7 @@ it('documents a type that is imported from shared, and the types that it refers 
 
 it('lists the default, range and meaning of each protocol option', async () => {
   const { raft, pbft, gossip } = await describeProtocolOptions();
-  expect(raft).toContain('| `preVote` | true | | Enables PreVote');
+  expect(raft).toContain('| `preVote` | false | | Enables PreVote');
   expect(pbft).toContain('| `retryMinMs` | 300 | 20 to 5000 | Initial wait');
   expect(gossip).toContain('| `fanOutAmong` | links | links, voters | Whether');
 });

@@ -78,7 +78,9 @@ describe('cluster operations in a room', () => {
   test('Raft replaces a partitioned leader, which catches up after the faults are cleared', async () => {
     const sim = createSimulatedRoom(3, 3);
     const { tabs, host } = sim;
-    await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+    await sim.waitFor(
+      host.quorate.start({ protocol: 'raft', options: { preVote: true, checkQuorum: true } }),
+    );
     const leader = waitForLeader(sim, tabs);
     const { epoch } = leader.quorate.status();
     await sim.waitFor(

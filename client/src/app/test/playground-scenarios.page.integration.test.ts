@@ -186,7 +186,7 @@ test.each([
   ['zab', ['pizza']],
   ['pbft', ['pizza']],
 ])('%s: the drawn log identifies no-ops', async (protocol, expected) => {
-  const { stage, stores } = await openStage(protocol, {});
+  const { stage, stores } = await openStage(protocol, protocol === 'raft' ? { leaderNoOp: 'always' } : {});
   await stage.setSpeed(1);
   await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
   await stage.sleep(1_000);

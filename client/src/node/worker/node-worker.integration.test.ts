@@ -112,7 +112,7 @@ function startAlone(...messages: readonly ToWorkerMessage[]) {
 }
 
 /** Starts two linked workers that run a protocol. Ada's takes `loadMs` to load the protocols. */
-function startPair(protocol: string, { hasChannel = false, loadMs = 0 } = {}) {
+function startPair(protocol: string, { hasChannel = false, loadMs = 0, options = {} } = {}) {
   const { clock, startWorker } = createWorld();
   const [ada, ben] = [startWorker('ada', loadMs), startWorker('ben')];
   const ends = createChannelPair(clock);
@@ -123,7 +123,7 @@ function startPair(protocol: string, { hasChannel = false, loadMs = 0 } = {}) {
     send({ type: 'peer', peer, up: true });
     if (hasChannel) send({ type: 'channel', peer, channel });
     channel.open();
-    send(startRun(protocol));
+    send(startRun(protocol, { options }));
   }
   return { clock, ada, ben, ends };
 }
@@ -202,7 +202,8 @@ describe('links', () => {
 
 describe('requests', () => {
   test('a burst of writes is batched except in slow motion, and the remainder is not held back', () => {
-    const { clock, ada } = startPair('raft', { hasChannel: true, loadMs: 3_000 });
+    const options = { oneEntryPerCommand: false };
+    const { clock, ada } = startPair('raft', { hasChannel: true, loadMs: 3_000, options });
     const operation = encodeOperation({ op: 'put', path: '/lunch', value: 'pizza' });
     const entriesPerMessage = () =>
       ada

@@ -68,7 +68,8 @@ describe('the convergence check', () => {
       const primary = cluster.node(cluster.leader?.id ?? '');
       cluster.crash(primary, 0);
       clients.writeOnce(backup, () => undefined);
-      advance(1_000);
+      // The view timeout is 1,000 ms, and the restarted primary needs some of it to commit the request.
+      advance(850);
       primary.start();
       advance(50);
       clients.writeOnce(primary, () => undefined);

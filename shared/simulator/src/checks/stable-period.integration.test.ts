@@ -43,7 +43,10 @@ function begin(
   createWorkload = (cluster: SeedCluster): Workload => new LogWorkload(cluster, idle, seedRandom(seed)),
 ) {
   const nodes = createSimulatedNodeIds(5);
-  const protocolOptions = protocol.parseOptions({});
+  // Without these options, Raft does not tolerate partial connectivity.
+  const protocolOptions = protocol.parseOptions(
+    protocol.name === 'raft' ? { preVote: true, checkQuorum: true } : {},
+  );
   const diskLatencyMaxMs = 1;
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs };
   const cluster = new SeedCluster({ ...common, nodes, seed, network: perfectNetwork, transcript: null });

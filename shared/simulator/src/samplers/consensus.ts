@@ -1,4 +1,4 @@
-import { sampleClientOptions } from '@quorate/protocols/common/client';
+import { type ClientOptions, clientOptionSpecs } from '@quorate/protocols/common/client';
 import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
 import * as multiPaxos from '@quorate/protocols/multi-paxos/options.js';
 import * as paxos from '@quorate/protocols/paxos/options.js';
@@ -173,4 +173,25 @@ export function samplePbftOptions(random: RandomState): pbft.PbftOptions {
     pendingRequestsMax: pickRandom(random, [128, 1_024]),
     ...sampleClientOptions(random),
   });
+}
+
+/**
+ * Returns random client options for a simulation, with short and long delays equally likely. The command size
+ * limit is omitted, because simulated commands are small.
+ */
+export function sampleClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
+  const retryMs = clientOptionSpecs.retryMinMs;
+  const requestTimeoutMs = pickRandom(random, [5_000, 10_000, 60_000]);
+  const retryMinMs = nextInt(
+    random,
+    retryMs.min,
+    Math.min(requestTimeoutMs / 4, pickRandom(random, [300, retryMs.max])),
+  );
+  return {
+    clientRequestsMax: pickRandom(random, [1, 8, 1_024]),
+    requestTimeoutMs,
+    retryMinMs,
+    retryMaxMs: nextInt(random, retryMinMs, retryMs.max),
+    oneEntryPerCommand: nextBoolean(random, 0.3),
+  };
 }

@@ -1,11 +1,4 @@
-import {
-  type Limits,
-  nextBoolean,
-  nextInt,
-  OptionsError,
-  pickRandom,
-  type RandomState,
-} from '../../core/index.js';
+import { type Limits, OptionsError } from '../../core/index.js';
 
 /**
  * The client's options, which are part of every leader-based protocol's options. Durations are in
@@ -65,24 +58,4 @@ export function checkClientOptions({ retryMinMs, retryMaxMs, requestTimeoutMs }:
       'requestTimeoutMs must be at least four times retryMinMs, so that a client can try other servers before it gives up.',
     );
   }
-}
-
-/**
- * Returns random client options for a simulation, with short and long delays equally likely. The command size
- * limit is omitted, because simulated commands are small.
- */
-export function sampleClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
-  const requestTimeoutMs = pickRandom(random, [5_000, 10_000, 60_000]);
-  const retryMinMs = nextInt(
-    random,
-    retryMs.min,
-    Math.min(requestTimeoutMs / 4, pickRandom(random, [300, retryMs.max])),
-  );
-  return {
-    clientRequestsMax: pickRandom(random, [1, 8, 1_024]),
-    requestTimeoutMs,
-    retryMinMs,
-    retryMaxMs: nextInt(random, retryMinMs, retryMs.max),
-    oneEntryPerCommand: nextBoolean(random, 0.3),
-  };
 }

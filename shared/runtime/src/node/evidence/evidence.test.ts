@@ -35,6 +35,7 @@ const mutator: MessageMutator<ToyMessage> = {
 const exclusiveToys = {
   ...(toyProtocol as unknown as Toy),
   signed: { statementsIn: () => [], ...toyProtocol.signed, claimOf },
+  byzantineStrategies: ['equivocating', 'colluding'] as const,
   mutator,
 };
 

@@ -9,7 +9,7 @@ import { type Effect, parseNamedOptions } from '../../../core/index.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
-import { type ClientOptions, clientOptionSpecs } from '../options.js';
+import { type ClientOptions, clientLimits, clientOptionSpecs } from '../options.js';
 
 const firstIncarnationBase = 2 ** 32;
 export const encodeTextResult = (text: string): Uint8Array =>
@@ -23,7 +23,7 @@ export function startClient(
   voters: readonly string[],
   self = 'z',
 ): ProcessHarness<ClientState, ClientMessage> {
-  const options = parseNamedOptions('client', clientOptionSpecs, {});
+  const options = parseNamedOptions('client', { ...clientOptionSpecs, ...clientLimits }, {});
   const client = new ProcessHarness<ClientState, ClientMessage>(leaderBasedClientProcess, {
     self,
     voters,

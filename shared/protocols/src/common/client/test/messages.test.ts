@@ -1,4 +1,5 @@
 import { encodeOperation } from '@quorate/runtime/store';
+import { sampleClientOptions } from '@quorate/simulator/samplers/consensus.js';
 import { expect, test } from 'vitest';
 import { encodeEnvelope } from '../../../commands/index.js';
 import {
@@ -16,13 +17,7 @@ import {
   maxForwardingHops,
   maxRequestsPerMessage,
 } from '../messages.js';
-import {
-  type ClientOptions,
-  checkClientOptions,
-  clientLimits,
-  clientOptionSpecs,
-  sampleClientOptions,
-} from '../options.js';
+import { type ClientOptions, checkClientOptions, clientLimits, clientOptionSpecs } from '../options.js';
 
 const parse = createMessageParser<ClientMessage>('clients', clientMessageSchemas);
 const configuration = { term: 1, index: 2 };
