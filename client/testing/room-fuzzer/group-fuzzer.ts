@@ -6,6 +6,7 @@ import {
   type RandomState,
   seedRandom,
 } from '@quorate/protocols/core';
+import type { ClusterStatus } from '../../src/api/cluster.js';
 import { QuorateError } from '../../src/api/error.js';
 import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
@@ -89,11 +90,17 @@ class GroupFuzzer {
     );
     await sim.waitFor(quorate.groups.split(groupSize, { seating: this.#pick(['dealt', 'choice'] as const) }));
     await sim.waitFor(quorate.groups.start({ kind: 'protocol', protocol: 'raft', options }));
-    await this.#until('groups-restart', restartedWithinMs, () =>
-      sim.tabs.slice(1).every((tab) => tab.quorate.status().commitIndex > 0)
-        ? null
-        : 'a group has not started',
-    );
+    const waitForStudents = (isReady: (status: ClusterStatus) => boolean, problem: string): Promise<void> =>
+      this.#until('groups-restart', restartedWithinMs, () =>
+        sim.tabs.slice(1).every((tab) => isReady(tab.quorate.status())) ? null : problem,
+      );
+    await waitForStudents(({ leader }) => leader !== null, 'a group has no leader');
+    for (const group of listGroupTabs(sim))
+      this.#perform(this.#pick(group), {
+        text: 'submit the first command',
+        call: ({ submit }) => submit({ op: 'put', path: '/lunch', value: 0 }),
+      });
+    await waitForStudents(({ commitIndex }) => commitIndex > 0, 'a group has committed nothing');
     await this.#checkIsolation(this.#pick(listGroupTabs(sim)), steps);
     for (let step = 0; step < steps; step += 1) {
       if (this.#awake.length === 0 || this.#chance(0.4)) this.#log(this.#nemesis.inject());

@@ -9,7 +9,12 @@ type Table = readonly VirtualTab[];
 
 const stepsPerRound = 10;
 const commitWithinMs = 30_000;
-const activity = { kind: 'protocol', protocol: 'raft', options } as const;
+/** The no-op makes a group change its membership when a student has a new key. A run with empty logs is replaced. */
+const activity = {
+  kind: 'protocol',
+  protocol: 'raft',
+  options: { ...options, leaderNoOp: 'always' },
+} as const;
 
 const departures: readonly (readonly [string, (tab: VirtualTab) => void])[] = [
   ['closes', (tab) => tab.close()],
