@@ -14,8 +14,8 @@ const playbackMs = { messages: 250, waiting: 70 };
 const paletteSize = 128;
 const expect = baseExpect.configure({ timeout: 60_000 });
 
-/** A closed tab has no screenshot. */
-type Frame = { readonly caption: string; readonly screens: (Buffer | null)[]; readonly durationMs: number };
+/** A phone without a tab has a label instead of a screenshot. */
+type Frame = { readonly caption: string; readonly screens: (Buffer | string)[]; readonly durationMs: number };
 
 const getButton = (scope: Page | Locator, name: string | RegExp) =>
   scope.getByRole('button', { name, exact: true });
@@ -29,11 +29,16 @@ class Recorder {
     this.#pages = pages;
   }
 
-  async addFrame(durationMs: number): Promise<void> {
+  async addFrame(durationMs: number): Promise<Frame> {
     const screens = await Promise.all(
-      this.#pages.map((page) => (page.isClosed() ? null : page.screenshot())),
+      this.#pages.map((page) => {
+        if (page.isClosed()) return 'Tab closed';
+        return page.url() === 'about:blank' ? 'Not here yet' : page.screenshot();
+      }),
     );
-    this.frames.push({ caption: this.caption, screens, durationMs });
+    const frame = { caption: this.caption, screens, durationMs };
+    this.frames.push(frame);
+    return frame;
   }
 
   /** Outlines a button for one frame, and presses it. */
@@ -46,7 +51,9 @@ class Recorder {
 
   /** Adds frames until every open tab passes the check. */
   async recordUntil(check: (page: Page) => Promise<void>, durationMs = playbackMs.waiting): Promise<void> {
-    const passed = Promise.all(this.#pages.filter((page) => !page.isClosed()).map(check));
+    const passed = Promise.all(
+      this.#pages.filter((page) => !page.isClosed() && page.url() !== 'about:blank').map(check),
+    );
     for (;;) {
       const next = Promise.race([passed.then(() => true), sleep(captureMs, false)]);
       const [hasPassed] = await Promise.all([next, this.addFrame(durationMs)]);
@@ -69,9 +76,9 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
     await tabOf(name).goto(`${url}/?room=${code}&name=${name}`);
     await expect(getLog(tabOf(name), name)).toBeAttached();
   };
-  for (const name of names.slice(1)) await join(name);
-  for (const page of pages) {
-    await expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names);
+  const early = names.slice(0, -1);
+  for (const name of early.slice(1)) await join(name);
+  for (const page of early.map(tabOf)) {
     await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
     await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(3);
   }
@@ -84,9 +91,18 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
     }, playbackMs.messages);
   };
   const leader = await findNodeName(tabOf('Ada'), 'leader');
-  recorder.caption = 'Four tabs run Raft and commit a command.';
-  await commit(leader, 'pizza', names);
+  recorder.caption = 'Three friends and a spare node run Raft, and commit a command.';
+  await commit(leader, 'pizza', early);
   await recorder.addFrame(1_000);
+
+  recorder.caption = 'Lea opens the link, takes the place of the spare, and receives the log.';
+  await join('Lea');
+  await recorder.recordUntil(async (page) => {
+    await expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names);
+    await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(3);
+    await expect(getLog(page, 'Lea')).toContainText('pizza');
+  });
+  await recorder.addFrame(2_000);
 
   recorder.caption = `${leader}, the leader, closes the tab. The others elect a new leader.`;
   await tabOf(leader).close({ runBeforeUnload: true });
@@ -94,7 +110,7 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   await recorder.recordUntil((page) =>
     expect(page.locator('tr[data-look=leader] th').filter({ hasNotText: leader })).toHaveCount(1),
   );
-  await recorder.addFrame(2_000);
+  const newLeader = await recorder.addFrame(2_500);
 
   pages[names.indexOf(leader)] = await tabOf(leader).context().newPage();
   await join(leader);
@@ -124,13 +140,17 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   );
   await recorder.addFrame(3_000);
   for (const page of pages) await page.context().close();
-  return recorder.frames;
+  // Many viewers show only the first frame.
+  return [
+    { ...newLeader, caption: 'Each tab is a Raft node. Close the leader, and the others elect a new one.' },
+    ...recorder.frames,
+  ];
 }
 
 function renderFrame({ caption, screens }: Frame): string {
   const phones = screens.map((png, index) => {
     const screen =
-      png === null ? 'Tab closed' : `<img src="data:image/png;base64,${png.toString('base64')}">`;
+      typeof png === 'string' ? png : `<img src="data:image/png;base64,${png.toString('base64')}">`;
     return `<div><p>${screen}</p>${names[index]}</div>`;
   });
   return `<!doctype html><style>
