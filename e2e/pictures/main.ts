@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { browserOptions } from '../bench/browser.js';
 import { repositoryRoot } from '../support/root.js';
-import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lessons.js';
+import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lesson-player.js';
 import { startServer } from '../support/server.js';
 import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotDemoCases } from './cases.js';

@@ -8,7 +8,7 @@ import type { SimulatedClass } from '../../client/testing/dev/simulated-class.js
 import { repositoryRoot } from '../support/root.js';
 import { ContactSheet } from '../support/screens/contact-sheet.js';
 import { findObscuredText, findSeriousAxeViolations, findSmallText } from '../support/screens/legibility.js';
-import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lessons.js';
+import { chooseLastValue, skipToNextStep, skipTrial } from '../support/screens/lesson-player.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 import { fullOrSweep } from '../support/tags.js';
 

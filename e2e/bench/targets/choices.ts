@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium, type Page } from '@playwright/test';
-import { chooseLastValue } from '../../support/screens/lessons.js';
+import { chooseLastValue } from '../../support/screens/lesson-player.js';
 import { browserOptions } from '../browser.js';
 import { log } from '../report-parts.js';
 
