@@ -79,8 +79,9 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   const early = names.slice(0, -1);
   for (const name of early.slice(1)) await join(name);
   for (const page of early.map(tabOf)) {
+    await expect(getNodeRows(page).getByRole('rowheader')).toHaveText(early);
     await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
-    await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(3);
+    await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(2);
   }
 
   const recorder = new Recorder(pages);
@@ -91,16 +92,17 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
     }, playbackMs.messages);
   };
   const leader = await findNodeName(tabOf('Ada'), 'leader');
-  recorder.caption = 'Three friends and a spare node run Raft, and commit a command.';
+  recorder.caption = 'Three friends run Raft and commit a command.';
   await commit(leader, 'pizza', early);
   await recorder.addFrame(1_000);
 
-  recorder.caption = 'Lea opens the link, takes the place of the spare, and receives the log.';
+  recorder.caption = 'Lea opens the link, receives the log, and becomes a voter.';
   await join('Lea');
   await recorder.recordUntil(async (page) => {
     await expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names);
     await expect(getNodeRows(page).filter({ hasText: 'follower' })).toHaveCount(3);
     await expect(getLog(page, 'Lea')).toContainText('pizza');
+    await expect(page.getByText(/now a voter/).first()).toBeVisible();
   });
   await recorder.addFrame(2_000);
 
