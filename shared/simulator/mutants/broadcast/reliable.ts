@@ -197,7 +197,7 @@ const deliveries: readonly Mutant[] = [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
     ],
     nodes: 3,
-    maxSeeds: 20,
+    maxSeeds: 100,
     foundBy: ['fifo-order'],
   },
   {

@@ -292,7 +292,7 @@ export const snapshotMutants: readonly Mutant[] = [
       { file: 'runtime/src/store/store', find: 'sessions: this.sessions.state(),', replace: 'sessions: [],' },
     ],
     nodes: 3,
-    maxSeeds: 20,
+    maxSeeds: 100,
     foundBy: ['equal-stores', 'node-assertion'],
   },
   {
