@@ -26,7 +26,7 @@ function listControls({ quorate, id }: VirtualTab, kind: Kind): readonly (() => 
         createLinkCutFaults([id], [id === quorate.status().leader ? '*' : required(quorate.status().leader)]),
       ),
     ...(kind === 'class'
-      ? [() => quorate.stop(), () => groups.split(2)]
+      ? [() => quorate.stop(), () => groups.split(2), () => quorate.setStudentPermissions('nothing')]
       : [
           () => groups.restart(),
           () => groups.stop(),

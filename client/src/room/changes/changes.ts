@@ -246,9 +246,20 @@ export function isRanked(change: DocumentChange, isAutomatic: boolean): boolean 
   return isControl(change) || (change.kind === 'seat' && !isAutomatic);
 }
 
-/** Returns whether a change must be witnessed. An appointment must, because its new co-host list outranks every version. */
+/**
+ * The facts that a stale tab must not make. An appointment's new co-host list outranks every version, and a setting
+ * would overwrite a later one when it is reapplied.
+ */
+const witnessedFacts: readonly DocumentChangeKind[] = [
+  'appoint',
+  'setStudentPermissions',
+  'recordParticipation',
+  'setPresets',
+];
+
+/** Returns whether another person's tab must adopt a change before its author does. */
 export function needsWitness(change: DocumentChange, isAutomatic: boolean): boolean {
-  return isRanked(change, isAutomatic) || change.kind === 'appoint';
+  return isRanked(change, isAutomatic) || witnessedFacts.includes(change.kind);
 }
 
 export function isAutomaticKind({ kind }: DocumentChange): boolean {
