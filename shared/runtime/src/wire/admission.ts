@@ -103,9 +103,9 @@ export function findPolicyProblem(policy: RoomPolicy): string | null {
 }
 
 /**
- * Orders two policies of a room. Returns a positive number if `a` takes precedence, and 0 only for the same
- * version. The criteria, in order: ending the room, a newer co-host list, a higher version number, being signed
- * by the host, and a higher signer id.
+ * Orders two policies, and thereby the versions of the room document that contain them. Returns a positive number if
+ * `a` takes precedence, and 0 only for the same version. The criteria, in order: ending the room, a newer co-host
+ * list, a higher version number, being signed by the host, a higher signer id, that signer's clock, and the digest.
  */
 export function comparePolicies(a: RoomPolicy, b: RoomPolicy): number {
   return (
