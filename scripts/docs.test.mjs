@@ -41,11 +41,9 @@ function anchorsOf(file) {
 function isValidLink(file, link) {
   const [target = '', anchor] = link.split('#');
   const page = target === '' ? file : path.join(path.dirname(file), target);
-  if (!existsSync(path.join(repositoryRoot, page))) return false;
-  return (
-    anchor === undefined ||
-    (statSync(path.join(repositoryRoot, page)).isFile() && anchorsOf(page).includes(anchor))
-  );
+  // GitHub can show a folder, but the documentation site cannot.
+  if (!statSync(path.join(repositoryRoot, page), { throwIfNoEntry: false })?.isFile()) return false;
+  return anchor === undefined || anchorsOf(page).includes(anchor);
 }
 
 it('the documentation has no broken links', () => {
