@@ -39,7 +39,7 @@ test.beforeAll(async () => {
     root,
     logLevel: 'error',
     build: { outDir: folder },
-    preview: { port: 0, host: '127.0.0.1' },
+    preview: { port: 0, host: '127.0.0.1', proxy: {} },
   });
   const rooms: Rooms = await import(pathToFileURL(path.join(folder, 'rooms.mjs')).href);
   nodeFingerprints = await simulateRooms(seeds, rooms);

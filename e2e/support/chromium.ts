@@ -1,3 +1,5 @@
+import process from 'node:process';
+
 const disabledFeatures = [
   // Chromium preloads the address bar's pop-ups in every window, which costs a second of CPU time per test.
   'WebUIOmniboxPopup',
@@ -27,8 +29,8 @@ const disabledFeatures = [
 
 /** Chromium's command-line arguments in tests and benchmarks. */
 export const chromiumArgs: readonly string[] = [
-  // As in Playwright's defaults. The sandbox does not start as root, or for other users in most containers.
-  '--no-sandbox',
+  // Chromium refuses to start its sandbox as root. Playwright always passes this flag, but Puppeteer does not.
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',

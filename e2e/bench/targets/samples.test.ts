@@ -1,5 +1,5 @@
 import { formatResults } from '@quorate/simulator/cli/output.js';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { collectRuns, tabulateTargets } from './samples.js';
 
 test.each([
@@ -11,10 +11,13 @@ test.each([
     isComplete: false,
   },
 ])('$name', async ({ outcomes, kept, isComplete }) => {
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => stderr.mockRestore());
   const results: number[] = [];
   const measure = async (): Promise<number> => outcomes.shift() ?? Promise.reject('the session was closed');
   expect(await collectRuns('peers', 2, measure, (result) => results.push(result))).toBe(isComplete);
   expect(results).toEqual(kept);
+  expect(stderr).toHaveBeenCalledWith('peers failed: the session was closed\n');
 });
 
 test('compares the median of the ratios, and not the ratio of the medians, with each target', () => {
