@@ -209,7 +209,7 @@ const withoutUnusedCode: Plugin = {
 };
 
 /**
- * Writes the reference solutions into the editor's page and the offline file, as `editor/examples.ts` expects.
+ * Writes the reference solutions into the editor's page and the offline file, as `editor/assignments.ts` expects.
  * The lessons only link to them, so their page gets an empty list.
  */
 function embedSolutions(): Plugin {

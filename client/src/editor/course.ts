@@ -9,7 +9,7 @@ import {
 import * as v from 'valibot';
 import { listOtherDrafts, readDraft } from '../browser/drafts.js';
 import { loadPreference, savePreference } from '../preferences.js';
-import { normaliseLineEndings } from './examples.js';
+import { normaliseLineEndings } from './assignments.js';
 import { runJob } from './runner/run-job.js';
 
 /** A course's own assignment that is open in the editor. */

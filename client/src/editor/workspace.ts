@@ -6,7 +6,6 @@ import {
   describeCourseAssignment,
   encodeCourseFragment,
   encodeReplayFragment,
-  listAssignments,
   listStages,
   listTests,
   type Replay,
@@ -18,16 +17,19 @@ import {
 import { programLimits } from '@quorate/grader/sdk';
 import { writePlaygroundScript } from '../browser/drafts.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
-import { assignmentLanguage } from './assignment-text.js';
+import {
+  assignmentLanguage,
+  assignments,
+  normaliseLineEndings,
+  readSolution,
+  readStarter,
+} from './assignments.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
-import { normaliseLineEndings, readSolution, readStarter } from './examples.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
 import type { EditorText } from './text.js';
-
-export const assignments = computed(() => listAssignments(assignmentLanguage.value));
 
 /** The tabs beside the code. On a phone, the code is a tab too. */
 export type Pane = 'statement' | 'code' | 'tests' | 'api';

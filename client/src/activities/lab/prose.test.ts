@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { labs } from '../../course/curriculum.js';
 import { breakPbft } from '../../course/pbft/break-pbft/lab.js';
-import { taskText } from '../../course/raft/crash-raft/task-text.js';
+import { taskText } from '../../course/raft/crash-raft/by-hand.js';
 import { setLanguage } from '../../ui/text/language.js';
 import { defineRoundText } from './prose.js';
 

@@ -7,7 +7,7 @@ import { network, triangle } from '../../figure/parts/network.js';
 import { keepLatest } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
 import { raftFigureText } from '../text.js';
-import { timeoutRange } from './election-timers.js';
+import { timeoutRange } from './elections.js';
 import { describeElection } from './figure-parts.js';
 import { electionTimeout } from './set-up.js';
 

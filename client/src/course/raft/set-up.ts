@@ -1,4 +1,5 @@
 import type { NodeId, Observation } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
 import { type Nodes, takeNodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected, setUpSpeed, startRun } from '../../activities/stage/start.js';
@@ -144,4 +145,12 @@ export async function commit(
   await untilApplied(stage, index, nodes);
   await stage.pause();
   return index;
+}
+
+/** Returns the commands that a node has executed, in log order. Replaying an entry after a restart does not count. */
+export function listExecutedCommands(events: readonly TraceEvent[], node: NodeId): readonly string[] {
+  const deliveries = events.flatMap((event) =>
+    event.type === 'delivery' && event.node === node ? event : [],
+  );
+  return [...new Map(deliveries.map(({ sequence, preview }) => [sequence, preview])).values()];
 }

@@ -8,6 +8,9 @@ import type { Command } from '../../api/types.js';
 /** Timeouts long enough that a busy tab causes neither an election nor a client's retry. */
 export const longTimeouts = { syncLimit: 20, initLimit: 100, retryMinMs: 5_000, retryMaxMs: 5_000 };
 
+/** The speed of a lab's first election. A node then times out after 1.6 seconds, which allows for a slow phone. */
+export const electionSpeed = 1 / 4;
+
 /** Returns the leader, and then the other voters in the order in which an election breaks ties between them. */
 export function rankVoters(voters: readonly NodeId[], leader?: NodeId): readonly NodeId[] {
   return voters.toSorted((a, b) => Number(b === leader) - Number(a === leader) || compareIds(b, a));

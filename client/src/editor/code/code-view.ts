@@ -10,7 +10,7 @@ import { javascript, typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
-import { Compartment, EditorState, Transaction } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state';
 import {
   Decoration,
   EditorView,
@@ -27,7 +27,12 @@ import type { Formats } from '@quorate/grader/assignments';
 import type { LineMark } from '../replay/run-replay.js';
 import type { EditorText } from '../text.js';
 import { getProtocolCompletions } from './completion.js';
-import { readOnly } from './read-only.js';
+
+/** Rejects the user's changes. `EditorState.readOnly` is only advisory, and a click on a completion ignores it. */
+export const readOnly: Extension = [
+  EditorState.readOnly.of(true),
+  EditorState.changeFilter.of((transaction) => transaction.annotation(Transaction.remote) === true),
+];
 
 const indentation = new MatchDecorator({
   regexp: /^( {0,12})./g,

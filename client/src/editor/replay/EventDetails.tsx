@@ -12,7 +12,7 @@ import { clipText } from '@quorate/protocols/core';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { useIsNarrow } from '../../ui/hooks/media-queries.js';
-import { harnessText } from '../assignment-text.js';
+import { harnessText } from '../assignments.js';
 import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
 import type { ClusterState } from './cluster-state.js';

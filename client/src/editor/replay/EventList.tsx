@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { useSize } from '../../ui/hooks/observers.js';
-import { harnessText } from '../assignment-text.js';
+import { harnessText } from '../assignments.js';
 import { editorText } from '../text.js';
 import type { RunReplay } from './run-replay.js';
 import '../../ui/styles/select.css';

@@ -7,7 +7,7 @@ import { describeLogRows, type LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
-import { harnessText } from '../assignment-text.js';
+import { harnessText } from '../assignments.js';
 import { editorText } from '../text.js';
 import { CopyLink } from '../views/CopyLink.js';
 import type { Workspace } from '../workspace.js';

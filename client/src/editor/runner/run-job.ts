@@ -1,6 +1,6 @@
 import type { Violation } from '@quorate/grader/assignments';
 import { loadEngineBytes } from '../../browser/sandbox-engine.js';
-import { assignmentLanguage } from '../assignment-text.js';
+import { assignmentLanguage } from '../assignments.js';
 import { editorText } from '../text.js';
 import type { Job, TestTask, WorkerMessage } from './messages.js';
 // An inline worker also starts in the offline file, and while the server is down.

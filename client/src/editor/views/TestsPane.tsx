@@ -2,9 +2,10 @@ import type { AssignmentTest } from '@quorate/grader/assignments';
 import { PlayIcon } from '../../ui/icons.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
+import { assignments } from '../assignments.js';
 import { RunView } from '../replay/RunView.js';
 import { editorText } from '../text.js';
-import { assignments, type Workspace } from '../workspace.js';
+import type { Workspace } from '../workspace.js';
 import './panes.css';
 
 type Props = { readonly workspace: Workspace };

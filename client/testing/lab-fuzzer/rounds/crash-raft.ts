@@ -1,6 +1,7 @@
 import { getEpochAtIndex } from '@quorate/protocols/core';
 import { without } from '../../../src/activities/stage/nodes.js';
-import type { Figure8Facts, RaftFacts } from '../../../src/course/raft/crash-raft/facts.js';
+import type { Figure8Facts } from '../../../src/course/raft/crash-raft/figure-8.js';
+import type { RaftFacts } from '../../../src/course/raft/crash-raft/lab.js';
 import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown, pickOther } from '../round-model.js';
 

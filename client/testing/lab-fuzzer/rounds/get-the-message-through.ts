@@ -1,5 +1,5 @@
 import { without } from '../../../src/activities/stage/nodes.js';
-import type { BroadcastFacts } from '../../../src/course/broadcast/get-the-message-through/facts.js';
+import type { BroadcastFacts } from '../../../src/course/broadcast/get-the-message-through/lab.js';
 import type { Oracle, TrueEvent } from '../oracle.js';
 import {
   type Claims,

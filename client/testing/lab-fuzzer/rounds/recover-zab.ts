@@ -1,4 +1,4 @@
-import type { ZabFacts } from '../../../src/course/zab/recover-zab/facts.js';
+import type { ZabFacts } from '../../../src/course/zab/recover-zab/lab.js';
 import type { Oracle } from '../oracle.js';
 import { type Claims, defineModels, heal, nodeIsCutOff, nodeIsDown, pickOther } from '../round-model.js';
 

@@ -5,17 +5,17 @@ import { showProgress } from '@quorate/simulator/cli/output.js';
 import { Command, Option } from 'commander';
 import type { TestResult } from '../../src/assignments/index.js';
 import { type Job, type JobEvent, runJob } from '../assignments/job.js';
+import { builtInIds, getErrorMessage, loadAssignment, readStarter } from '../assignments/load.js';
 import {
   assignmentArgument,
-  builtInIds,
-  getErrorMessage,
   languageOption,
-  loadAssignment,
-  readStarter,
+  runsOption,
+  seedOption,
+  selectTests,
+  stageOption,
   withErrorReporting,
-} from '../assignments/load.js';
+} from '../assignments/options.js';
 import { print } from '../assignments/report.js';
-import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
 import { formatCsv, formatGrade, formatGradescope, formatSummary } from '../grading/formats.js';
 import {
   computeGrade,

@@ -1,12 +1,12 @@
 import { Command } from 'commander';
 import { encodeCourseFragment } from '../../src/assignments/index.js';
+import { loadAssignment } from '../assignments/load.js';
 import {
   assignmentArgument,
   formatEditorLink,
-  loadAssignment,
   urlOption,
   withErrorReporting,
-} from '../assignments/load.js';
+} from '../assignments/options.js';
 
 export const linkCommand = new Command('link')
   .description('print a link that opens an assignment in the editor')

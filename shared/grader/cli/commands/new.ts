@@ -2,13 +2,8 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { Command } from 'commander';
 import { type AssignmentLanguage, describeFormat } from '../../src/assignments/index.js';
-import {
-  assignmentArgument,
-  languageOption,
-  loadAssignment,
-  readStarter,
-  withErrorReporting,
-} from '../assignments/load.js';
+import { loadAssignment, readStarter } from '../assignments/load.js';
+import { assignmentArgument, languageOption, withErrorReporting } from '../assignments/options.js';
 
 type Options = { readonly language: AssignmentLanguage; readonly hints?: true };
 

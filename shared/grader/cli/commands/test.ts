@@ -9,16 +9,18 @@ import {
   type TestResult,
 } from '../../src/assignments/index.js';
 import { type Job, type JobEvent, runJob } from '../assignments/job.js';
+import { getErrorMessage, loadAssignment, readProgram } from '../assignments/load.js';
 import {
   assignmentArgument,
   formatEditorLink,
-  getErrorMessage,
   languageOption,
-  loadAssignment,
+  runsOption,
+  seedOption,
+  selectTests,
+  stageOption,
   urlOption,
   withErrorReporting,
-} from '../assignments/load.js';
-import { readProgram } from '../assignments/program-file.js';
+} from '../assignments/options.js';
 import {
   formatFailedRun,
   formatScore,
@@ -26,7 +28,6 @@ import {
   print,
   type ReportOptions,
 } from '../assignments/report.js';
-import { runsOption, seedOption, selectTests, stageOption } from '../assignments/test-options.js';
 
 type Options = Pick<Job, 'language' | 'logs' | 'runs' | 'seed'> &
   ReportOptions & {

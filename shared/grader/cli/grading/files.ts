@@ -1,7 +1,12 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { getErrorMessage } from '../assignments/load.js';
-import { decodeText, isPlainText, maxProgramBytes, notPlainText } from '../assignments/program-file.js';
+import {
+  decodeText,
+  getErrorMessage,
+  isPlainText,
+  maxProgramBytes,
+  notPlainText,
+} from '../assignments/load.js';
 import { listArchivedFiles } from './zip.js';
 
 /** A file or folder. `location` is its path as bytes, because a name on disk need not be valid UTF-8. */

@@ -9,6 +9,7 @@ import {
   listDown,
 } from '../../../activities/lab/round-parts.js';
 import type { EventOf } from '../../../activities/lab/run-history.js';
+import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
@@ -18,8 +19,16 @@ import { defineProse } from '../../../ui/text/prose.js';
 import { startWithLeader } from '../../raft/lab-set-up.js';
 import { dataMessages, textbookReliableBroadcast, untilStarted } from '../set-up.js';
 import prose from './en.md';
-import type { BroadcastFacts } from './facts.js';
 import { text } from './text.js';
+
+export type BroadcastFacts = NamedFacts<
+  'id' | 'message' | 'otherMessage' | 'sender' | 'node' | 'other',
+  'index' | 'incarnation'
+> & {
+  /** The receivers that delivered the message before the sender crashed. */
+  readonly reached: readonly string[];
+  readonly missed: readonly string[];
+};
 
 type Context = RoundContext<BroadcastFacts>;
 

@@ -8,13 +8,41 @@ import {
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+import { defineRoundText, defineTaskText } from '../../../activities/lab/prose.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import prose from './en.md';
-import { taskText } from './task-text.js';
 import { text } from './text.js';
+
+const taskText = defineTaskText(prose, {
+  stories: { prepare: ['name'], count: ['name'], accept: ['name'], rival: ['name'], learn: ['name'] },
+  prepare: {
+    sentence: ['name', 'ballot'],
+    question: [],
+    choices: { promise: [], report: [], reject: [] },
+    rule: [],
+    reasons: { promise: [], report: [] },
+  },
+  accept: {
+    sentence: ['name', 'ballot'],
+    interrupted: ['name', 'ballot'],
+    question: [],
+    choices: { accept: [], reject: [] },
+    rule: [],
+    reasons: { accept: [], reject: [] },
+  },
+  propose: {
+    question: [],
+    choices: { wait: [], pizza: [], tea: [] },
+    rule: [],
+    minority: { rule: [], sentence: [], reason: [] },
+    free: { sentence: [], reason: [] },
+    bound: { sentence: [], reason: [] },
+  },
+  compare: { sentence: [], rule: [], reason: [] },
+  learn: { sentence: [], question: [], choices: { yes: [], no: [] }, rule: [], reasons: { yes: [], no: [] } },
+});
 
 type State = ReturnType<typeof readState>;
 

@@ -10,7 +10,13 @@ import { keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 import { text } from './text.js';
-import { grantMs, leaseMs } from './timing.js';
+
+/** How long an acceptor's grant lasts. It is also the election timeout. */
+export const grantMs = 440;
+/** The clock drift that the protocol is configured to tolerate. */
+export const driftPercent = 10;
+/** How long the lease lasts on the leader's clock. */
+export const leaseMs = Math.round(grantMs / (1 + driftPercent / 100));
 
 /** Draws the old leader with a reader, the other two nodes with a writer, and the lease on a time axis. */
 export function drawLease(run: TracedRun): Figure {

@@ -7,9 +7,8 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import { exampleOverwrittenValue } from '../stale-read.js';
 import prose from './en.md';
-import { drawDriftBound, drawLease } from './figures.js';
+import { drawDriftBound, drawLease, driftPercent, grantMs, leaseMs } from './figures.js';
 import { text } from './text.js';
-import { driftPercent, grantMs, leaseMs } from './timing.js';
 
 /** The lease then outlasts the lesson, even on slow tabs. */
 const lessonSlowPercent = 90;

@@ -3,13 +3,60 @@ import type { Decision, NameOf, ScriptStep } from '../../../activities/lab/by-ha
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import type { Alias, ScriptedRun, Turn } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+import { defineRoundText, defineTaskText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import prose from './en.md';
-import { taskText } from './task-text.js';
 import { text } from './text.js';
+
+export const taskText = defineTaskText(prose, {
+  stories: {
+    rivals: ['first', 'second'],
+    request: ['name', 'term'],
+    count: ['name'],
+    append: [],
+    repair: [],
+  },
+  vote: {
+    sentence: ['name', 'term'],
+    question: [],
+    choices: { grant: [], refuse: [] },
+    rules: { stale: [], voted: [], behind: [], grant: [] },
+    reasons: { stale: [], voted: [], behind: [], sameTerm: ['term'], laterTerm: ['term'] },
+  },
+  count: {
+    sentence: [],
+    question: [],
+    choices: { lead: [], wait: [] },
+    rule: [],
+    reasons: { lead: [], wait: [] },
+  },
+  timeout: {
+    story: ['name'],
+    sentence: [],
+    question: [],
+    choices: { same: [], next: [] },
+    rule: [],
+    reason: [],
+  },
+  append: {
+    sentence: ['leader', 'index', 'term'],
+    question: [],
+    choices: { accept: [], reject: [] },
+    rule: [],
+    reasons: { matching: [], overwritten: [], missing: [], conflicting: [] },
+  },
+  commit: {
+    story: ['leader'],
+    first: [],
+    second: ['name'],
+    question: [],
+    choices: { commit: [], retry: [] },
+    rule: [],
+    reasons: { retry: [], commit: [] },
+  },
+});
 
 const followers = ['n2', 'n3', 'n4'];
 const lastIndex = 3;

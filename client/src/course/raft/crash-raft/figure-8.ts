@@ -11,12 +11,18 @@ import {
   listStates,
   offerMoves,
 } from '../../../activities/lab/round-parts.js';
+import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { sharedValues } from '../../../ui/text/example-values.js';
 import { getTerm, startElection } from '../elections.js';
 import { electRival, startWithUnsentEntry } from '../figure-8/lesson.js';
 import prose from './en.md';
-import type { Figure8Facts } from './facts.js';
 import { text } from './text.js';
+
+/** At index 1, `first` has pizza from `oldTerm`, and `rival` has tea from `rivalTerm`. */
+export type Figure8Facts = NamedFacts<
+  'pizza' | 'tea' | 'first' | 'voter' | 'rival' | 'node',
+  'oldTerm' | 'rivalTerm'
+>;
 
 type Context = RoundContext<Figure8Facts>;
 

@@ -11,6 +11,7 @@ import {
   listUp,
 } from '../../../activities/lab/round-parts.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
+import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { sharedValues } from '../../../ui/text/example-values.js';
 import { defineProse } from '../../../ui/text/prose.js';
@@ -18,8 +19,13 @@ import { startWithLeader, untilCommonLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
 import { raftByHand } from './by-hand.js';
 import prose from './en.md';
-import type { RaftFacts } from './facts.js';
 import { figure8 } from './figure-8.js';
+
+/** `tolerated` is the largest minority of the `count` nodes. `pizza` is committed during the set-up. */
+export type RaftFacts = NamedFacts<
+  'pizza' | 'command' | 'node' | 'leader' | 'oldLeader',
+  'count' | 'majority' | 'tolerated' | 'reached' | 'index' | 'term' | 'oldTerm'
+> & { readonly down: readonly string[] };
 
 type Context = RoundContext<RaftFacts>;
 

@@ -3,8 +3,16 @@ import type { Arrow } from '../../../figure/parts/arrow.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network, triangle } from '../../../figure/parts/network.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { clientId, describeClient, describeLastCommand, flagConflicts, markEntries } from '../entry-parts.js';
-import { describeAppends, describeElection, describeNode } from '../figure-parts.js';
+import {
+  clientId,
+  describeAppends,
+  describeClient,
+  describeElection,
+  describeLastCommand,
+  describeNode,
+  flagConflicts,
+  markEntries,
+} from '../figure-parts.js';
 
 const clientPlace = { x: 0.92, y: 0.18, side: 'above' } as const;
 

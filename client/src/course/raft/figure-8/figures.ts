@@ -6,8 +6,13 @@ import { type Row, type Sequence, sequence } from '../../../figure/parts/sequenc
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 import { raftFigureText } from '../../text.js';
-import { describeClient, describeCommand, flagConflicts, markEntries } from '../entry-parts.js';
-import { describeNode } from '../figure-parts.js';
+import {
+  describeClient,
+  describeCommand,
+  describeNode,
+  flagConflicts,
+  markEntries,
+} from '../figure-parts.js';
 import { labels } from './text.js';
 
 type Rows = readonly Row[];

@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { listExecutedCommands } from '../executed-commands.js';
+import { listExecutedCommands } from '../set-up.js';
 import { figure8 } from './lesson.js';
 
 testLesson('an old term’s entry is safe only once an entry of the new term is committed', figure8, (at) => {

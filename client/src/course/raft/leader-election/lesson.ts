@@ -2,13 +2,13 @@ import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { listNodeSets, pickNodes } from '../../../activities/lesson/node-set.js';
 import {
   countdownSpeed,
+  getTerm,
   runToHeartbeat,
   runToTimeout,
   runUntilTimersDiffer,
   startWithDifferentTimers,
   timeoutRange,
-} from '../election-timers.js';
-import { getTerm } from '../elections.js';
+} from '../elections.js';
 import { startRaft } from '../set-up.js';
 import prose from './en.md';
 import { drawFirstElection, drawNextElection, drawWaiting } from './figures.js';

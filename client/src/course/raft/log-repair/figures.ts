@@ -12,11 +12,11 @@ import {
   clearCommitsIfCrashed,
   describeClient,
   describeLastCommand,
+  describeNode,
   flagConflicts,
   markEntries,
   showAsReady,
-} from '../entry-parts.js';
-import { describeNode } from '../figure-parts.js';
+} from '../figure-parts.js';
 import { labels } from './text.js';
 
 const places = [triangle.top, triangle.left, triangle.right];

@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { drawFigure, minCanvases } from '../../../figure/figure.js';
-import { listExecutedCommands } from '../executed-commands.js';
+import { listExecutedCommands } from '../set-up.js';
 import { drawDivergence } from './figures.js';
 import { logRepair } from './lesson.js';
 

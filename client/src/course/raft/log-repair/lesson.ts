@@ -4,8 +4,14 @@ import type { Hold, Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
-import { listExecutedCommands } from '../executed-commands.js';
-import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
+import {
+  commit,
+  listExecutedCommands,
+  startRaft,
+  untilAppended,
+  untilApplied,
+  untilStored,
+} from '../set-up.js';
 import prose from './en.md';
 import { drawChecks, drawDivergence, drawIsolatedLeader, drawStates } from './figures.js';
 import { text } from './text.js';

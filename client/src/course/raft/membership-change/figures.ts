@@ -13,8 +13,7 @@ import {
 } from '../../../figure/shapes.js';
 import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { describeLastCommand, flagConflicts } from '../entry-parts.js';
-import { describeNode } from '../figure-parts.js';
+import { describeLastCommand, describeNode, flagConflicts } from '../figure-parts.js';
 import { labels } from './text.js';
 
 /** The log index of the first configuration entry. */

@@ -6,8 +6,14 @@ import { QuorateError } from '../../../api/error.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
-import { listExecutedCommands } from '../executed-commands.js';
-import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../set-up.js';
+import {
+  commit,
+  listExecutedCommands,
+  startRaft,
+  untilAppended,
+  untilApplied,
+  untilStored,
+} from '../set-up.js';
 import prose from './en.md';
 import {
   changeIndex,

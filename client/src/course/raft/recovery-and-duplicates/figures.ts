@@ -10,8 +10,7 @@ import { network, triangle } from '../../../figure/parts/network.js';
 import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
-import { clearCommitsIfCrashed } from '../entry-parts.js';
-import { describeNode } from '../figure-parts.js';
+import { clearCommitsIfCrashed, describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
 const places = [triangle.top, { ...triangle.left, y: 0.56 }, { ...triangle.right, y: 0.56 }];

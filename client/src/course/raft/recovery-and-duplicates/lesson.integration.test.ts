@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { listExecutedCommands } from '../executed-commands.js';
+import { listExecutedCommands } from '../set-up.js';
 import { recoveryAndDuplicates } from './lesson.js';
 
 testLesson('a node recovers its log, and duplicates take effect once', recoveryAndDuplicates, (at) => {

@@ -3,7 +3,7 @@ import { type BarRow, bars } from '../../../figure/parts/bars.js';
 import { logs } from '../../../figure/parts/logs.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { drawVotes, findVote, getCandidateTone } from '../election-panels.js';
-import { timeoutRange } from '../election-timers.js';
+import { timeoutRange } from '../elections.js';
 import { sampleSize } from './sample-elections.js';
 import { type Sample, text } from './text.js';
 

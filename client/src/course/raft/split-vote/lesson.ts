@@ -4,12 +4,13 @@ import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import {
   countdownSpeed,
+  getTerm,
+  hasResponses,
   runToHeartbeat,
   runToTimeout,
   runUntilTimersDiffer,
   timeoutRange,
-} from '../election-timers.js';
-import { getTerm, hasResponses } from '../elections.js';
+} from '../elections.js';
 import { startRaft } from '../set-up.js';
 import prose from './en.md';
 import { drawElections, drawTrial } from './figures.js';

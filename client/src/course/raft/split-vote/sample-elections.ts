@@ -1,7 +1,7 @@
 import { yieldToEventLoop } from '../../../browser/event-loop.js';
 import { SimulatedRun } from '../../../cluster/simulated/simulated-run.js';
 import { createExampleNodes } from '../../../workbench/setup/example-nodes.js';
-import { countdownSpeed } from '../election-timers.js';
+import { countdownSpeed } from '../elections.js';
 
 export const sampleSize = 40;
 /** Number of consecutive split votes after which a run is stopped. */

@@ -8,7 +8,7 @@ import {
   type Turn,
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
-import { defineRoundText } from '../../../activities/lab/prose.js';
+import { defineRoundText, defineTaskText } from '../../../activities/lab/prose.js';
 import { clearBreakpoints } from '../../../activities/lab/round-parts.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import { setUpSpeed } from '../../../activities/stage/start.js';
@@ -18,15 +18,48 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import {
   commit,
   createExamplePutCommand,
+  electionSpeed,
   longTimeouts,
   propose,
   untilElected,
   untilEstablished,
 } from '../set-up.js';
 import prose from './en.md';
-import { electionSpeed } from './rounds.js';
-import { taskText } from './task-text.js';
 import { text } from './text.js';
+
+const taskText = defineTaskText(prose, {
+  stories: {
+    elected: ['name', 'old'],
+    promise: ['name'],
+    late: ['old'],
+    history: ['name'],
+    synchronize: ['name'],
+  },
+  epoch: {
+    question: [],
+    choices: { wait: [], propose: ['epoch'] },
+    rule: [],
+    wait: { sentence: [], reason: [] },
+    next: { sentence: [], reason: [] },
+  },
+  commit: { sentence: [], question: [], choices: { commit: [], wait: [] }, rule: [], reason: [] },
+  promise: {
+    sentence: ['name', 'epoch'],
+    question: [],
+    choices: { erase: [], report: [], refuse: [] },
+    rule: [],
+    reason: [],
+  },
+  proposal: {
+    question: [],
+    choices: { store: [], ignore: [] },
+    rule: [],
+    ignore: { sentence: ['name'], reason: [] },
+    store: { sentence: ['name'], reason: [] },
+  },
+  history: { sentence: [], question: [], choices: { common: [], newest: [] }, rule: [], reason: [] },
+  outcome: { sentence: [], question: [], choices: { failed: [], unknown: [] }, rule: [], reason: [] },
+});
 
 /* n1 is the prospective leader, n2 and n3 follow it, and n4 is the old leader. */
 

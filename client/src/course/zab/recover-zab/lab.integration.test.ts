@@ -4,8 +4,7 @@ import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import type { Round } from '../../../activities/lab/lab.js';
-import { recoverZab } from './lab.js';
-import { discardProposal, keepProposal, writeToTree } from './rounds.js';
+import { discardProposal, keepProposal, recoverZab, writeToTree } from './lab.js';
 
 const getNumber = (round: Round) => recoverZab.rounds.indexOf(round) + 1;
 const solve = (round: Round) => getSolution('recover-zab', getNumber(round));

@@ -1,4 +1,4 @@
-import { Deliveries, type MissingDelivery } from '../common/deliveries.js';
+import { Deliveries, type MissingDelivery } from '../common/broadcast.js';
 import { History } from '../common/history.js';
 import { listSends } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';

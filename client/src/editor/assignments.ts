@@ -1,3 +1,14 @@
+import { computed } from '@preact/signals';
+import { assignmentsText, listAssignments, toAssignmentLanguage } from '@quorate/grader/assignments';
+import { language } from '../ui/text/language.js';
+
+/** The language in which the page shows the assignments. */
+export const assignmentLanguage = computed(() => toAssignmentLanguage(language.value));
+
+export const assignments = computed(() => listAssignments(assignmentLanguage.value));
+
+export const harnessText = computed(() => assignmentsText[assignmentLanguage.value].harness);
+
 const folder = '../../../shared/protocols/examples/starters/';
 const files = import.meta.glob<string>('../../../shared/protocols/examples/starters/*.js', {
   query: '?raw',

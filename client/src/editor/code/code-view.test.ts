@@ -1,7 +1,7 @@
 import { insertCompletionText } from '@codemirror/autocomplete';
 import { EditorState, Transaction } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { readOnly } from './read-only.js';
+import { readOnly } from './code-view.js';
 
 it('blocks an edit made by autocomplete, but lets the page replace the source', () => {
   const state = EditorState.create({ extensions: readOnly });
