@@ -1,27 +1,148 @@
 import { getOwn } from '@quorate/protocols/core';
 import type { Lab } from '../activities/lab/lab.js';
-import type { CourseEntry } from '../activities/lesson/lesson.js';
+import type { CourseEntry, Lesson } from '../activities/lesson/lesson.js';
+import type { Quiz } from '../activities/quiz/quiz.js';
 import type { Curriculum } from '../classroom/curriculum.js';
-import { broadcastUnit } from './broadcast/unit.js';
-import { introductionUnit } from './introduction/unit.js';
-import { multiPaxosUnit } from './multi-paxos/unit.js';
-import { paxosUnit } from './paxos/unit.js';
-import { pbftUnit } from './pbft/unit.js';
-import { raftUnit } from './raft/unit.js';
+import { atomicBroadcast } from './broadcast/atomic-broadcast/lesson.js';
+import { bestEffort } from './broadcast/best-effort/lesson.js';
+import { failureDetection } from './broadcast/failure-detection/lesson.js';
+import { getTheMessageThrough } from './broadcast/get-the-message-through/lab.js';
+import { gossip } from './broadcast/gossip/lesson.js';
+import { broadcastQuiz } from './broadcast/quiz/quiz.js';
+import { reliableBroadcast } from './broadcast/reliable-broadcast/lesson.js';
+import { whyConsensus } from './introduction/why-consensus/lesson.js';
+import { agreeWithPaxos } from './multi-paxos/agree-with-paxos/lab.js';
+import { leases } from './multi-paxos/leases/lesson.js';
+import { stableLeader } from './multi-paxos/stable-leader/lesson.js';
+import { acceptedValueSurvives } from './paxos/accepted-value-survives/lesson.js';
+import { choosingOneValue } from './paxos/choosing-one-value/lesson.js';
+import { competingProposers } from './paxos/competing-proposers/lesson.js';
+import { paxosQuiz } from './paxos/quiz/quiz.js';
+import { breakPbft } from './pbft/break-pbft/lab.js';
+import { byzantinePrimary } from './pbft/byzantine-primary/lesson.js';
+import { costOfByzantineTolerance } from './pbft/cost-of-byzantine-tolerance/lesson.js';
+import { pbftQuiz } from './pbft/quiz/quiz.js';
+import { threePhases } from './pbft/three-phases/lesson.js';
+import { whyThreeFPlusOne } from './pbft/why-3f-plus-1/lesson.js';
+import { crashRaft } from './raft/crash-raft/lab.js';
+import { electionRestriction } from './raft/election-restriction/lesson.js';
+import { figure8 } from './raft/figure-8/lesson.js';
+import { leaderElection } from './raft/leader-election/lesson.js';
+import { logRepair } from './raft/log-repair/lesson.js';
+import { logReplication } from './raft/log-replication/lesson.js';
+import { membershipChange } from './raft/membership-change/lesson.js';
+import { networkPartition } from './raft/network-partition/lesson.js';
+import { raftQuiz } from './raft/quiz/quiz.js';
+import { recoveryAndDuplicates } from './raft/recovery-and-duplicates/lesson.js';
+import { splitVote } from './raft/split-vote/lesson.js';
 import { unitsText } from './text.js';
-import { zabUnit } from './zab/unit.js';
+import { zabBroadcast } from './zab/broadcast/lesson.js';
+import { zabDiscovery } from './zab/discovery/lesson.js';
+import { zabQuiz } from './zab/quiz/quiz.js';
+import { recoverZab } from './zab/recover-zab/lab.js';
+import { zabSynchronization } from './zab/synchronization/lesson.js';
+
+/** The lessons on one topic, with its labs and its quiz. */
+type Unit = {
+  /** The lessons in order, by the id that appears in URLs. */
+  readonly lessons: { readonly [id: string]: Lesson };
+  /** Maps a lesson's id to the id of the programming assignment that is linked at the end of that lesson. */
+  readonly assignments?: { readonly [lesson: string]: string };
+  /** The labs, by the id that appears in URLs. */
+  readonly labs?: { readonly [id: string]: Lab };
+  readonly quiz?: Quiz;
+};
+
+export type UnitName = keyof typeof unitsText.value;
 
 /** The units in the order in which they are taught. */
-export const units = {
-  introduction: introductionUnit,
-  broadcast: broadcastUnit,
-  raft: raftUnit,
-  paxos: paxosUnit,
-  multiPaxos: multiPaxosUnit,
-  zab: zabUnit,
-  pbft: pbftUnit,
+export const units: { readonly [name in UnitName]: Unit } = {
+  introduction: { lessons: { 'why-consensus': whyConsensus } },
+  broadcast: {
+    lessons: {
+      'best-effort': bestEffort,
+      'failure-detection': failureDetection,
+      'reliable-broadcast': reliableBroadcast,
+      gossip,
+      'atomic-broadcast': atomicBroadcast,
+    },
+    assignments: {
+      'failure-detection': 'ping',
+      'best-effort': 'reliable-broadcast',
+      'reliable-broadcast': 'reliable-broadcast',
+      gossip: 'gossip',
+    },
+    labs: { 'get-the-message-through': getTheMessageThrough },
+    quiz: broadcastQuiz,
+  },
+  raft: {
+    lessons: {
+      'leader-election': leaderElection,
+      'split-vote': splitVote,
+      'log-replication': logReplication,
+      'election-restriction': electionRestriction,
+      'log-repair': logRepair,
+      'network-partition': networkPartition,
+      'recovery-and-duplicates': recoveryAndDuplicates,
+      'figure-8': figure8,
+      'membership-change': membershipChange,
+    },
+    assignments: {
+      'leader-election': 'election',
+      'split-vote': 'election',
+      'log-replication': 'raft',
+      'election-restriction': 'raft',
+      'log-repair': 'raft',
+      'network-partition': 'raft',
+      'recovery-and-duplicates': 'raft',
+      'figure-8': 'raft',
+    },
+    labs: { 'crash-raft': crashRaft },
+    quiz: raftQuiz,
+  },
+  paxos: {
+    lessons: {
+      'choosing-one-value': choosingOneValue,
+      'competing-proposers': competingProposers,
+      'accepted-value-survives': acceptedValueSurvives,
+    },
+    assignments: {
+      'choosing-one-value': 'paxos',
+      'competing-proposers': 'paxos',
+      'accepted-value-survives': 'paxos',
+    },
+    quiz: paxosQuiz,
+  },
+  multiPaxos: {
+    lessons: { 'stable-leader': stableLeader, leases },
+    labs: { 'agree-with-paxos': agreeWithPaxos },
+  },
+  zab: {
+    lessons: {
+      'zab-broadcast': zabBroadcast,
+      'zab-discovery': zabDiscovery,
+      'zab-synchronization': zabSynchronization,
+    },
+    labs: { 'recover-zab': recoverZab },
+    quiz: zabQuiz,
+  },
+  pbft: {
+    lessons: {
+      'three-phases': threePhases,
+      'byzantine-primary': byzantinePrimary,
+      'why-3f-plus-1': whyThreeFPlusOne,
+      'cost-of-byzantine-tolerance': costOfByzantineTolerance,
+    },
+    assignments: {
+      'three-phases': 'pbft',
+      'byzantine-primary': 'pbft',
+      'why-3f-plus-1': 'pbft',
+      'cost-of-byzantine-tolerance': 'pbft',
+    },
+    labs: { 'break-pbft': breakPbft },
+    quiz: pbftQuiz,
+  },
 };
-export type UnitName = keyof typeof units;
 export const unitNames = Object.keys(units) as readonly UnitName[];
 /** Each unit has a summary, and the course ends with a comparison of the protocols. */
 export const summaryNames: readonly string[] = [...unitNames, 'comparison'];
