@@ -2,12 +2,12 @@ import type { NodeId } from '@quorate/protocols/core';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import type { Stage } from '../../src/activities/stage/stage.js';
 import type { PollsApi } from '../../src/api/types.js';
+import { createLeaseBreakingClockFault } from '../../src/cluster/state/faults/node-faults.js';
 import {
   createLinkCutFaults,
   createPartitionFaults,
 } from '../../src/cluster/state/faults/partition-faults.js';
 import { broadcastPartially } from '../../src/course/broadcast/set-up.js';
-import { prepareStaleRead } from '../../src/course/multi-paxos/stale-read.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import { createRoomStage } from './room-stage.js';
 
@@ -139,7 +139,14 @@ const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => 
     const leader = await stage.untilLeader();
     const rest = without(voters, leader);
     const [writer] = takeNodes(1, rest);
-    await prepareStaleRead(stage, { leader, writer });
+    await stage.submit(writer, { op: 'put', path: '/lunch', value: 'pizza' });
+    // The lease outlasts the election of a new leader, so the old leader would serve a stale read.
+    await stage.setFaults([
+      createLeaseBreakingClockFault(leader, stage.status.speed),
+      ...createPartitionFaults([leader], rest, stage.clients),
+    ]);
+    await stage.untilLeader(rest);
+    await stage.submit(writer, { op: 'put', path: '/lunch', value: 'bulgogi' });
   },
   poll: async (stage, sim) => {
     const leader = await startWithCommand(stage, 'raft');

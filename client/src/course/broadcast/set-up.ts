@@ -158,7 +158,7 @@ export async function broadcastPartially(
   { message, sender, receivers }: PartialBroadcast,
 ): Promise<Hold> {
   const reached = [sender, ...receivers];
-  const hold = await stage.hold({ event: 'send', minEntries: 1, exceptTo: reached }, reached);
+  const hold = await stage.hold({ ...dataMessages, exceptTo: reached }, reached);
   await stage.resume();
   const { traceCursor } = stage.status;
   await stage.submit(sender, message);

@@ -6,6 +6,8 @@ import { startRun, watchingSpeed } from '../../activities/stage/start.js';
 import type { Command } from '../../api/types.js';
 
 export const electionTimer = 'election';
+/** The key whose old value a partitioned leader returns in a stale read. */
+export const path = '/lunch';
 
 /** Keeps a client from resending a request that is only slow because the learner is watching it. */
 const slowClientRetries = { retryMinMs: 5_000, retryMaxMs: 5_000 };

@@ -12,15 +12,13 @@ import {
 } from '../../../activities/lab/round-parts.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import { sharedValues } from '../../../ui/text/example-values.js';
-import { electionTimer } from '../set-up.js';
-import { exampleOverwrittenValue } from '../stale-read.js';
+import { electionTimer, path } from '../set-up.js';
 import prose from './en.md';
 import type { PaxosFacts } from './facts.js';
 import { text } from './text.js';
 
 type Context = RoundContext<PaxosFacts>;
 
-const { path } = exampleOverwrittenValue;
 const writePrefix = `put ${path} `;
 /** At this clock rate, a lease lasts for about half an hour of discussion. */
 const slowRate = 0.001;

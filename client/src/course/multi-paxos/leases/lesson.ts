@@ -4,8 +4,7 @@ import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { createPartitionFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { electionTimer, electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
-import { exampleOverwrittenValue } from '../stale-read.js';
+import { electionTimer, electLeader, path, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import prose from './en.md';
 import { drawDriftBound, drawLease, driftPercent, grantMs, leaseMs } from './figures.js';
 import { text } from './text.js';
@@ -22,7 +21,6 @@ const options = {
   heartbeatMs: 100,
   clockDriftPercent: driftPercent,
 };
-const { path } = exampleOverwrittenValue;
 
 /** A leader whose clock is too slow serves a stale read under its lease (Paxos Made Live, section 5.2). */
 export const leases = defineLesson({
