@@ -29,13 +29,8 @@ const tests = [
 ] as const;
 
 export function createBrachaAssignment(texts: AssignmentsText): Assignment {
-  const { title, summary, statement, hints } = texts.bracha;
-  return defineAssignment<typeof formats>({
+  return defineAssignment<typeof formats>(texts.bracha, {
     id: 'bracha',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: (nodes, isLive) => new BrachaChecker(nodes, texts, isLive),

@@ -1,3 +1,4 @@
+import { byzantineFaultsTolerated, byzantineQuorumSize } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { broadcastItemFields, broadcastRequest } from '../common/broadcast.js';
 import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
@@ -25,8 +26,7 @@ export function getBroadcastName({ origin, id }: { readonly origin: string; read
 
 /** Returns the number of Byzantine nodes that a cluster tolerates, and the size of its Echo quorum. */
 export function getThresholds({ length: n }: readonly string[]) {
-  const f = Math.floor((n - 1) / 3);
-  return { f, echoQuorum: Math.floor((n + f) / 2) + 1 };
+  return { f: byzantineFaultsTolerated(n), echoQuorum: byzantineQuorumSize(n) };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { majority } from '@quorate/protocols/core';
 import type { NodeAction, Tagged } from '../../sdk/index.js';
 import { formatValue } from '../harness/describe.js';
 import type { Step, Violation } from '../harness/types.js';
@@ -28,4 +29,8 @@ export function checkEmitted<Message, Output>(
 
 export function listSends<Message>(actions: readonly NodeAction<Message, unknown>[]) {
   return actions.filter((action) => action.kind === 'send');
+}
+
+export function getMajority(nodes: readonly string[]): number {
+  return majority(nodes.length);
 }

@@ -1,8 +1,8 @@
 import { nextInt } from '@quorate/protocols/core';
 import * as v from 'valibot';
-import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
+import { type Assignment, createTestFactory, defineAssignment } from '../harness/assignment.js';
 import { defineFormat, type MessageOf, naturalNumber } from '../harness/formats.js';
-import { faultStages, runWithFaults } from '../harness/nemesis.js';
+import { faultStages, type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
 import { ElectionChecker } from './checker.js';
@@ -24,7 +24,6 @@ const formats = {
   timers: ['election', 'heartbeat'],
 };
 type Cluster = TestCluster<typeof formats>;
-type Test = AssignmentTest<typeof formats>;
 
 type Message = MessageOf<typeof formats>;
 
@@ -36,29 +35,20 @@ const peerMessages: PeerMessages<Message> = {
 };
 
 export function createElectionAssignment({ election: text, harness }: AssignmentsText): Assignment {
-  const { title, summary, statement, hints } = text;
   const createDriver = (cluster: Cluster) => new ElectionDriver<Message>(cluster, text);
-  const randomTests = faultStages.slice(1).map(
-    ({ id, faults }): Test => ({
-      id,
-      title: harness.stages[id],
-      runs: 36,
-      nodeCounts: [3, 4, 5],
-      run(cluster) {
-        const driver = createDriver(cluster);
-        const durationMs = nextInt(cluster.random, 600, 2_400);
-        scheduleElections(driver, durationMs);
-        runWithFaults(cluster, faults, durationMs);
-        driver.expectStableLeader();
-      },
-    }),
+  const randomTest = createTestFactory(
+    harness.stages,
+    (cluster: Cluster, faults: readonly RandomFaultKind[]) => {
+      const driver = createDriver(cluster);
+      const durationMs = nextInt(cluster.random, 600, 2_400);
+      scheduleElections(driver, durationMs);
+      runWithFaults(cluster, faults, durationMs);
+      driver.expectStableLeader();
+    },
   );
-  return defineAssignment({
+  const randomTests = faultStages.slice(1).map(({ id, faults }) => randomTest(id, 36, [3, 4, 5], faults));
+  return defineAssignment(text, {
     id: 'election',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
     sampleRequests: [],
     createChecker: (nodes, isLive) => new ElectionChecker(nodes, text, isLive),

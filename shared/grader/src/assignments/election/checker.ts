@@ -1,5 +1,7 @@
+import { evictOldest } from '@quorate/protocols/core';
+import { getMajority } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';
-import { type ElectionStep, type ElectionText, getMajority, isFromLeader } from './rules.js';
+import { type ElectionStep, type ElectionText, isFromLeader } from './rules.js';
 
 /** Maximum number of terms whose leader is remembered in a live cluster. */
 const maxTerms = 1_000;
@@ -51,8 +53,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
       if (other !== node)
         return { ...this.text.twoLeaders(other, node, term), nodes: [other, node], line: action.line };
       this.leaders.set(term, node);
-      const [oldest = term] = this.leaders.keys();
-      if (this.isLive && this.leaders.size > maxTerms) this.leaders.delete(oldest);
+      if (this.isLive) evictOldest(this.leaders, maxTerms);
       this.lastLeaderTerm = Math.max(this.lastLeaderTerm, term);
       record.term = term;
       record.isLeader = true;

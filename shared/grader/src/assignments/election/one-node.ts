@@ -1,7 +1,8 @@
 /* Tests of one node against scripted peers, which send only what correct nodes could send. */
 
 import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
-import { getMajority, type TermMessage } from './rules.js';
+import { getMajority } from '../common/rules.js';
+import type { TermMessage } from './rules.js';
 import type { ScriptedPeers } from './scripted-peers.js';
 
 /** Tests which messages reset the election timer. It observes only elections, so it also covers polled deadlines. */

@@ -1,4 +1,5 @@
 import type { Tagged } from '../../sdk/index.js';
+import { getMajority, type ViolationText } from '../common/rules.js';
 import type { NodeRules, Step, Violation } from '../harness/types.js';
 import type { election } from './text.js';
 
@@ -14,14 +15,8 @@ export type TermMessage = Tagged & {
 };
 export type ElectionStep = Step<TermMessage, Tagged, Tagged & { readonly term: number }>;
 
-type Finding = Pick<Violation, 'title' | 'explanation' | 'kind'>;
-
 export function isFromLeader({ type }: Tagged): boolean {
   return type === 'Heartbeat' || type === 'AppendEntries';
-}
-
-export function getMajority(nodes: readonly string[]): number {
-  return Math.floor(nodes.length / 2) + 1;
 }
 
 /** Checks that a node votes once per term, never returns to an earlier term, and leads only with a majority. */
@@ -55,7 +50,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
       if (action.kind === 'output' && action.output.type === 'leader')
         this.announcedTerm = action.output.term;
     for (const action of actions) {
-      let finding: Finding | null = null;
+      let finding: ViolationText | null = null;
       if (action.kind === 'send') finding = this.checkSend(step, action.to, action.message);
       if (action.kind === 'output' && action.output.type === 'leader')
         finding = this.checkLeadership(step, action.output.term);
@@ -78,7 +73,7 @@ export class ElectionRules implements NodeRules<ElectionStep> {
     if (term >= this.highest.term) this.highest = { term, incarnation: this.incarnation };
   }
 
-  private checkSend(step: ElectionStep, to: string, message: TermMessage): Finding | null {
+  private checkSend(step: ElectionStep, to: string, message: TermMessage): ViolationText | null {
     const { node, input } = step;
     const { type, term } = message;
     const { highest, text } = this;
@@ -102,14 +97,14 @@ export class ElectionRules implements NodeRules<ElectionStep> {
     return this.checkVote(node, to, term);
   }
 
-  private checkVote(node: string, candidate: string, term: number): Finding | null {
+  private checkVote(node: string, candidate: string, term: number): ViolationText | null {
     const { vote, incarnation } = this;
     this.vote = { term, candidate, incarnation };
     if (vote.term !== term || vote.candidate === candidate) return null;
     return this.text.doubleVote(node, vote.candidate, candidate, term, vote.incarnation < incarnation);
   }
 
-  private checkLeadership({ node, input }: ElectionStep, term: number): Finding | null {
+  private checkLeadership({ node, input }: ElectionStep, term: number): ViolationText | null {
     const { candidacy, text } = this;
     if (term <= this.lastUnobservedTerm || this.nodes.length === 1) return null;
     const votes = candidacy.term === term ? candidacy.voters.size : 0;

@@ -1,7 +1,7 @@
 import { pickRandom } from '@quorate/protocols/core';
-import { listSends } from '../common/rules.js';
+import { getMajority, listSends } from '../common/rules.js';
 import { type ElectionCluster, type ElectionDriver, recoveryMs } from './driver.js';
-import { type ElectionText, getMajority, isFromLeader, type TermMessage } from './rules.js';
+import { type ElectionText, isFromLeader, type TermMessage } from './rules.js';
 import { stickinessMs } from './voter-rules.js';
 
 /** Creates the messages of a correct peer whose log, if it has one, is empty. */

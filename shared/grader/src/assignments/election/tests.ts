@@ -1,7 +1,7 @@
 import { nextInt, shuffled } from '@quorate/protocols/core';
-import { listSends } from '../common/rules.js';
+import { getMajority, listSends } from '../common/rules.js';
 import { allowWork, longOutageMs } from '../common/workload.js';
-import type { AssignmentTest } from '../harness/assignment.js';
+import { createTestFactory } from '../harness/assignment.js';
 import type { ElectionDriver } from './driver.js';
 import {
   runLongOutage,
@@ -11,7 +11,7 @@ import {
   runTwoCandidates,
   runVoteCounting,
 } from './one-node.js';
-import { type ElectionText, getMajority, isFromLeader, type TermMessage } from './rules.js';
+import { type ElectionText, isFromLeader, type TermMessage } from './rules.js';
 import { type PeerMessages, ScriptedPeers } from './scripted-peers.js';
 
 /** Returns the tests that the election and Raft assignments share. */
@@ -20,30 +20,22 @@ export function createElectionTests<Message extends TermMessage, Cluster>(
   messages: PeerMessages<Message>,
   createDriver: (cluster: Cluster) => ElectionDriver<Message>,
 ) {
-  const define = (
-    id: keyof ElectionText['tests'],
-    runs: number,
-    nodeCounts: AssignmentTest['nodeCounts'],
-    schedule: (driver: ElectionDriver<Message>) => void,
-  ) => ({
-    id,
-    title: text.tests[id],
-    runs,
-    nodeCounts,
-    run: (cluster: Cluster) => schedule(createDriver(cluster)),
-  });
+  const test = createTestFactory(
+    text.tests,
+    (cluster: Cluster, script: (driver: ElectionDriver<Message>) => void) => script(createDriver(cluster)),
+  );
   const onOneNode = (script: (peers: ScriptedPeers<Message>) => void) => (driver: ElectionDriver<Message>) =>
     script(new ScriptedPeers(driver, messages));
   return [
-    define('no-faults', 4, [2, 3, 4, 5], runStableLeader),
-    define('failover', 8, [3, 4, 5, 7], runFailover),
-    define('two-candidates', 1, [5], onOneNode(runTwoCandidates)),
-    define('vote-counting', 8, [2, 3, 4, 5, 6, 7, 8, 9], onOneNode(runVoteCounting)),
-    define('timer-resets', 1, [5], onOneNode(runTimerResets)),
-    define('stepping-down', 2, [3, 5], onOneNode(runSteppingDown)),
-    define('long-outage', 1, [5], onOneNode(runLongOutage)),
-    define('absent-follower', 1, [3], runAbsentFollower),
-    define('random-votes', 24, [3, 4, 5], onOneNode(runRandomVotes)),
+    test('no-faults', 4, [2, 3, 4, 5], runStableLeader),
+    test('failover', 8, [3, 4, 5, 7], runFailover),
+    test('two-candidates', 1, [5], onOneNode(runTwoCandidates)),
+    test('vote-counting', 8, [2, 3, 4, 5, 6, 7, 8, 9], onOneNode(runVoteCounting)),
+    test('timer-resets', 1, [5], onOneNode(runTimerResets)),
+    test('stepping-down', 2, [3, 5], onOneNode(runSteppingDown)),
+    test('long-outage', 1, [5], onOneNode(runLongOutage)),
+    test('absent-follower', 1, [3], runAbsentFollower),
+    test('random-votes', 24, [3, 4, 5], onOneNode(runRandomVotes)),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
 import { BroadcastChecker, type BroadcastOptions, BroadcastRules } from '../common/broadcast.js';
 import { expectCompletion, scheduleBroadcasts } from '../common/workload.js';
-import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
+import { type Assignment, createTestFactory, defineAssignment } from '../harness/assignment.js';
 import type { MessageOf } from '../harness/formats.js';
 import { faultStages, type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { AssignmentsText } from '../languages.js';
@@ -9,10 +9,10 @@ import { answerDigests, askEveryPeer, catchUp, watchDigests } from './anti-entro
 import { measurementConditions, runBudgetTest } from './budget.js';
 import { deadlineMs, formats, type GossipCluster } from './formats.js';
 
-type Test = AssignmentTest<typeof formats>;
+type Script = (cluster: GossipCluster, text: AssignmentsText['gossip']) => void;
 
 export function createGossipAssignment({ gossip: text, broadcast, harness }: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, notRepaired } = text;
+  const { notRepaired } = text;
   const options: BroadcastOptions<MessageOf<typeof formats>> = {
     text: broadcast,
     causes: { notSent: notRepaired, lost: notRepaired, restarted: notRepaired },
@@ -20,28 +20,13 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
     listItems: (message) => (message.type === 'Gossip' ? message.items : []),
   };
   const titles = { ...harness.stages, ...text.tests };
-  const test = (
-    id: keyof typeof titles,
-    runs: number,
-    nodeCounts: Test['nodeCounts'],
-    drive: (cluster: GossipCluster, text: AssignmentsText['gossip']) => void,
-  ): Test => ({
-    id,
-    title: titles[id],
-    runs,
-    nodeCounts,
-    run(cluster) {
-      // The first test checks only deliveries, so that a student can pass it before writing anti-entropy.
-      if (id !== 'no-faults') watchDigests(cluster, text);
-      drive(cluster, text);
-    },
+  const test = createTestFactory(titles, (cluster: GossipCluster, script: Script, id) => {
+    // The first test checks only deliveries, so that a student can pass it before writing anti-entropy.
+    if (id !== 'no-faults') watchDigests(cluster, text);
+    script(cluster, text);
   });
-  return defineAssignment({
+  return defineAssignment(text, {
     id: 'gossip',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: (_nodes, isLive) => new BroadcastChecker(options, isLive),

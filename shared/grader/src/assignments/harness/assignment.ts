@@ -27,10 +27,8 @@ export type Stage = {
   readonly goal: string;
 };
 
-/** A programming assignment, with its text in one language. Text may contain `code` in backticks. */
-export type Assignment<F extends Formats = Formats> = Specification<F> & {
-  /** Also the name of the reference solution in `shared/protocols/examples`, and of the starter code in `starters`. */
-  readonly id: string;
+/** What a student reads, in one language. Text may contain `code` in backticks. */
+type AssignmentText = {
   readonly title: string;
   /** The goal, in one sentence. */
   readonly summary: string;
@@ -39,6 +37,11 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   /** Hints, from the least to the most revealing. */
   readonly hints: readonly string[];
   readonly stages?: readonly Stage[] | undefined;
+};
+
+type AssignmentDefinition<F extends Formats> = Specification<F> & {
+  /** Also the name of the reference solution in `shared/protocols/examples`, and of the starter code in `starters`. */
+  readonly id: string;
   /** Requests that a user can send by hand, as they are or edited. */
   readonly sampleRequests: readonly RequestOf<F>[];
   /** Returns false for a well-formed request that a program need not handle. A live node refuses it. */
@@ -57,12 +60,34 @@ export type Assignment<F extends Formats = Formats> = Specification<F> & {
   readonly tests: readonly AssignmentTest<F>[];
 };
 
+/** A programming assignment, with its text in one language. */
+export type Assignment = AssignmentText & AssignmentDefinition<Formats>;
+
 /**
  * Type-checks an assignment against its formats, and erases them from its type. This is safe because every step
  * is validated against the formats before a checker sees it.
  */
-export function defineAssignment<F extends Formats>(assignment: Assignment<F>): Assignment {
-  return assignment as unknown as Assignment;
+export function defineAssignment<F extends Formats>(
+  text: Omit<AssignmentText, 'stages'> & { readonly stages?: Record<string, Omit<Stage, 'id'>> },
+  definition: AssignmentDefinition<F>,
+): Assignment {
+  const { title, summary, statement, hints } = text;
+  const stages = text.stages && Object.entries(text.stages).map(([id, stage]) => ({ id, ...stage }));
+  return { title, summary, statement, hints, stages, ...definition } as unknown as Assignment;
+}
+
+/** Returns a function that defines a test with one of these titles. Each run passes the test's script to `play`. */
+export function createTestFactory<Id extends string, Cluster, Script>(
+  titles: Record<Id, string>,
+  play: (cluster: Cluster, script: Script, id: NoInfer<Id>) => void,
+) {
+  return (id: Id, runs: number, nodeCounts: AssignmentTest['nodeCounts'], script: Script) => ({
+    id,
+    title: titles[id],
+    runs,
+    nodeCounts,
+    run: (cluster: Cluster) => play(cluster, script, id),
+  });
 }
 
 /** The parts of an assignment that are displayed. */

@@ -1,7 +1,7 @@
-import { listSends, quote } from '../common/rules.js';
+import { getMajority, listSends, quote } from '../common/rules.js';
 import type { Checker, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { getMajority, type PaxosStep, replyTypes } from './formats.js';
+import { type PaxosStep, replyTypes } from './formats.js';
 import { deadlineMs } from './schedules.js';
 
 /** The last `Prepare` or `Accept` that a proposer sent, and the peers that have granted it. */

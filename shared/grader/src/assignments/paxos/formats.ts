@@ -34,7 +34,3 @@ export const replyTypes = { Prepare: 'Promise', Accept: 'Accepted' } as const;
 export function getOwner(ballot: number, nodes: readonly string[]): string {
   return `n${((ballot - 1) % nodes.length) + 1}`;
 }
-
-export function getMajority(nodes: readonly string[]): number {
-  return Math.floor(nodes.length / 2) + 1;
-}

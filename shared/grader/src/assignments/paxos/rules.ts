@@ -1,9 +1,9 @@
 import { evictOldest } from '@quorate/protocols/core';
 import { NodeHistory } from '../common/history.js';
-import { checkEmitted, quote, type ViolationText } from '../common/rules.js';
+import { checkEmitted, getMajority, quote, type ViolationText } from '../common/rules.js';
 import type { NodeRules, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { getMajority, getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
+import { getOwner, type PaxosMessage, type PaxosStep, type Proposal } from './formats.js';
 
 /**
  * The highest ballot that is checked strictly in a live cluster, whose nodes reject higher ones. Above it, even a

@@ -1,12 +1,12 @@
 /* The tests in which every node runs the user's program. */
 
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
-import { listSends } from '../common/rules.js';
+import { getMajority, listSends } from '../common/rules.js';
 import { allowWork, expectCompletion, longOutageMs, sampleTexts, sampleValues } from '../common/workload.js';
 import { type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { getMajority, getOwner, type PaxosCluster, type PaxosMessage } from './formats.js';
+import { getOwner, type PaxosCluster, type PaxosMessage } from './formats.js';
 
 export const deadlineMs = 30_000;
 

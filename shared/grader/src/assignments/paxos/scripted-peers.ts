@@ -1,7 +1,7 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
-import { listSends } from '../common/rules.js';
+import { getMajority, listSends } from '../common/rules.js';
 import { sampleTexts } from '../common/workload.js';
-import { getMajority, getOwner, type PaxosCluster, type PaxosMessage, type Proposal } from './formats.js';
+import { getOwner, type PaxosCluster, type PaxosMessage, type Proposal } from './formats.js';
 
 export type ProposerMessage = Extract<PaxosMessage, { type: 'Prepare' | 'Accept' }>;
 export type PeerMessage = { readonly from: string; readonly message: PaxosMessage };

@@ -52,6 +52,14 @@ export class Adversary extends ReplicaGroup {
     );
   }
 
+  /** Returns a random one of the candidates that has signed none of these messages. */
+  pickNonSigner(messages: readonly Message[], candidates = this.played): string {
+    return pickRandom(
+      this.random,
+      candidates.filter((node) => messages.every(({ signer }) => signer !== node)),
+    );
+  }
+
   /** Returns a changed copy of a message, with a valid signature. */
   alter<Signed extends Message>(message: Signed, changes: Partial<Signed>): Signed {
     return this.signatures.sign(changes.signer ?? message.signer, { ...message, ...changes });
@@ -174,5 +182,10 @@ export class Peers extends Adversary {
     return shuffled(this.random, this.played)
       .slice(0, count)
       .map((signer) => this.viewChange(signer, view, prepared));
+  }
+
+  /** Returns a valid `NewView` from a quorum of peers that all have the same certificates. */
+  quorumNewView(view: number, prepared: Certificate[] = []): NewView {
+    return this.newView(view, this.listViewChanges(view, this.quorum, prepared));
   }
 }

@@ -57,15 +57,9 @@ const tests = [
 ] as const;
 
 export function createPbftAssignment({ pbft: text }: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, stages } = text;
-  return defineAssignment<typeof formats>({
+  return defineAssignment<typeof formats>(text, {
     id: 'pbft',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
-    stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
     sampleRequests: [{ type: 'submit', operation: 'pizza' }],
     createChecker: (nodes) => new PbftChecker(new ReplicaGroup(nodes), text),
     createRules: (node, nodes, isLive, secret) =>

@@ -22,10 +22,7 @@ export function runBackupHistory(cluster: Cluster): void {
     listInvalidNewViews(peers, peers.newView(view, viewChanges), history.listClaims(), history.proposed),
   );
   peers.pause();
-  const own = log
-    .listOwn('ViewChange', view)
-    .slice(0, nextInt(random, 0, 1))
-    .map(({ message }) => message);
+  const own = log.listOwnMessages('ViewChange', view).slice(0, nextInt(random, 0, 1));
   peers.expectReaction([peers.newView(view, shuffled(random, [...viewChanges, ...own]))]);
 }
 
@@ -33,10 +30,7 @@ export function runPrimaryHistory(cluster: Cluster): void {
   const history = new History(cluster, 'primary');
   const { peers, newView: view, viewChanges } = history;
   const { random } = peers;
-  const faulty = pickRandom(
-    random,
-    peers.played.filter((node) => viewChanges.every(({ signer }) => signer !== node)),
-  );
+  const faulty = peers.pickNonSigner(viewChanges);
   // Where the subject's history cannot hide a defect, a long list of valid certificates may.
   const padding = Array.from(
     { length: history.targetPhase === 'unknown' && history.hasMoved ? 10 : 0 },
@@ -108,7 +102,7 @@ function proposeNext({ peers, newView, proposed }: History, seq: number): void {
 /** A further `NewView` for a view that the subject has entered must not free a sequence number. */
 function repeatNewViews(peers: Peers, views: readonly number[], seq: number): void {
   for (const view of views.filter((each) => each > 0)) {
-    peers.inject([peers.newView(view, peers.listViewChanges(view, peers.quorum))]);
+    peers.inject([peers.quorumNewView(view)]);
     peers.inject([peers.prePrepare(view, seq)]);
   }
 }

@@ -47,8 +47,7 @@ export class History {
     this.peers = peers;
     const length = nextInt(random, 3, 4);
     this.targetSeq = { first: 1, middle: nextInt(random, 2, length - 1), last: length }[selected.position];
-    if (this.oldView > 0)
-      peers.expectReaction([peers.newView(this.oldView, peers.listViewChanges(this.oldView, peers.quorum))]);
+    if (this.oldView > 0) peers.expectReaction([peers.quorumNewView(this.oldView)]);
     const certified = Array.from({ length }, (_, i) => {
       const phase = this.samplePhase(i + 1);
       return this.sampleCertified(this.propose(phase), phase, i + 1 === length);

@@ -216,15 +216,9 @@ function listInvalidSurpluses(
   { view, viewChanges }: NewView,
   claimed: PrePrepare,
 ): ViewChange[][] {
-  const own = peers.log
-    .listOwn('ViewChange', view)
-    .slice(0, 1)
-    .map(({ message }) => message);
+  const own = peers.log.listOwnMessages('ViewChange', view).slice(0, 1);
   const valid = [...own, ...viewChanges].slice(0, peers.quorum);
-  const absent = pickRandom(
-    peers.random,
-    peers.nodes.filter((node) => valid.every(({ signer }) => signer !== node)),
-  );
+  const absent = peers.pickNonSigner(valid, peers.nodes);
   const unproven = peers.viewChange(absent, view, [{ prePrepare: claimed, prepares: [] }]);
   const invalid = absent === peers.subject ? peers.forge(unproven) : unproven;
   return [

@@ -22,7 +22,7 @@ function propose(peers: Peers, requests: readonly Request[]): PrePrepare[] {
   if (peers.subject !== peers.primaryOf(0))
     return requests.map((request, i) => peers.prePrepare(0, i + 1, request));
   peers.expectReaction(requests);
-  return peers.log.listOwn('PrePrepare', 0).map(({ message }) => message);
+  return peers.log.listOwnMessages('PrePrepare', 0);
 }
 
 export function runRequests(cluster: Cluster): void {
@@ -58,10 +58,7 @@ export function withholdLastVotes(
   const plan = (type: VoteType) => {
     const votes = peers.listVotes(type, prePrepare);
     const voters = type === 'Prepare' ? peers.listBackups(view) : peers.played;
-    const faulty = pickRandom(
-      random,
-      voters.filter((node) => votes.every(({ signer }) => signer !== node)),
-    );
+    const faulty = peers.pickNonSigner(votes, voters);
     const counted = votes.slice(1);
     const sendFalseVotes = () => {
       const vote = peers.vote(type, faulty, prePrepare);
@@ -85,10 +82,7 @@ export function withholdLastVotes(
   peers.expectReaction([...preceding, prePrepare, prePrepare]);
   for (const { type, faulty, isEarly, sendFalseVotes, last } of phases) {
     if (!isEarly) sendFalseVotes();
-    peers.inject(
-      log.listOwn(type, view, seq).map(({ message }) => message),
-      faulty,
-    );
+    peers.inject(log.listOwnMessages(type, view, seq), faulty);
     sendRivals();
     peers.pause();
     peers.expectReaction(last);

@@ -100,6 +100,10 @@ export class ReplicaLog {
     return this.listAll(type, ...scope).filter(({ isOwn }) => isOwn);
   }
 
+  listOwnMessages<Type extends Message['type']>(type: Type, ...scope: number[]): Message<Type>[] {
+    return this.listOwn(type, ...scope).map(({ message }) => message);
+  }
+
   /** The view that the replica must be in. It may have entered that view without sending anything. */
   get expectedView(): number {
     return Math.max(this.view, ...this.listDirect('NewView').map(({ message }) => message.view));

@@ -86,10 +86,7 @@ export class PbftRules implements NodeRules<PbftStep> {
   private checkNumber(message: PrePrepare): Report {
     const { log, text } = this;
     const { view, seq, digest } = message;
-    const earlier = log
-      .listOwn('PrePrepare', view)
-      .map((entry) => entry.message)
-      .filter((other) => other.seq < seq);
+    const earlier = log.listOwnMessages('PrePrepare', view).filter((other) => other.seq < seq);
     const next = earlier.length + 1;
     if (next < seq)
       return {

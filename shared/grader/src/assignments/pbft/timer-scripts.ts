@@ -117,7 +117,7 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
 
   // A view succeeds at last, which stops the timer and resets its duration.
   const view = peers.findView(3, 'backup');
-  peers.expectReaction([peers.newView(view, peers.listViewChanges(view, quorum))]);
+  peers.expectReaction([peers.quorumNewView(view)]);
   peers.expectReaction(peers.listPhases(peers.prePrepare(view, 1, request)));
   peers.deliver([peers.request()]);
   const initialMs = expectTimeout(peers, getMaxWaitMs(0), text.noRequestTimeout, () => []);
@@ -126,7 +126,7 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
   const prepared = [peers.certify(peers.prePrepare(view, 1, request))];
   for (const waitMs of [2 * initialMs - intervalMs, timeoutMs.min]) {
     const next = peers.findView(peers.log.expectedView, 'backup');
-    peers.expectReaction([peers.newView(next, peers.listViewChanges(next, quorum, prepared))]);
+    peers.expectReaction([peers.quorumNewView(next, prepared)]);
     cluster.runFor(waitMs);
   }
 }

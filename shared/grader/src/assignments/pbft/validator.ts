@@ -1,3 +1,4 @@
+import { byzantineFaultsTolerated, byzantineQuorumSize } from '@quorate/protocols/core';
 import { Signatures } from '../../sdk/index.js';
 import {
   type Certificate,
@@ -20,8 +21,8 @@ export class ReplicaGroup {
     readonly nodes: readonly string[],
     secret?: string,
   ) {
-    this.f = Math.floor((nodes.length - 1) / 3);
-    this.quorum = Math.floor((nodes.length + this.f) / 2) + 1;
+    this.f = byzantineFaultsTolerated(nodes.length);
+    this.quorum = byzantineQuorumSize(nodes.length);
     this.signatures = new Signatures(secret);
   }
 

@@ -57,10 +57,7 @@ export function runNewPrimary(cluster: Cluster): void {
   const peers = new Peers(cluster, nextBoolean(cluster.random, 0.5) ? 'n1' : undefined);
   const { random, log } = peers;
   const { view, viewChanges, claimed, requests } = createContest(peers, 'primary');
-  const faulty = pickRandom(
-    random,
-    peers.played.filter((node) => viewChanges.every(({ signer }) => signer !== node)),
-  );
+  const faulty = peers.pickNonSigner(viewChanges);
   const spare = peers.viewChange(faulty, view, pickRandom(random, viewChanges).prepared);
   const counted = viewChanges.slice(1);
   // The numbers that were used in view 0 but never prepared must not affect the new view.
@@ -81,14 +78,14 @@ export function runNewPrimary(cluster: Cluster): void {
   peers.deliver([peers.request()]);
   peers.pause();
   peers.expectReaction(viewChanges.slice(0, 1));
-  peers.inject([spare, ...viewChanges, ...requests, ...log.listOwn('NewView').map(({ message }) => message)]);
+  peers.inject([spare, ...viewChanges, ...requests, ...log.listOwnMessages('NewView')]);
   peers.expectReaction([peers.request()]);
   peers.expectReaction(log.listOwn('PrePrepare', view).flatMap(({ message }) => peers.listPhases(message)));
 }
 
 export function runNewView(cluster: Cluster): void {
   const peers = new Peers(cluster, pickRandom(cluster.random, cluster.nodes));
-  const { random, quorum } = peers;
+  const { random } = peers;
   const { view, viewChanges, claimed } = createContest(peers, 'backup');
   const newView = peers.newView(view, viewChanges);
   const next = peers.prePrepare(view, newView.prePrepares.length + 1);
@@ -106,9 +103,7 @@ export function runNewView(cluster: Cluster): void {
     [...newView.prePrepares, next].flatMap((each) => peers.listPhases(each).slice(1)),
   );
   peers.deliver(votes.splice(0, votes.length / 2));
-  const emptyViews = [view, claimed.view]
-    .filter((each) => each > 0)
-    .map((each) => peers.newView(each, peers.listViewChanges(each, quorum)));
+  const emptyViews = [view, claimed.view].filter((each) => each > 0).map((each) => peers.quorumNewView(each));
   peers.inject([newView, ...emptyViews]);
   peers.inject([...rivals, peers.prePrepare(view, next.seq), peers.prePrepare(claimed.view, next.seq + 1)]);
   peers.expectReaction(votes);
@@ -199,9 +194,7 @@ class ViewWalk {
   }
 
   private listPrePrepares(): PrePrepare[] {
-    return this.isPrimary
-      ? this.peers.log.listOwn('PrePrepare', this.view).map(({ message }) => message)
-      : this.proposed;
+    return this.isPrimary ? this.peers.log.listOwnMessages('PrePrepare', this.view) : this.proposed;
   }
 
   private addRequest(): void {
@@ -229,8 +222,8 @@ class ViewWalk {
 
   private sendNewView(viewChanges: ViewChange[]): void {
     const { peers, view } = this;
-    const own = peers.log.listOwn('ViewChange', view).slice(0, nextInt(peers.random, 0, 1));
-    const newView = peers.newView(view, [...viewChanges, ...own.map(({ message }) => message)]);
+    const own = peers.log.listOwnMessages('ViewChange', view).slice(0, nextInt(peers.random, 0, 1));
+    const newView = peers.newView(view, [...viewChanges, ...own]);
     this.proposed = [...newView.prePrepares];
     // Other replicas receive it first, and their votes overtake it.
     for (const prePrepare of this.proposed.filter(() => nextBoolean(peers.random, 0.2))) {
@@ -250,21 +243,20 @@ class ViewWalk {
 /** A replica that has moved on must ignore the view that it left, and keep messages for views further ahead. */
 export function runOvertakenViews(cluster: Cluster): void {
   const peers = new Peers(cluster);
-  const { random, quorum, f } = peers;
+  const { random, f } = peers;
   const skipped = peers.findView(0, 'backup');
   const middle = peers.findView(skipped, 'backup');
   const last = peers.findView(middle, 'backup');
-  const createNewView = (view: number) => peers.newView(view, peers.listViewChanges(view, quorum));
   peers.deliver(shuffled(random, peers.listPhases(peers.prePrepare(last, 1))));
   const early = peers.prePrepare(middle, 1);
   // It stays one vote short, unless the subject checks early votes against the wrong view's primary.
   peers.deliver([early, ...peers.listVotes('Prepare', early).slice(1)]);
   peers.inject([peers.vote('Prepare', early.signer, early)]);
   peers.expectReaction(peers.listViewChanges(middle, f + 1));
-  peers.inject([createNewView(skipped)]);
+  peers.inject([peers.quorumNewView(skipped)]);
   peers.inject([peers.prePrepare(skipped, 1), peers.prePrepare(0, 1)]);
-  peers.expectReaction([createNewView(middle)]);
-  peers.expectReaction([createNewView(last)]);
+  peers.expectReaction([peers.quorumNewView(middle)]);
+  peers.expectReaction([peers.quorumNewView(last)]);
 }
 
 /** Uses pairs of view and number that an ambiguous key confuses, such as (1, 11) and (11, 1). */
@@ -274,7 +266,7 @@ export function runLargeNumbers(cluster: Cluster): void {
   const numbers = [1, 2, 10, 11, 12, 21, highWatermark];
   let proposed: PrePrepare[] = [];
   for (const view of [0, ...numbers].filter((each) => peers.primaryOf(each) !== peers.subject)) {
-    if (view > 0) peers.expectReaction([peers.newView(view, peers.listViewChanges(view, peers.quorum))]);
+    if (view > 0) peers.expectReaction([peers.quorumNewView(view)]);
     proposed = numbers.map((seq) => peers.prePrepare(view, seq));
     peers.expectReaction(proposed);
   }

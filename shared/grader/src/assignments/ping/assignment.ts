@@ -20,13 +20,8 @@ type PingCluster = TestCluster<typeof formats>;
 type PingStep = StepOf<typeof formats>;
 
 export function createPingAssignment({ ping: text }: AssignmentsText): Assignment {
-  const { title, summary, statement, hints } = text;
-  return defineAssignment({
+  return defineAssignment(text, {
     id: 'ping',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
     sampleRequests: [{ type: 'ping', to: 'n2' }],
     acceptsRequest: ({ to }, nodes) => nodes.includes(to),

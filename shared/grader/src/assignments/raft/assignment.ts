@@ -2,7 +2,12 @@ import { nextInt } from '@quorate/protocols/core';
 import { ElectionRules } from '../election/rules.js';
 import { createElectionTests, scheduleElections } from '../election/tests.js';
 import { VoterRules } from '../election/voter-rules.js';
-import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
+import {
+  type Assignment,
+  type AssignmentTest,
+  createTestFactory,
+  defineAssignment,
+} from '../harness/assignment.js';
 import { faultStages, runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 import type { AssignmentsText } from '../languages.js';
@@ -22,6 +27,7 @@ import {
   runStaleReads,
 } from './schedules.js';
 
+type Cluster = TestCluster<typeof formats>;
 type Test = AssignmentTest<typeof formats>;
 
 /** Schedules that expose mistakes in the handling of a late refusal, which no scripted test detects. */
@@ -31,15 +37,9 @@ const keptLeaderChanges = [
 ];
 
 export function createRaftAssignment(text: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, stages } = text.raft;
-  return defineAssignment({
+  return defineAssignment(text.raft, {
     id: 'raft',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
-    stages: Object.entries(stages).map(([id, stage]) => ({ id, ...stage })),
     sampleRequests: [
       { type: 'put', key: 'lunch', value: 'pizza' },
       { type: 'get', key: 'lunch' },
@@ -56,27 +56,15 @@ export function createRaftAssignment(text: AssignmentsText): Assignment {
 
 function createTests(text: AssignmentsText): Test[] {
   const titles = { ...text.harness.stages, ...text.raft.tests };
-  const createDriver = (cluster: TestCluster<typeof formats>) => new RaftDriver(cluster, text);
-  const define = (
-    id: keyof typeof titles,
-    runs: number,
-    nodeCounts: Test['nodeCounts'],
-    schedule: (driver: RaftDriver) => void,
-  ): Test => ({
-    id,
-    title: titles[id],
-    stage: 'safety',
-    runs,
-    nodeCounts,
-    run(cluster) {
-      const driver = createDriver(cluster);
-      schedule(driver);
-      // Scripted nodes do not answer, so the others could not make progress.
-      if (cluster.scripted.size === 0) driver.expectRecovery();
-    },
+  const createDriver = (cluster: Cluster) => new RaftDriver(cluster, text);
+  const test = createTestFactory(titles, (cluster: Cluster, script: (driver: RaftDriver) => void) => {
+    const driver = createDriver(cluster);
+    script(driver);
+    // Scripted nodes do not answer, so the others could not make progress.
+    if (cluster.scripted.size === 0) driver.expectRecovery();
   });
   const randomTests = faultStages.slice(1).map(({ id, faults }) =>
-    define(id, 15, [3, 4, 5], (driver) => {
+    test(id, 15, [3, 4, 5], (driver) => {
       const { cluster } = driver;
       const durationMs = nextInt(cluster.random, 1_000, 3_000);
       driver.scheduleRequests(nextInt(cluster.random, 4, 24), durationMs);
@@ -84,25 +72,27 @@ function createTests(text: AssignmentsText): Test[] {
       runWithFaults(cluster, faults, durationMs);
     }),
   );
-  return [
-    ...createElectionTests(text.election, peerMessages, createDriver).map((test) => ({
-      ...test,
-      stage: 'election',
-    })),
-    { ...define('requests', 4, [2, 3, 4, 5], runRequests), stage: 'replication' },
-    { ...define('keys-and-values', 1, [3], runKeysAndValues), stage: 'replication' },
-    define('log-comparison', 2, [5], runLogComparison),
-    define('log-timers', 1, [5], runLogTimers),
-    define('follower', 40, [5], (driver) => new ScriptedLeaders(driver).run()),
-    define('retransmission', 1, [3], runRetransmission),
-    define('bare-majority', 7, [3, 4, 5, 6, 7, 8, 9], runBareMajority),
-    define('lagging-candidate', 2, [3], runLaggingCandidate),
-    define('stale-leader', 2, [3, 5], runStaleLeader),
-    define('stale-reads', 4, [3, 5], runStaleReads),
-    define('figure-8', 2, [5], runFigure8),
-    define('second-term', 2, [5], runSecondTerm),
-    define('long-log', 1, [3], runLongLog),
-    { ...define('leader-changes', 30, [3, 4, 5], runLeaderChanges), kept: keptLeaderChanges },
-    ...randomTests,
-  ];
+  const byStage = {
+    election: createElectionTests(text.election, peerMessages, createDriver),
+    replication: [
+      test('requests', 4, [2, 3, 4, 5], runRequests),
+      test('keys-and-values', 1, [3], runKeysAndValues),
+    ],
+    safety: [
+      test('log-comparison', 2, [5], runLogComparison),
+      test('log-timers', 1, [5], runLogTimers),
+      test('follower', 40, [5], (driver) => new ScriptedLeaders(driver).run()),
+      test('retransmission', 1, [3], runRetransmission),
+      test('bare-majority', 7, [3, 4, 5, 6, 7, 8, 9], runBareMajority),
+      test('lagging-candidate', 2, [3], runLaggingCandidate),
+      test('stale-leader', 2, [3, 5], runStaleLeader),
+      test('stale-reads', 4, [3, 5], runStaleReads),
+      test('figure-8', 2, [5], runFigure8),
+      test('second-term', 2, [5], runSecondTerm),
+      test('long-log', 1, [3], runLongLog),
+      { ...test('leader-changes', 30, [3, 4, 5], runLeaderChanges), kept: keptLeaderChanges },
+      ...randomTests,
+    ],
+  };
+  return Object.entries(byStage).flatMap(([stage, tests]) => tests.map((each) => ({ ...each, stage })));
 }

@@ -1,7 +1,7 @@
 /* Tests of the store that clients see, with varied requests, cluster sizes and log lengths. */
 
 import { nextInt, shuffled } from '@quorate/protocols/core';
-import { getMajority } from '../election/rules.js';
+import { getMajority } from '../common/rules.js';
 import type { RaftDriver } from './driver.js';
 import { awkwardKeys, awkwardValues } from './driver.js';
 

@@ -1,11 +1,10 @@
-import { listSends } from '../common/rules.js';
-import { getMajority } from '../election/rules.js';
+import { getMajority, listSends, type ViolationText } from '../common/rules.js';
+import { compareLogs } from '../election/voter-rules.js';
 import type { NodeRules, Violation } from '../harness/types.js';
 import { formatCommand } from './checker.js';
 import { type Command, type Entry, isSameCommand, type RaftMessage, type RaftStep } from './formats.js';
 import type { RaftText } from './text.js';
 
-type Finding = Pick<Violation, 'title' | 'explanation' | 'kind'>;
 type AppendEntries = RaftMessage<'AppendEntries'>;
 
 /** An entry known to be in a node's log. `lossCause` is the likely cause to report if the node loses it. */
@@ -115,7 +114,7 @@ export class LogRules implements NodeRules<RaftStep> {
     }
   }
 
-  private checkSend(to: string, message: RaftMessage, received: RaftMessage | null): Finding | null {
+  private checkSend(to: string, message: RaftMessage, received: RaftMessage | null): ViolationText | null {
     switch (message.type) {
       case 'RequestVote':
         return this.checkCandidacy(message);
@@ -134,7 +133,11 @@ export class LogRules implements NodeRules<RaftStep> {
     }
   }
 
-  private checkCandidacy({ lastLogIndex, lastLogTerm, type }: RaftMessage<'RequestVote'>): Finding | null {
+  private checkCandidacy({
+    lastLogIndex,
+    lastLogTerm,
+    type,
+  }: RaftMessage<'RequestVote'>): ViolationText | null {
     const lastIndex = this.getLastIndex();
     if (lastLogIndex < lastIndex) return this.reportLoss(lastIndex, type);
     const term = this.termAt(lastLogIndex);
@@ -143,23 +146,19 @@ export class LogRules implements NodeRules<RaftStep> {
     return this.text.inventedEntry(this.node, this.text.position(lastLogIndex, lastLogTerm));
   }
 
-  private checkVote(
-    candidate: string,
-    { lastLogIndex, lastLogTerm }: RaftMessage<'RequestVote'>,
-  ): Finding | null {
-    const index = this.getLastIndex();
-    const term = this.termAt(index) ?? 0;
-    if (lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index)) return null;
-    const { position, electionRestriction } = this.text;
-    return electionRestriction(
-      this.node,
-      candidate,
-      position(index, term),
-      position(lastLogIndex, lastLogTerm),
-    );
+  private checkVote(candidate: string, request: RaftMessage<'RequestVote'>): ViolationText | null {
+    const own = this.getEnd();
+    if (compareLogs(request, own) >= 0) return null;
+    const describe = (end: typeof own) => this.text.position(end.lastLogIndex, end.lastLogTerm);
+    return this.text.electionRestriction(this.node, candidate, describe(own), describe(request));
   }
 
-  private checkSentEntries({ prevLogIndex, prevLogTerm, entries, type }: AppendEntries): Finding | null {
+  private checkSentEntries({
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    type,
+  }: AppendEntries): ViolationText | null {
     const { node, text } = this;
     for (const [offset, { term, command }] of [
       { term: prevLogTerm, command: undefined },
@@ -179,7 +178,7 @@ export class LogRules implements NodeRules<RaftStep> {
   }
 
   /** Checks an entry that the node sends or applies against the one that it has stored. */
-  private checkEntry(index: number, entry: Entry): Finding | null {
+  private checkEntry(index: number, entry: Entry): ViolationText | null {
     const { term, command = entry.command } = this.log.get(index) ?? entry;
     if (term === entry.term && isSameCommand(command, entry.command)) return null;
     const { changedEntry, position } = this.text;
@@ -200,7 +199,7 @@ export class LogRules implements NodeRules<RaftStep> {
     this.commitLimit = Math.max(this.commitLimit, Math.min(following.leaderCommit, following.matched));
   }
 
-  private checkAcceptance(request: AppendEntries, matchIndex: number): Finding | null {
+  private checkAcceptance(request: AppendEntries, matchIndex: number): ViolationText | null {
     const { prevLogIndex, prevLogTerm, entries } = request;
     const { node, text } = this;
     if (prevLogIndex > 0 && this.termAt(prevLogIndex) !== prevLogTerm)
@@ -217,7 +216,7 @@ export class LogRules implements NodeRules<RaftStep> {
     return matchIndex < end || matchIndex > matched ? text.wrongMatchIndex(node, matchIndex, end) : null;
   }
 
-  private checkRejection({ prevLogIndex, prevLogTerm }: AppendEntries): Finding | null {
+  private checkRejection({ prevLogIndex, prevLogTerm }: AppendEntries): ViolationText | null {
     if (prevLogIndex === 0) return { ...this.text.rejectedEmptyPrefix(this.node), kind: 'liveness' };
     const known = this.log.get(prevLogIndex);
     if (known?.term === prevLogTerm && !known.mayBeDeleted)
@@ -227,7 +226,7 @@ export class LogRules implements NodeRules<RaftStep> {
     return null;
   }
 
-  private checkApply(index: number, entry: Entry): Finding | null {
+  private checkApply(index: number, entry: Entry): ViolationText | null {
     const { node, text } = this;
     const next = this.lastApplied + 1;
     if (index !== next && !(this.hasRestarted && index >= 1 && index < next))
@@ -237,7 +236,7 @@ export class LogRules implements NodeRules<RaftStep> {
     return this.checkCommit(index) ?? this.checkEntry(index, entry);
   }
 
-  private checkCommit(index: number): Finding | null {
+  private checkCommit(index: number): ViolationText | null {
     const { node, text, leadership } = this;
     if (index <= this.commitLimit) return null;
     if (leadership === null) return text.followerCommit(node, index, this.commitLimit);
@@ -264,7 +263,7 @@ export class LogRules implements NodeRules<RaftStep> {
     return 2 * this.countReplicas(index, matchIndex) === nodes.length ? 'half' : 'unknown';
   }
 
-  private reportLoss(index: number, type: string): Finding {
+  private reportLoss(index: number, type: string): ViolationText {
     const { lostEntry, position, lossCauses } = this.text;
     const { term = 0, lossCause = 'unknown' } = this.log.get(index) ?? {};
     return lostEntry(this.node, position(index, term), type, lossCauses[lossCause]);

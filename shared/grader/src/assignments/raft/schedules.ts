@@ -4,8 +4,8 @@
  */
 
 import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
+import { getMajority } from '../common/rules.js';
 import { roundTripMs } from '../election/driver.js';
-import { getMajority } from '../election/rules.js';
 import { compareLogs } from '../election/voter-rules.js';
 import { type RaftDriver, type Roles, replicationMs } from './driver.js';
 

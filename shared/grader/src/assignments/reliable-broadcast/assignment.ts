@@ -1,5 +1,5 @@
 import { BroadcastChecker, type BroadcastOptions, BroadcastRules } from '../common/broadcast.js';
-import { type Assignment, type AssignmentTest, defineAssignment } from '../harness/assignment.js';
+import { type Assignment, createTestFactory, defineAssignment } from '../harness/assignment.js';
 import type { MessageOf } from '../harness/formats.js';
 import { faultStages } from '../harness/nemesis.js';
 import type { AssignmentsText } from '../languages.js';
@@ -17,46 +17,30 @@ import {
   runRandomly,
 } from './schedules.js';
 
-type Test = AssignmentTest<typeof formats>;
+type Script = (cluster: BroadcastCluster, monitor: LinkMonitor) => void;
 
 export function createReliableBroadcastAssignment({
   reliableBroadcast: text,
   broadcast,
   harness,
 }: AssignmentsText): Assignment {
-  const { title, summary, statement, hints, causes } = text;
   const options: BroadcastOptions<MessageOf<typeof formats>> = {
     text: broadcast,
-    causes,
+    causes: text.causes,
     isDurable: true,
     listItems: (message) => (message.type === 'Data' ? [message] : []),
   };
   const titles = { ...harness.stages, ...text.tests };
-  const test = (
-    id: keyof typeof titles,
-    runs: number,
-    nodeCounts: Test['nodeCounts'],
-    drive: (cluster: BroadcastCluster, monitor: LinkMonitor) => void,
-  ): Test => ({
-    id,
-    title: titles[id],
-    runs,
-    nodeCounts,
-    run(cluster) {
-      const monitor = new LinkMonitor(cluster, text);
-      drive(cluster, monitor);
-      monitor.expectQuiescence();
-    },
+  const test = createTestFactory(titles, (cluster: BroadcastCluster, script: Script) => {
+    const monitor = new LinkMonitor(cluster, text);
+    script(cluster, monitor);
+    monitor.expectQuiescence();
   });
   const stages = faultStages.map(({ id, faults }) =>
     test(id, 4 + 8 * faults.length, [2, 3, 4, 5], (cluster) => runRandomly(cluster, faults)),
   );
-  return defineAssignment({
+  return defineAssignment(text, {
     id: 'reliable-broadcast',
-    title,
-    summary,
-    statement,
-    hints,
     formats,
     sampleRequests: [{ type: 'broadcast', value: 'pizza' }],
     createChecker: (_nodes, isLive) => new BroadcastChecker(options, isLive),

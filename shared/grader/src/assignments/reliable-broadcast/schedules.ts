@@ -1,4 +1,5 @@
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
+import { getMajority } from '../common/rules.js';
 import {
   allowWork,
   awkwardTexts,
@@ -180,7 +181,7 @@ export function crashSenders(
 /** Keeps the largest possible minority down while the other nodes broadcast over a lossy network. */
 export function broadcastWithBareMajority(cluster: BroadcastCluster): void {
   const { random, nodes, network } = cluster;
-  const majority = shuffled(random, nodes).slice(0, Math.floor(nodes.length / 2) + 1);
+  const majority = shuffled(random, nodes).slice(0, getMajority(nodes));
   scheduleBroadcasts(cluster, Math.ceil(200 / (nodes.length * nodes.length)), 300, majority);
   network.faultRates = { drop: 0.5, duplicate: 0.2, delay: 0 };
   cluster.start(majority);

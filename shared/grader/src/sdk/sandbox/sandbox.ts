@@ -1,4 +1,4 @@
-import { clipText } from '@quorate/protocols/core';
+import { clipText, equalBytes } from '@quorate/protocols/core';
 import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
 import type { Display } from '../api.js';
@@ -342,7 +342,7 @@ class ChangeDetector {
           ? context.getArrayBuffer(buffer).consume(({ value }) => value.slice())
           : null,
       );
-    return previous === null || this.#bytes === null || !areEqual(previous, this.#bytes);
+    return previous === null || this.#bytes === null || !equalBytes(previous, this.#bytes);
   }
 
   /** Returns false if no two bytes could end a little-endian NaN or Infinity, whose exponent bits are all set. */
@@ -351,10 +351,4 @@ class ChangeDetector {
       this.#bytes?.some((byte, i, bytes) => byte >= 0xf0 && ((bytes[i + 1] ?? 0) & 0x7f) === 0x7f) ?? true
     );
   }
-}
-
-function areEqual(a: Uint8Array, b: Uint8Array): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
