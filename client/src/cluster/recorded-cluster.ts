@@ -3,8 +3,8 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
-import { idleStatus, ObservedRuns } from '../room/monitor/observed-run.js';
-import { type MonitoredRun, SafetyMonitor } from '../room/monitor/safety-monitor.js';
+import { idleStatus, ObservedRun } from '../room/monitor/observed-run.js';
+import { SafetyMonitor } from '../room/monitor/safety-monitor.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
 
@@ -57,19 +57,18 @@ function finalStatus(
   { run, protocol, options, voters }: RecordedRun,
   events: readonly TraceEvent[],
 ): ClusterStatus {
-  const runs = new ObservedRuns('', () => true);
-  runs.addEvents(events, [run]);
-  const observed = runs.of(run);
+  const observed = new ObservedRun(run, '', () => true);
+  for (const event of events) observed.addEvent(event);
   return {
     ...idleStatus,
     voters,
-    ...observed?.clusterStatus(null),
-    ...observed?.membership(voters),
+    ...observed.clusterStatus(null),
+    ...observed.membership(voters),
     protocol,
     options,
     run,
     running: true,
-    nodes: observed?.nodes() ?? {},
+    nodes: observed.nodes(),
     paused: true,
     traceCursor: events.length,
   };
@@ -77,10 +76,7 @@ function finalStatus(
 
 function checkSafety(recorded: RecordedRun, events: readonly TraceEvent[]): SafetyReport | null {
   if (findManifest(recorded.protocol) === null) return null;
-  const run: MonitoredRun = { ...recorded, id: recorded.run };
-  const monitor = new SafetyMonitor();
-  monitor.addEvents([], [run], () => events, 0);
-  return monitor.verdict(run, recorded.byzantineNodes);
+  return new SafetyMonitor({ ...recorded, id: recorded.run }, events).verdict(recorded.byzantineNodes);
 }
 
 /** Every node is listed as present, even one that left before the recording ended. */

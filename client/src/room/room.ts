@@ -9,11 +9,10 @@ import type { Admission } from './admission/admission.js';
 import type { AdmittedMembers } from './admission/admitted-members.js';
 import { WaitingList } from './admission/waiting-list.js';
 import type { ByzantineController } from './byzantine/byzantine-controller.js';
-import type { DocumentChange } from './changes/changes.js';
-import { isControl } from './changes/changes.js';
+import { type DocumentChange, isControl } from './changes/changes.js';
 import { checkControlPermission, getRoomRole, listSigners } from './changes/permissions.js';
 import type { NodeAction } from './control-plane/remote-command.js';
-import { getRoomSettings, listActiveRuns, type RoomDocument, type RunEntry } from './document/document.js';
+import { getActiveRun, getRoomSettings, type RoomDocument, type RunEntry } from './document/document.js';
 import { describeHostVerification } from './document/host-key.js';
 import { getCurrentKey, listDistrusted } from './document/replaced-keys.js';
 import type { RoomDocumentVersion } from './document/signed.js';
@@ -192,7 +191,7 @@ export class Room {
 
   /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
-    return listActiveRuns(this.document)[0] ?? null;
+    return getActiveRun(this.document);
   }
 
   /** Displays and controls a group of which this tab is not a member. Null closes the group. */
@@ -203,6 +202,7 @@ export class Room {
   info(): RoomInfo {
     const { document, presence } = this.#components;
     const { version } = document;
+    const run = this.runInView;
     const fromRecords = presence.info();
     return {
       code: this.#options.code,
@@ -225,9 +225,9 @@ export class Room {
         .completeRemoved(fromRecords.removed)
         .filter(({ id }) => getCurrentKey(this.document, id) === id && !findSpare(this.document, id)),
       unreachable: this.reachability.unreachable,
-      byzantineNodes: listActiveRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
+      byzantineNodes: run === null ? [] : this.byzantine.listByzantineNodes(run),
       offers: this.#components.commands.offers,
-      violatedRuns: listActiveRuns(this.document).flatMap((run) => (run.isAgreementViolated ? run.id : [])),
+      violatedRuns: run?.isAgreementViolated ? [run.id] : [],
     };
   }
 

@@ -20,7 +20,7 @@ export class RunObserver {
   readonly observed: ObservedRun;
   readonly #cluster: InteractiveCluster;
   readonly #self: NodeId;
-  readonly #safety = new SafetyMonitor();
+  readonly #safety: SafetyMonitor;
   readonly #evidence: EvidenceLog;
   /** Each node's last applied index, and its store's digest at that index. */
   readonly #applied = new Map<NodeId, readonly [Index, string]>();
@@ -37,7 +37,7 @@ export class RunObserver {
     );
     this.#cluster = cluster;
     this.#self = self;
-    this.#safety.addEvents([], [this.run], () => [], 0);
+    this.#safety = new SafetyMonitor(this.run);
     this.#evidence = new EvidenceLog({
       room: simulatedRoomCode,
       verify: (publicKey, bytes, signature, done) =>
@@ -91,7 +91,7 @@ export class RunObserver {
   safety(): SafetyReport | null {
     const revealed = this.#cluster.behaviours.flatMap(({ node, revealed }) => (revealed ? node : []));
     const proven = this.#evidence.provenByzantineNodes(this.run.id);
-    return this.#safety.verdict(this.run, [...new Set([...proven, ...revealed])]);
+    return this.#safety.verdict([...new Set([...proven, ...revealed])]);
   }
 
   faults(): readonly ActiveFault[] {

@@ -2,7 +2,6 @@ import type { Breakpoint } from '@quorate/runtime';
 import type { BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
 import { createSecretRunError, isRunSecret } from '../document/breakpoints.js';
-import { listActiveRuns } from '../document/document.js';
 import { changeRoomDocument, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
@@ -40,11 +39,9 @@ export class RoomBreakpointsApi implements Omit<BreakpointsApi, 'list'> {
   }
 
   async remove(id: string): Promise<void> {
-    const { room, document } = this.#preconditions.requireControl();
-    const run = listActiveRuns(document).find(({ breakpoints }) =>
-      breakpoints.some((each) => each.id === id),
-    );
-    if (run !== undefined)
+    const { room } = this.#preconditions.requireControl();
+    const run = room.runInView;
+    if (run?.breakpoints.some((each) => each.id === id))
       await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [id], add: [] });
   }
 

@@ -29,8 +29,7 @@ import {
 } from '../document/document.js';
 import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { findSpare, spareNames } from '../document/spares.js';
-import type { ObservedRuns } from '../monitor/observed-run.js';
-import { getRunMembership } from '../monitor/observed-run.js';
+import { type ActiveRunObserver, getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { buildNewRunEntry } from '../runs/new-run.js';
 import { isFreeCluster } from '../runs/table-voters.js';
@@ -49,12 +48,12 @@ import { changeVotersAndUpdateServers, onReconfigurationStalled, waitForLeader }
 export class ClusterCommands {
   readonly #preconditions: RoomApiPreconditions;
   readonly #breakpoints: Pick<BreakpointsApi, 'clear'>;
-  readonly #getObserved: () => ObservedRuns | null;
+  readonly #getObserved: () => ActiveRunObserver | null;
 
   constructor(
     preconditions: RoomApiPreconditions,
     breakpoints: Pick<BreakpointsApi, 'clear'>,
-    getObserved: () => ObservedRuns | null,
+    getObserved: () => ActiveRunObserver | null,
   ) {
     this.#preconditions = preconditions;
     this.#breakpoints = breakpoints;

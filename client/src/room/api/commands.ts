@@ -1,4 +1,4 @@
-import type { ObservedRuns } from '../monitor/observed-run.js';
+import type { ActiveRunObserver } from '../monitor/observed-run.js';
 import { readClusterStatus } from '../runs/status.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
@@ -13,7 +13,10 @@ import { RoomRequests } from './requests.js';
 export type Commands = ReturnType<typeof createCommands>;
 
 /** Creates the asynchronous methods that change a room or its cluster. They are not in the first download. */
-export function createCommands(preconditions: RoomApiPreconditions, getObserved: () => ObservedRuns | null) {
+export function createCommands(
+  preconditions: RoomApiPreconditions,
+  getObserved: () => ActiveRunObserver | null,
+) {
   const byzantine = new RoomByzantineApi(preconditions);
   const breakpoints = new RoomBreakpointsApi(preconditions);
   return {

@@ -8,7 +8,6 @@ import {
   parseFaultOrThrow,
   parseFaultReplacement,
 } from '../../api/validation.js';
-import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import { changeRoomDocument } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -64,8 +63,9 @@ export class RoomFaultsApi implements FaultsApi {
 
   async remove(id: string): Promise<void> {
     const room = this.#preconditions.requireRoom();
-    const run = listActiveRuns(room.document).find(({ faults }) => faults.some((entry) => entry.id === id));
-    if (run === undefined) throw new QuorateError('bad-fault', `There is no fault ${id}.`);
+    const run = room.runInView;
+    if (!run?.faults.some((entry) => entry.id === id))
+      throw new QuorateError('bad-fault', `There is no fault ${id}.`);
     await changeRoomDocument(room, { kind: 'faults', run: run.id, end: [id], add: [] });
   }
 

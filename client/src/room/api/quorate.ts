@@ -15,10 +15,9 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import { checkDocumentChangePermission, createPermissionDeniedError } from '../changes/permissions.js';
-import { listActiveRuns } from '../document/document.js';
 import { getCurrentKey, listDistrusted } from '../document/replaced-keys.js';
 import { findSpare, listSpares } from '../document/spares.js';
-import { ObservedRuns } from '../monitor/observed-run.js';
+import { ActiveRunObserver } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { readClusterStatus } from '../runs/status.js';
 import type { startUpkeep } from '../upkeep/upkeep.js';
@@ -121,7 +120,7 @@ export class Quorate implements QuorateApi {
   readonly propose: QuorateApi['propose'] = this.#watched(this.client.propose);
   readonly history: QuorateApi['history'] = this.client.history;
   readonly offerCode = this.#defer('requests', 'offerCode');
-  #observed: ObservedRuns | null = null;
+  #observed: ActiveRunObserver | null = null;
   #commands: Commands | null = null;
   #startUpkeep: typeof startUpkeep | null = null;
   #upkeep: ReturnType<typeof startUpkeep> | undefined;
@@ -147,21 +146,17 @@ export class Quorate implements QuorateApi {
   attach(room: Room): void {
     this.#preconditions.room = room;
     this.#commands?.requests.clearHistory();
-    const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
+    const observed = new ActiveRunObserver(room.self, (node) => room.isUp(node));
     this.#observed = observed;
     this.#upkeep = this.#startUpkeep?.(room, observed);
     const { summaries } = room.trace;
-    const observe = (events: readonly TraceEvent[]): void =>
-      observed.addEvents(
-        events,
-        listActiveRuns(room.document).map(({ id }) => id),
-      );
+    const observe = (events: readonly TraceEvent[]): void => observed.addEvents(events, room.runInView?.id);
     observe(summaries.events());
     summaries.on(observe);
     // A restarted node recovers from disk, so discard the crashed incarnation's state.
     room.onChange(() => {
-      if (room.nodeHandle?.alive === false) observed.forgetOwn();
-      observed.forget(listDistrusted(room.document));
+      if (room.nodeHandle?.alive === false) observed.current?.forgetOwn();
+      for (const node of listDistrusted(room.document)) observed.current?.forget(node);
     });
   }
 
@@ -233,9 +228,8 @@ export class Quorate implements QuorateApi {
 
   safety(runId?: string): SafetyReport | null {
     const { room } = this.#preconditions;
-    const runs = room === null ? [] : listActiveRuns(room.document);
-    const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
-    if (room === null || run === null || run === undefined) return null;
+    const run = room?.runInView;
+    if (!room || !run || (runId !== undefined && runId !== run.id)) return null;
     room.trace.followForScript();
     return this.#upkeep?.getVerdict(run) ?? null;
   }

@@ -13,7 +13,7 @@ import {
 } from '../../api/node-client.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import type { Command, Json } from '../../api/types.js';
-import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
+import { nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -88,8 +88,8 @@ function getOwnTarget(room: Room, sender: LeaderFirstSender): RequestTarget {
 }
 
 /** Returns the error that explains why this tab's node is in no run. */
-function noRunError({ document }: Room): QuorateError {
-  return listActiveRuns(document).length === 0
+function noRunError({ runInView }: Room): QuorateError {
+  return runInView === null
     ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
     : new QuorateError('watching', 'This tab is in no group and can only observe.');
 }

@@ -8,8 +8,7 @@ import {
 import { createNotPlayerError, QuorateError } from '../../api/error.js';
 import type { StudentTask } from '../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
-import type { Listeners } from '../../net/index.js';
-import { FairTaskQueue } from '../../net/index.js';
+import { FairTaskQueue, type Listeners } from '../../net/index.js';
 import type { NodeSettings } from '../../node/index.js';
 import { checkByzantinePermission, checkLessonRules, isController } from '../changes/permissions.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
@@ -246,7 +245,7 @@ export class ByzantineController {
     });
   }
 
-  /** Resends this node's collusion status in each run to `CollusionRegistry`. Call it periodically. */
+  /** Resends this node's collusion status to `CollusionRegistry`. Call it periodically. */
   refreshCollusion(): void {
     this.#collusion.refresh();
   }

@@ -1,6 +1,6 @@
 import type { NodeId, RunId } from '@quorate/protocols/core';
 import type { ByzantineBehaviourName } from '@quorate/runtime/faults';
-import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
+import { findActiveRun, getActiveRun, type RoomDocument } from '../document/document.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
@@ -34,8 +34,8 @@ export class ByzantineEndAnnouncer {
   announceOwn(): void {
     if (this.#isAnnouncingOwn) return;
     const { self } = this.#context;
-    const run = listActiveRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
-    if (run === undefined) return;
+    const run = getActiveRun(this.#document);
+    if (run === null || this.#endedStrategies(run.id, self).length === 0) return;
     this.#isAnnouncingOwn = true;
     this.announce(run.id, self, (error) => {
       this.#isAnnouncingOwn = false;

@@ -2,7 +2,7 @@ import type { NodeId, RunId } from '@quorate/protocols/core';
 import type { ByzantineSpec } from '@quorate/runtime/faults';
 import { listControllers } from '../changes/permissions.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
-import { listActiveRuns, type RunEntry } from '../document/document.js';
+import { getActiveRun, type RunEntry } from '../document/document.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Reachability } from '../tabs/reachability.js';
@@ -124,11 +124,11 @@ export class CollusionReporter {
     this.#report(run, onSettled);
   }
 
-  /** Repeats the report for each run in which this node colludes or has an unacknowledged withdrawal. */
+  /** Repeats the report if this node colludes in the active run or has an unacknowledged withdrawal. */
   refresh(): void {
     const { document, ownSpec } = this.#context;
-    for (const { id } of listActiveRuns(document.version?.document ?? null))
-      if (getCollusionPlanNumber(ownSpec(id)) !== null || this.#withdrawals.has(id)) this.#report(id);
+    const id = getActiveRun(document.version?.document ?? null)?.id;
+    if (id && (getCollusionPlanNumber(ownSpec(id)) !== null || this.#withdrawals.has(id))) this.#report(id);
   }
 
   /** Forgets all runs except these. */

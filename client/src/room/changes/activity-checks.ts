@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
 import type { GroupWork } from '../../api/types.js';
-import { type GroupState, listActiveRuns, type RoomDocument } from '../document/document.js';
+import { type GroupState, getActiveRun, type RoomDocument } from '../document/document.js';
 
 export function requireGroupWork({ groupWork }: RoomDocument): GroupWork {
   if (groupWork !== null) return groupWork;
@@ -24,8 +24,8 @@ export function assertNoGroupWork({ groupWork, group }: RoomDocument): void {
 /** Throws an `already-running` `QuorateError` if a run is active, or if the room's groups are working. */
 export function assertNothingRunning(document: RoomDocument): void {
   assertNoGroupWork(document);
-  const [run] = listActiveRuns(document);
-  if (run === undefined) return;
+  const run = getActiveRun(document);
+  if (run === null) return;
   throw new QuorateError(
     'already-running',
     `${run.protocol} is already running. Stop it first: quorate.stop().`,

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
-import { listActiveRuns, type RoomDocument, setSpeed } from '../document/document.js';
+import { getActiveRun, type RoomDocument, setSpeed } from '../document/document.js';
 import { startGenerations } from '../document/group-generation.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares, type Spare } from '../document/spares.js';
@@ -117,7 +117,7 @@ export function removeMembers(
   if (removed.length <= maxMembers)
     return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, removed) } };
   // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.
-  const servers = listActiveRuns(document).flatMap((run) => run.servers);
+  const servers = getActiveRun(document)?.servers ?? [];
   const forgotten = without(removed, servers).slice(0, removed.length - maxMembers);
   return {
     groupWork,

@@ -288,9 +288,9 @@ export function countChangesBySigner(document: Pick<RoomDocument, 'changes'>, si
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
-/** Returns the active run as a list, which is empty if there is none. */
-export function listActiveRuns(document: RoomDocument | null): RunEntry[] {
-  return document?.runs.filter((run) => run.running).slice(-1) ?? [];
+/** Returns the active run, or null if there is none. */
+export function getActiveRun(document: RoomDocument | null): RunEntry | null {
+  return document?.runs.findLast(({ running }) => running) ?? null;
 }
 
 /** Returns the run with this id, or null if it is not active. */
@@ -300,7 +300,7 @@ export function findActiveRun(document: RoomDocument | null, id: RunId | null): 
 
 /** Returns the active run if `node` takes part in it, and null otherwise. */
 export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  const run = isParticipant(document, node) && document?.runs.findLast(({ running }) => running);
+  const run = isParticipant(document, node) && getActiveRun(document);
   return run && !isUnusedSpare(document, run, node) ? run : null;
 }
 

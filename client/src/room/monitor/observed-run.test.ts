@@ -1,7 +1,7 @@
 import type { Observation } from '@quorate/protocols/core';
 import type { TraceEvent, TraceEventBody } from '@quorate/runtime/trace';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { emptyObservedStatus, ObservedRun, ObservedRuns } from './observed-run.js';
+import { ActiveRunObserver, emptyObservedStatus, ObservedRun } from './observed-run.js';
 
 function event(node: string, body: TraceEventBody, run = 'r'): TraceEvent {
   return {
@@ -108,17 +108,20 @@ function leads(run: string, node: string, epoch: number): TraceEvent {
   };
 }
 
-test('the observed state of each run is kept separate, and is discarded when the run stops', () => {
-  const observed = new ObservedRuns('b', () => true);
-  observed.addEvents([leads('one', 'a', 9), leads('two', 'b', 2), leads('three', 'c', 5)], ['one', 'two']);
+test('only the active run is observed, and its state is discarded when it stops', () => {
+  const observed = new ActiveRunObserver('b', () => true);
+  const events = [leads('one', 'a', 9), leads('two', 'b', 2)];
+  observed.addEvents(events, 'one');
   expect(observed.of('one')?.clusterStatus(null)).toMatchObject({ leader: 'a', epoch: 9 });
-  expect(observed.of('two')?.clusterStatus(null)).toMatchObject({ leader: 'b', epoch: 2 });
   expect(observed.of('one')?.ownStatus().role).toBeNull();
-  expect(observed.of('two')?.ownStatus().role).toBe('leader');
-  expect(observed.of('three')).toBeNull();
-  observed.forgetOwn();
-  expect(observed.of('two')?.ownStatus().role).toBeNull();
-  observed.addEvents([], ['two']);
+  expect(observed.of('two')).toBeNull();
+  observed.addEvents(events, 'two');
   expect(observed.of('one')).toBeNull();
-  expect(observed.of('two')?.clusterStatus(null).leader).toBe('b');
+  expect(observed.of('two')?.ownStatus().role).toBe('leader');
+  observed.current?.forgetOwn();
+  observed.addEvents([], 'two');
+  expect(observed.of('two')?.ownStatus().role).toBeNull();
+  expect(observed.of('two')?.clusterStatus(null)).toMatchObject({ leader: 'b', epoch: 2 });
+  observed.addEvents([], undefined);
+  expect(observed.of('two')).toBeNull();
 });

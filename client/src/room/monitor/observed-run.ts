@@ -60,7 +60,7 @@ export type ObservedMembership = Pick<ClusterStatus, 'voters' | 'incoming' | 'le
  * node's.
  */
 export class ObservedRun {
-  readonly #run: string;
+  readonly id: RunId;
   readonly #self: string;
   readonly #isUp: (node: NodeId) => boolean;
   #ownStatus: NodeSummary | null = null;
@@ -70,8 +70,8 @@ export class ObservedRun {
   readonly #newest = new Map<string, NodeSummary>();
 
   /** `isUp` returns whether a node is running, as far as the room knows. */
-  constructor(run: string, self: string, isUp: (node: NodeId) => boolean) {
-    this.#run = run;
+  constructor(id: RunId, self: string, isUp: (node: NodeId) => boolean) {
+    this.id = id;
     this.#self = self;
     this.#isUp = isUp;
   }
@@ -85,7 +85,7 @@ export class ObservedRun {
   }
 
   addEvent(event: TraceEvent): void {
-    if (event.run !== this.#run || event.instance !== serverInstanceName || event.type !== 'state') return;
+    if (event.run !== this.id || event.instance !== serverInstanceName || event.type !== 'state') return;
     const { node, observation, applied = null, decided = [], tally = [], timeoutScale } = event;
     const reported = {
       observation,
@@ -203,11 +203,12 @@ function decidedCountOf({ observation: { commitIndex, detail } }: NodeSummary): 
   return commitIndex + Number(detail['delivered'] ?? 0);
 }
 
-/** Tracks the latest observed state of each active run, keeping different runs' events separate. */
-export class ObservedRuns {
+/** Keeps the observed state of whichever run is active. */
+export class ActiveRunObserver {
+  /** Null if no run was active when the last events arrived. */
+  current: ObservedRun | null = null;
   readonly #self: NodeId;
   readonly #isUp: (node: NodeId) => boolean;
-  readonly #runs = new Map<RunId, ObservedRun>();
 
   constructor(self: NodeId, isUp: (node: NodeId) => boolean) {
     this.#self = self;
@@ -216,28 +217,14 @@ export class ObservedRuns {
 
   /** Returns the observed state of a run, or null if nothing has been observed yet. */
   of(run: RunId): ObservedRun | null {
-    return this.#runs.get(run) ?? null;
+    return this.current?.id === run ? this.current : null;
   }
 
-  /** Processes a batch of events. Events and state of runs that are not in `activeRuns` are discarded. */
-  addEvents(events: readonly TraceEvent[], activeRuns: readonly RunId[]): void {
-    for (const id of [...this.#runs.keys()]) if (!activeRuns.includes(id)) this.#runs.delete(id);
-    for (const id of activeRuns)
-      if (!this.#runs.has(id)) this.#runs.set(id, new ObservedRun(id, this.#self, this.#isUp));
-    for (const event of events) this.#runs.get(event.run)?.addEvent(event);
-  }
-
-  /** Discards everything that these nodes have reported, in every run. */
-  forget(nodes: readonly NodeId[]): void {
-    for (const observed of this.#runs.values()) for (const node of nodes) observed.forget(node);
-  }
-
-  /**
-   * Discards the state that this tab's own node has reported. Call it after a crash, which makes that state
-   * obsolete.
-   */
-  forgetOwn(): void {
-    for (const observed of this.#runs.values()) observed.forgetOwn();
+  /** Processes a batch of events. The events and the state of every other run than `active` are discarded. */
+  addEvents(events: readonly TraceEvent[], active: RunId | undefined): void {
+    if (active !== this.current?.id)
+      this.current = active === undefined ? null : new ObservedRun(active, this.#self, this.#isUp);
+    for (const event of events) this.current?.addEvent(event);
   }
 }
 

@@ -9,9 +9,7 @@ const voters = ['a', 'b', 'c', 'd'];
  */
 function toleratedBy(protocol: string, options: unknown): number | undefined {
   const run = { id: 'run', protocol, voters, options };
-  const runs = new SafetyMonitor();
-  runs.addEvents([], [run], () => [], 0);
-  return runs.verdict(run, [])?.byzantineTolerated;
+  return new SafetyMonitor(run).verdict([])?.byzantineTolerated;
 }
 
 describe('the number of tolerated Byzantine nodes', () => {
@@ -40,10 +38,8 @@ describe('conflicting states at PBFT replicas c and d', () => {
     const reports = ['c', 'd'].map(
       (node): TraceEvent => ({ ...at, type: 'applied', node, first: 1, last: 1, digest: node, report: 1 }),
     );
-    const runs = new SafetyMonitor();
-    runs.addEvents([], [run], () => reports, 0);
-    return runs
-      .verdict(run, byzantineNodes, removed)
+    return new SafetyMonitor(run, reports)
+      .verdict(byzantineNodes, removed)
       ?.invariants.find(({ invariant }) => invariant === 'agreement')?.verdict;
   }
 

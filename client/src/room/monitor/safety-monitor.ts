@@ -14,94 +14,59 @@ export type MonitoredRun = {
   readonly options: unknown;
 };
 
-type RunCheck = {
-  readonly checker: TraceInvariantChecker;
-  /** The checker for a run of student-written programs, or null for a built-in protocol. */
-  readonly assignment: AssignmentCheck | null;
-  cached: { readonly byzantineNodes: string; readonly result: InvariantReport } | null;
-};
-
-/**
- * Checks the invariants of the active runs. The last run's results are kept after it stops, so that they can
- * still be inspected.
- */
+/** Checks the invariants of one run. */
 export class SafetyMonitor {
-  readonly #checks = new Map<RunId, RunCheck>();
+  readonly run: MonitoredRun;
+  readonly #checker: TraceInvariantChecker;
+  /** The checker for a run of student-written programs, or null for a built-in protocol. */
+  readonly #assignment: AssignmentCheck | null;
+  #cached: { readonly key: string; readonly result: InvariantReport } | null = null;
 
-  /**
-   * Processes a batch of events. A newly seen run is first checked against all the events that this tab has
-   * stored.
-   */
-  addEvents(
-    events: readonly TraceEvent[],
-    runs: readonly MonitoredRun[],
-    storedEvents: () => readonly TraceEvent[],
-    /** The page's wall clock. */
-    nowMs: number,
-  ): void {
-    const fresh = runs.filter(({ id }) => !this.#checks.has(id));
-    for (const event of events) this.addEvent(event, nowMs);
-    for (const run of fresh) this.#open(run, storedEvents());
-    for (const id of [...this.#checks.keys()])
-      if (runs.length > 0 && !runs.some((run) => run.id === id)) this.#checks.delete(id);
+  /** `storedEvents` are those that arrived before the run was known. Those of other runs are ignored. */
+  constructor(run: MonitoredRun, storedEvents: readonly TraceEvent[] = []) {
+    const { id, protocol, voters, options } = run;
+    this.run = run;
+    this.#checker = new TraceInvariantChecker(listTraceInvariants(protocol, options));
+    this.#assignment =
+      protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
+    for (const event of storedEvents.filter((each) => each.run === id)) {
+      this.#checker.add(event);
+      this.#assignment?.add(event);
+    }
   }
 
-  /** Processes one event of a run that is already being checked. `receivedMs` is its time of arrival. */
+  /** Processes one event. `receivedMs` is its time of arrival on the page's wall clock. */
   addEvent(event: TraceEvent, receivedMs: number): void {
+    if (event.run !== this.run.id) return;
     if (event.report === undefined && event.type !== 'gap' && !('observation' in event)) return;
-    const found = this.#checks.get(event.run);
-    if (found === undefined) return;
-    found.checker.add(event, receivedMs);
-    found.assignment?.add(event);
-    found.cached = null;
+    this.#checker.add(event, receivedMs);
+    this.#assignment?.add(event);
+    this.#cached = null;
   }
 
   /**
-   * Returns whether each invariant of a run holds, or null if the run was not checked.
+   * Returns whether each invariant holds, or null if the protocol is unknown.
    *
    * Reports from `byzantineNodes` and `removed` nodes are ignored. List `byzantineNodes` in the order of
    * discovery, starting with those proven by signed evidence, because `keepViolations` depends on the order.
    */
-  verdict(
-    run: MonitoredRun,
-    byzantineNodes: readonly NodeId[],
-    removed: readonly NodeId[] = [],
-  ): SafetyReport | null {
-    const found = this.#checks.get(run.id);
-    const protocol = findManifest(run.protocol);
-    if (found === undefined || protocol === null) return null;
-    const tolerated = protocol.faultModel.maxByzantineNodes?.(run.voters.length) ?? 0;
+  verdict(byzantineNodes: readonly NodeId[], removed: readonly NodeId[] = []): SafetyReport | null {
+    const { id, protocol, voters, options } = this.run;
+    const manifest = findManifest(protocol);
+    if (manifest === null) return null;
+    const tolerated = manifest.faultModel.maxByzantineNodes?.(voters.length) ?? 0;
     const key = `${byzantineNodes.join()} ${removed.join()}`;
-    if (found.cached?.byzantineNodes !== key) {
-      const result = found.checker.verdict(new Set([...byzantineNodes, ...removed]));
-      found.cached = {
-        byzantineNodes: key,
-        result: keepViolations(found.checker, result, byzantineNodes, tolerated),
-      };
+    if (this.#cached?.key !== key) {
+      const result = this.#checker.verdict(new Set([...byzantineNodes, ...removed]));
+      this.#cached = { key, result: keepViolations(this.#checker, result, byzantineNodes, tolerated) };
     }
-    const report = found.assignment?.extend(found.cached.result) ?? found.cached.result;
     return {
-      ...report,
-      run: run.id,
+      ...(this.#assignment?.extend(this.#cached.result) ?? this.#cached.result),
+      run: id,
       byzantineTolerated: tolerated,
       excluded: byzantineNodes,
-      disabledRules: listDisabledRules(run.options),
+      disabledRules: listDisabledRules(options),
     };
-  }
-
-  /**
-   * Starts checking a run with the events already stored, since some may have arrived before the run was
-   * known.
-   */
-  #open({ id, protocol, voters, options }: MonitoredRun, storedEvents: readonly TraceEvent[]): void {
-    const checker = new TraceInvariantChecker(listTraceInvariants(protocol, options));
-    const assignment =
-      protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
-    for (const event of storedEvents.filter(({ run }) => run === id)) {
-      checker.add(event);
-      assignment?.add(event);
-    }
-    this.#checks.set(id, { checker, assignment, cached: null });
   }
 }
 

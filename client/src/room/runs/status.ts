@@ -1,12 +1,11 @@
 import type { ClusterStatus } from '../../api/types.js';
 import { findNextMilestone } from '../document/breakpoints.js';
-import type { ObservedRuns } from '../monitor/observed-run.js';
-import { emptyObservedStatus, getRunMembership } from '../monitor/observed-run.js';
+import { type ActiveRunObserver, emptyObservedStatus, getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { listNewcomers } from './table-voters.js';
 
 /** Returns the status of the run in view, from the room's document and the nodes' summaries. */
-export function readClusterStatus(room: Room | null, observed: ObservedRuns | null): ClusterStatus {
+export function readClusterStatus(room: Room | null, observed: ActiveRunObserver | null): ClusterStatus {
   const run = room?.runInView ?? null;
   const isOurs = run !== null && room?.run?.id === run.id;
   // An observer has no node, and none for another group's run, so rely on the document there.

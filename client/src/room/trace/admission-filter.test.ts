@@ -1,7 +1,7 @@
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../testing/api-fixtures.js';
-import { ObservedRuns } from '../monitor/observed-run.js';
+import { ActiveRunObserver } from '../monitor/observed-run.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
 import { type RunMembership, TraceAdmissionFilter, TraceEventBuffer } from './trace-event-buffer.js';
 
@@ -117,18 +117,17 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
   }
 
   test('does not change the observed leader or voters', () => {
-    const observed = new ObservedRuns('a', () => true);
-    observed.addEvents(receiveForgedEvents().events(), ['r']);
+    const observed = new ActiveRunObserver('a', () => true);
+    observed.addEvents(receiveForgedEvents().events(), 'r');
     expect(observed.of('r')?.membership(voters).voters).toEqual(voters);
     expect(observed.of('r')?.clusterStatus(null).leader).toBeNull();
   });
 
   test('does not cause an invariant violation', () => {
     const run = { id: 'r', protocol: 'raft', voters, options: {} };
-    const safety = new SafetyMonitor();
-    safety.addEvents([], [run], () => receiveForgedEvents().events(), 0);
-    expect(safety.verdict(run, [])?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-    expect(safety.verdict(run, [])?.invariants.some(({ verdict }) => verdict === 'holds')).toBe(true);
+    const safety = new SafetyMonitor(run, receiveForgedEvents().events());
+    expect(safety.verdict([])?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(safety.verdict([])?.invariants.some(({ verdict }) => verdict === 'holds')).toBe(true);
   });
 });
 

@@ -10,7 +10,7 @@ import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { isRunSecret } from '../document/breakpoints.js';
-import { findActiveRun, listActiveRuns, type RunEntry } from '../document/document.js';
+import { findActiveRun, getActiveRun } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
 import { findSpare } from '../document/spares.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
@@ -318,10 +318,9 @@ export class TraceExchange {
 
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
   repeatSummary(): void {
-    const runs = listActiveRuns(this.#context.document.version?.document ?? null);
-    const isCurrent = ({ id, faults }: RunEntry): boolean =>
-      id === this.#summaryRun || faults.some((fault) => (this.#summary?.faultCounts[fault.id] ?? 0) > 0);
-    if (runs.some(isCurrent)) this.#routineSummary.request();
+    const run = getActiveRun(this.#context.document.version?.document ?? null);
+    const hasCounts = run?.faults.some(({ id }) => (this.#summary?.faultCounts[id] ?? 0) > 0);
+    if (run?.id === this.#summaryRun || hasCounts) this.#routineSummary.request();
   }
 
   /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */

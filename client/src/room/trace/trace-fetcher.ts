@@ -3,7 +3,7 @@ import { Throttle } from '@quorate/runtime/util';
 import { maxRoomSizeForClientTraces } from '../../api/limits.js';
 import type { TraceScope } from '../../api/types.js';
 import type { Scheduler } from '../../net/index.js';
-import { listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
+import { getActiveRun, type RoomDocument } from '../document/document.js';
 import { hashText } from '../hash-text.js';
 import {
   encodeChunksAfter,
@@ -407,17 +407,13 @@ export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): Reado
   // The room's last run is not shown while its groups work.
   if (document?.groupWork?.assignment && document.group === undefined) return new Set();
   // A run that has just ended is still shown.
-  const last = document?.runs.slice(-1) ?? [];
-  const active = listActiveRuns(document);
-  const all = active.length > 0 ? active : last;
-  const shownRuns = shown === 'run' ? all : [];
-  const serversOf = (runs: readonly RunEntry[]) => runs.flatMap((run) => [...run.voters, ...run.servers]);
+  const run = getActiveRun(document) ?? document?.runs.at(-1);
+  const servers = run === undefined ? [] : [...run.voters, ...run.servers];
+  if (shown !== 'run')
+    return new Set([...(shown === 'own' ? [self] : []), ...servers.filter(isBackedUpHere)]);
   // Closed tabs are included only while they fit, so that turnover does not make a small room count as large.
   const candidates = tabs.length <= maxRoomSizeForClientTraces ? tabs : tabs.filter(isPresent);
   const isSmall = candidates.length <= maxRoomSizeForClientTraces;
-  const isTeaching = document !== null && document.lesson !== null;
-  const showsEveryTab = ({ protocol }: RunEntry): boolean => isSmall || (isTeaching && protocol === 'gossip');
-  const clients = shownRuns.some(showsEveryTab) ? candidates : [];
-  const servers = [...serversOf(shownRuns), ...serversOf(all).filter(isBackedUpHere)];
-  return new Set([...(shown === 'nothing' ? [] : [self]), ...servers, ...clients]);
+  const showsEveryTab = run && (isSmall || (document?.lesson && run.protocol === 'gossip'));
+  return new Set([self, ...servers, ...(showsEveryTab ? candidates : [])]);
 }

@@ -4,8 +4,7 @@ import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import type { RunEntry } from '../document/document.js';
 import { tallyAnswers } from '../document/group-work.js';
-import type { ObservedRuns } from '../monitor/observed-run.js';
-import { getRunMembership } from '../monitor/observed-run.js';
+import { type ActiveRunObserver, getRunMembership } from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 
 type Condition = keyof GroupReport['durationsMs'];
@@ -16,11 +15,11 @@ type Condition = keyof GroupReport['durationsMs'];
  */
 export class GroupReportBuilder {
   readonly #room: Room;
-  readonly #observed: ObservedRuns;
+  readonly #observed: ActiveRunObserver;
   /** The conditions that hold, with the time since which each has held in the same situation. */
   readonly #onsets = new Map<Condition, { readonly situation: string; readonly atMs: number }>();
 
-  constructor(room: Room, observed: ObservedRuns) {
+  constructor(room: Room, observed: ActiveRunObserver) {
     this.#room = room;
     this.#observed = observed;
   }

@@ -7,8 +7,12 @@ import type { DocumentChange } from '../changes/changes.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import { countSpares, findSpare, listSpares } from '../document/spares.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
-import type { ObservedMembership, ObservedRun, ObservedRuns } from '../monitor/observed-run.js';
-import { getRunMembership } from '../monitor/observed-run.js';
+import {
+  type ActiveRunObserver,
+  getRunMembership,
+  type ObservedMembership,
+  type ObservedRun,
+} from '../monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { startGroupRun } from '../runs/new-run.js';
 import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from '../runs/table-voters.js';
@@ -51,7 +55,7 @@ type Plan = {
  */
 export class RunUpkeep {
   readonly #room: Room;
-  readonly #observed: ObservedRuns;
+  readonly #observed: ActiveRunObserver;
   readonly #checking: Throttle;
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
@@ -62,7 +66,7 @@ export class RunUpkeep {
   #request: { readonly leadership: string; readonly voters: readonly NodeId[]; isDone: boolean } | null =
     null;
 
-  constructor(room: Room, observed: ObservedRuns) {
+  constructor(room: Room, observed: ActiveRunObserver) {
     this.#room = room;
     this.#observed = observed;
     this.#checking = new Throttle(

@@ -6,9 +6,9 @@ import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
 import { getCommandWaitReason } from '../../api/wait-reason.js';
 import { maxRequestedRecords } from '../control-plane/messages.js';
-import { listActiveRuns, nodeRunsServer, type RunEntry } from '../document/document.js';
+import { nodeRunsServer, type RunEntry } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
-import type { ObservedRuns } from '../monitor/observed-run.js';
+import type { ActiveRunObserver } from '../monitor/observed-run.js';
 import { listAgreementViolations, SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Room } from '../room.js';
 import { readClusterStatus } from '../runs/status.js';
@@ -37,7 +37,7 @@ type Upkeep = {
  * Starts a room's background work, which a tab does not need in order to join: checking invariants, beginning with
  * the stored trace, and maintaining and reporting on groups.
  */
-export function startUpkeep(room: Room, observed: ObservedRuns): Upkeep {
+export function startUpkeep(room: Room, observed: ActiveRunObserver): Upkeep {
   const reports = new GroupReportBuilder(room, observed);
   room.groupReports.buildReport = () => reports.build();
   new SpareKeeper(room).start();
@@ -46,18 +46,22 @@ export function startUpkeep(room: Room, observed: ObservedRuns): Upkeep {
   reaffirmAfterBreaks(room);
   new RunUpkeep(room, observed).start();
 
-  const safety = new SafetyMonitor();
+  let safety: SafetyMonitor | undefined;
   const { buffer, evidence } = room.trace;
-  const check = (events: readonly TraceEvent[]): void =>
-    safety.addEvents(events, listActiveRuns(room.document), () => buffer.events(), room.page.wallMs());
+  const check = (events: readonly TraceEvent[]): void => {
+    const [run, nowMs] = [room.runInView, room.page.wallMs()];
+    for (const event of events) safety?.addEvent(event, nowMs);
+    if (run !== null && run.id !== safety?.run.id) safety = new SafetyMonitor(run, buffer.events());
+  };
   buffer.on(check);
   if (buffer.events().length > 0) check([]);
   const getVerdict = (run: RunEntry): SafetyReport | null => {
+    if (safety?.run.id !== run.id) return null;
     // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
     const proved = evidence.provenByzantineNodes(run.id);
     const removed = listDistrusted(room.document).filter((node) => nodeRunsServer(run, node));
-    return safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
+    return safety.verdict([...new Set([...proved, ...revealed])], removed);
   };
   announceViolations(room, getVerdict);
   const watchdog = new QuorumWatchdog(room.page.scheduler, () =>
@@ -67,7 +71,7 @@ export function startUpkeep(room: Room, observed: ObservedRuns): Upkeep {
 }
 
 /**
- * Makes the host's tab record in the room document whether agreement is violated in each run. That tab
+ * Makes the host's tab record in the room document whether agreement is violated in the active run. That tab
  * receives every voter's trace anyway, whereas a student's tab has only its own. In a group, the acting member
  * does so.
  */
@@ -76,18 +80,17 @@ function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyRep
   /** Since when this tab has been the one that announces, or null if it is not. */
   let sinceMs: number | null = null;
   const announce = (): void => {
-    if (sinceMs === null) return;
+    const run = room.runInView;
+    if (sinceMs === null || run === null) return;
     const isCaughtUp = scheduler.now() - sinceMs >= traceCatchUpMs;
-    for (const run of listActiveRuns(room.document)) {
-      // Students can cause a violation in such a run, so check it whatever the host's page displays.
-      if (run.protocol === 'custom' || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
-        room.trace.followForScript();
-      const isAgreementViolated = listAgreementViolations(getVerdict(run)).length > 0;
-      if (isAgreementViolated === run.isAgreementViolated || !(isAgreementViolated || isCaughtUp)) continue;
-      room.change({ kind: 'setVerdict', run: run.id, isAgreementViolated }, (error) => {
-        if (error !== null) console.warn(`Could not announce the verdict on ${run.id}: ${error.message}`);
-      });
-    }
+    // Students can cause a violation in such a run, so check it whatever the host's page displays.
+    if (run.protocol === 'custom' || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined)
+      room.trace.followForScript();
+    const isAgreementViolated = listAgreementViolations(getVerdict(run)).length > 0;
+    if (isAgreementViolated === run.isAgreementViolated || !(isAgreementViolated || isCaughtUp)) return;
+    room.change({ kind: 'setVerdict', run: run.id, isAgreementViolated }, (error) => {
+      if (error !== null) console.warn(`Could not announce the verdict on ${run.id}: ${error.message}`);
+    });
   };
   const announcing = new Throttle(announce, () => verdictCheckEveryMs, scheduler);
   const request = (): void => {
