@@ -4,62 +4,48 @@ import { QuorateError } from '../../api/error.js';
 import { getActiveRun, type RoomDocument, setSpeed } from '../document/document.js';
 import { startGenerations } from '../document/group-generation.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
-import { findSpare, listSpares, type Spare } from '../document/spares.js';
-import type { DocumentChange } from './changes.js';
+import { findSpare, listSpares } from '../document/spares.js';
+import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 import { seat } from './group-changes.js';
 import { createPermissionDeniedError } from './permissions.js';
 
 const { maxMembers, maxFormerCoHosts } = signalingLimits;
 
-type AdmissionChange = Extract<
-  DocumentChange,
-  { kind: 'lock' | 'unlock' | 'remove' | 'admit' | 'dismiss' | 'addSpare' }
->;
-
-/** Returns the fields of the room document that a change of the admission rules replaces. */
-export function applyAdmissionChange(
-  version: RoomDocumentVersion,
-  change: AdmissionChange,
-): Partial<RoomDocument> {
-  const { document, coHostList } = version;
-  const { admission, removed, speedOverride } = document;
-  switch (change.kind) {
-    case 'lock':
-      return { admission: { ...startEpoch(admission, change.admitted, removed), locked: true } };
-    case 'unlock':
-      return { admission: { ...admission, locked: false } };
-    case 'remove':
-      return {
-        ...removeMembers(version, change.nodes, change.admitted),
-        ...(speedOverride &&
-          change.nodes.includes(speedOverride.by) &&
-          setSpeed(document, speedOverride.original)),
-      };
-    case 'admit': {
-      const listed = union(admission.listed, [change.node]);
-      if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');
-      return {
-        admission: { ...admission, listed },
-        removed: without(removed, [change.node]),
-        replaced: document.replaced.filter(({ node }) => node !== change.node),
-      };
-    }
-    case 'addSpare':
-      return addSpare(version, change.spare, change.admitted);
-    case 'dismiss': {
-      if (!coHostList.coHosts.includes(change.node)) return {};
-      const formerCoHosts = union(admission.formerCoHosts, [change.node]).slice(-maxFormerCoHosts);
-      return { admission: { ...startEpoch(admission, change.admitted, removed), formerCoHosts } };
-    }
-  }
-}
+/** The changes to the admission rules. */
+export const admissionReducers = {
+  lock: ({ admission, removed }, { admitted }) => ({
+    admission: { ...startEpoch(admission, admitted, removed), locked: true },
+  }),
+  unlock: ({ admission }) => ({ admission: { ...admission, locked: false } }),
+  remove(document, { nodes, admitted }, { version }) {
+    const { speedOverride } = document;
+    return {
+      ...removeMembers(version, nodes, admitted),
+      ...(speedOverride && nodes.includes(speedOverride.by) && setSpeed(document, speedOverride.original)),
+    };
+  },
+  admit({ admission, removed, replaced }, { node }) {
+    const listed = union(admission.listed, [node]);
+    if (listed.length > maxMembers) throw new QuorateError('room-full', 'The room is full.');
+    return {
+      admission: { ...admission, listed },
+      removed: without(removed, [node]),
+      replaced: replaced.filter((key) => key.node !== node),
+    };
+  },
+  addSpare,
+  dismiss({ admission, removed }, { node, admitted }, { version }) {
+    if (!version.coHostList.coHosts.includes(node)) return {};
+    const formerCoHosts = union(admission.formerCoHosts, [node]).slice(-maxFormerCoHosts);
+    return { admission: { ...startEpoch(admission, admitted, removed), formerCoHosts } };
+  },
+} satisfies Partial<Reducers>;
 
 function addSpare(
-  version: RoomDocumentVersion,
-  spare: Spare,
-  admitted: readonly NodeId[],
+  document: RoomDocument,
+  { spare, admitted }: ChangeOf<'addSpare'>,
+  { version }: ChangeContext,
 ): Partial<RoomDocument> {
-  const { document } = version;
   const { node, holder, slot } = spare;
   // The holder may have been removed while this change was queued.
   if (document.removed.includes(holder)) throw createPermissionDeniedError();

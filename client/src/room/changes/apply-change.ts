@@ -1,12 +1,11 @@
 import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
-import { anyNodeWildcard, maxFaults } from '@quorate/runtime/faults';
 import { countHostAppointees, isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../api/error.js';
 import { requireProtocol } from '../../api/require-protocol.js';
 import { findGroupOf } from '../../api/seating.js';
-import { validateVoters } from '../../api/validation.js';
+import { checkFaultCount, listFaultNodes, validateVoters } from '../../api/validation.js';
 import {
   addBreakpoints,
   findPendingBreakpoint,
@@ -27,15 +26,15 @@ import {
   updateRun,
   upsertRun,
 } from '../document/document.js';
-import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
+import { isPollAcceptingAnswers } from '../document/poll.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import { signNextDocumentVersion } from '../document/sign-document.js';
 import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from '../document/signed.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
-import { applyAdmissionChange, unlistIdleSpares } from './admission-changes.js';
-import type { DocumentChange, DocumentChangeKind } from './changes.js';
-import { applyGroupChange, restoreActivity } from './group-changes.js';
-import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
+import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
+import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
+import { groupReducers } from './group-changes.js';
+import { getPollIfRunActive, pollReducers } from './poll-changes.js';
 import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -44,7 +43,6 @@ const maxNewRunBytes = 4 * 1024;
 const maxRunBytes = 24 * 1024;
 
 type Runs = RoomDocument['runs'];
-type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
 export type AppliedChange = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
 /**
@@ -60,7 +58,7 @@ export function applyDocumentChange(
 ): AppliedChange {
   const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
-  const fields = computeChangedFields(version, change, signer, requester);
+  const fields = reduce(change.kind, change, { version, signer, requester });
   if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll } = { ...document, ...fields };
   const coHosts = changeCoHosts(version, change, signer);
@@ -94,146 +92,83 @@ function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
     throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
-function computeChangedFields(
-  version: RoomDocumentVersion,
-  change: DocumentChange,
-  signer: NodeId,
-  requester: NodeId,
+const reducers: Reducers = {
+  start: (document, change, { requester }) => ({ runs: startRun(document, change, requester) }),
+  stop: (document, { run }) => changeRun(document, run, () => ({ running: false })),
+  addServers: (document, change) => limitGrowth(document, addServers(document, change)),
+  retireServers: (document, { run, nodes }) =>
+    changeRun(document, run, ({ servers, retired }) => ({
+      retired: servers.filter((node) => nodes.includes(node) || retired.includes(node)),
+    })),
+  exclude: (document, { run, node, isExcluded }) =>
+    changeRun(document, run, ({ excluded }) => ({
+      excluded: requireGroup(document).members.filter((id) =>
+        id === node ? isExcluded : excluded.includes(id),
+      ),
+    })),
+  pause: (document, change, { requester }) => ({ runs: pauseOrResume(document, change, requester) }),
+  breakpoints: (document, change) => limitGrowth(document, changeBreakpoints(document, change)),
+  breakpointHit: (document, change) => ({ runs: hitBreakpoint(document, change) }),
+  speed(document, { speed }, { version, requester: by }) {
+    const original = document.speedOverride?.original ?? document.speed;
+    return setSpeed(document, speed, isHostOrCoHost(version.policy, by) ? null : { by, original });
+  },
+  faults: (document, change) => limitGrowth(document, changeFaults(document, change)),
+  reveal: (document, change) => changeRun(document, change.run, (run) => revealStrategies(run, change)),
+  endByzantine: (document, { run, node, strategies }) =>
+    changeRun(document, run, ({ revealed }) => ({
+      revealed: revealed.map((entry) =>
+        entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
+      ),
+    })),
+  setVerdict: (document, { run, isAgreementViolated }) =>
+    changeRun(document, run, () => ({ isAgreementViolated })),
+  setLesson(document, { lesson }, { signer }) {
+    if (lesson !== null) assertNoGroupWork(document);
+    return { lesson: lesson && { ...lesson, by: signer } };
+  },
+  // A delayed choice must not take the class back after another teacher has moved on.
+  setLessonView: ({ lesson }, { view, reached }) =>
+    lesson?.status === 'waiting' && lesson.scenes.length === reached ? { lesson: { ...lesson, view } } : {},
+  signalingEnabled: (_, { wanted }) => ({ signalingEnabled: wanted }),
+  setStudentPermissions: (_, { permissions }) => ({ studentPermissions: permissions }),
+  recordParticipation({ groupWork, poll, participation }, { wanted }) {
+    const exempt = (groupWork?.assignment ?? poll)?.serial ?? null;
+    return { participation: wanted ? (participation ?? { exempt }) : null };
+  },
+  setPresets: (_, { presets }) => ({ presets }),
+  hideWord: (document, { word }) => ({ hiddenWords: hideWord(document, word) }),
+  showWord: ({ hiddenWords }, { word }) => ({ hiddenWords: hiddenWords.filter((each) => each !== word) }),
+  rename: (document, { node, name }) => ({ names: renameTab(document, node, name) }),
+  end: ({ runs }) => ({ ended: true, groupWork: null, runs: stopRuns(runs) }),
+  appoint: () => ({}),
+  reaffirm: () => ({}),
+  claimSeat,
+  answerClaim,
+  ...pollReducers,
+  ...groupReducers,
+  ...admissionReducers,
+};
+
+function reduce<Kind extends DocumentChangeKind>(
+  kind: Kind,
+  change: ChangeOf<Kind>,
+  context: ChangeContext,
 ): Partial<RoomDocument> {
-  const { document } = version;
-  switch (change.kind) {
-    case 'start':
-      return { runs: startRun(document, { ...change, run: { ...change.run, startedBy: requester } }) };
-    case 'stop':
-      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
-    case 'addServers':
-      return { runs: limitGrowth(document, addServers(document, change)) };
-    case 'retireServers':
-      return { runs: retireServers(document, change) };
-    case 'exclude':
-      return { runs: excludeMember(document, change) };
-    case 'pause':
-      return { runs: pauseOrResume(document, change, requester) };
-    case 'breakpoints':
-      return { runs: limitGrowth(document, changeBreakpoints(document, change)) };
-    case 'breakpointHit':
-      return { runs: hitBreakpoint(document, change) };
-    case 'speed':
-      return changeSpeed(version, change.speed, requester);
-    case 'faults':
-      return { runs: limitGrowth(document, changeFaults(document, change)) };
-    case 'reveal':
-      return { runs: revealStrategies(document, change) };
-    case 'endByzantine':
-      return { runs: endStrategies(document, change) };
-    case 'setVerdict':
-      return { runs: setVerdict(document, change) };
-    case 'openPoll':
-      assertNoGroupWork(document);
-      return { ...openPoll(document, change.content, signer), ...clearAnswers(document, change) };
-    case 'advancePoll':
-      return advancePoll(document, change.serial, change.phase, change.outcome);
-    case 'recount':
-      return recountPoll(document, change.serial, change);
-    case 'withdraw':
-      return withdrawPoll(document, change.serial);
-    case 'setLesson':
-      if (change.lesson !== null) assertNoGroupWork(document);
-      return { lesson: change.lesson && { ...change.lesson, by: signer } };
-    case 'setLessonView':
-      // A delayed choice must not take the class back after another teacher has moved on.
-      return document.lesson?.status === 'waiting' && document.lesson.scenes.length === change.reached
-        ? { lesson: { ...document.lesson, view: change.view } }
-        : {};
-    case 'claimSeat':
-      return claimSeat(document, change);
-    case 'answerClaim':
-      return answerClaim(version, change, requester);
-    case 'assign':
-      return applyGroupChange(document, keepSeatingForStudent(version, change, requester));
-    case 'restoreActivity':
-      return restoreActivity(document, change);
-    case 'reaffirm':
-      return {};
-    case 'setSeating':
-    case 'seat':
-    case 'join':
-    case 'pauseGroups':
-    case 'moveGroups':
-    case 'setLab':
-    case 'restoreResults':
-    case 'setGroupLesson':
-    case 'callTeacher':
-    case 'answer':
-      return applyGroupChange(document, change);
-    default:
-      return changeSettings(version, change);
-  }
+  return reducers[kind](context.version.document, change, context);
 }
 
-/** A study group's member who is not a co-host may choose the activity, but not who sits where. */
-function keepSeatingForStudent(
-  { document, policy }: RoomDocumentVersion,
-  change: ChangeOf<'assign'>,
-  by: NodeId,
-): ChangeOf<'assign'> {
-  if (change.start === null || document.groupWork === null || isHostOrCoHost(policy, by)) return change;
-  return { ...change, start: { ...change.start, groups: document.groupWork.groups } };
+function changeRun(
+  document: RoomDocument,
+  id: RunId,
+  getFields: (run: RunEntry) => Partial<RunEntry>,
+): Partial<RoomDocument> {
+  return { runs: updateRun(document.runs, id, getFields(requireRun(document, id))) };
 }
 
-type SettingsChange = ChangeOf<
-  | 'signalingEnabled'
-  | 'setStudentPermissions'
-  | 'recordParticipation'
-  | 'setPresets'
-  | 'hideWord'
-  | 'showWord'
-  | 'rename'
-  | 'remove'
-  | 'admit'
-  | 'addSpare'
-  | 'lock'
-  | 'unlock'
-  | 'end'
-  | 'appoint'
-  | 'dismiss'
->;
-
-function changeSettings(version: RoomDocumentVersion, change: SettingsChange): Partial<RoomDocument> {
-  const { document } = version;
-  switch (change.kind) {
-    case 'signalingEnabled':
-      return { signalingEnabled: change.wanted };
-    case 'setStudentPermissions':
-      return { studentPermissions: change.permissions };
-    case 'recordParticipation': {
-      const exempt = (document.groupWork?.assignment ?? document.poll)?.serial ?? null;
-      return { participation: change.wanted ? (document.participation ?? { exempt }) : null };
-    }
-    case 'setPresets':
-      return { presets: change.presets };
-    case 'hideWord':
-      return { hiddenWords: hideWord(document, change.word) };
-    case 'showWord':
-      return { hiddenWords: document.hiddenWords.filter((word) => word !== change.word) };
-    case 'rename':
-      return { names: renameTab(document, change.node, change.name) };
-    case 'lock':
-    case 'unlock':
-    case 'remove':
-    case 'admit':
-    case 'addSpare':
-    case 'dismiss':
-      return applyAdmissionChange(version, change);
-    case 'end':
-      return { ended: true, groupWork: null, runs: stopRuns(document.runs) };
-    case 'appoint':
-      return {};
-  }
-}
-
-function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>): Runs {
-  const runs = replaces === true ? stopRuns(document.runs) : document.runs;
+function startRun(document: RoomDocument, change: ChangeOf<'start'>, startedBy: NodeId): Runs {
+  const run = { ...change.run, startedBy };
+  const runs = change.replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
   const parsed = run.protocol === 'custom' ? run : parseNewRun(run);
   const previous = document.runs.at(-1);
@@ -242,12 +177,10 @@ function startRun(document: RoomDocument, { run, replaces }: ChangeOf<'start'>):
 
 /** Continues the group's experiment in a run that has started only because the table changed. */
 function inheritFaults(run: RunEntry, { faults, revealed }: RunEntry): RunEntry {
-  const remains = (node: NodeId): boolean => node === anyNodeWildcard || run.voters.includes(node);
+  const remains = (node: NodeId): boolean => run.voters.includes(node);
   return {
     ...run,
-    faults: faults.filter(({ fault }) =>
-      (fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to]).every(remains),
-    ),
+    faults: faults.filter(({ fault }) => listFaultNodes(fault).every(remains)),
     revealed: revealed.filter(({ node, ended }) => !ended && remains(node)),
   };
 }
@@ -261,23 +194,12 @@ function parseNewRun(run: RunEntry): RunEntry {
   return { ...run, options: mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options)) };
 }
 
-/** Returns `after`. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */
-function limitGrowth({ runs: before }: RoomDocument, after: Runs): Runs {
+/** Returns the changed runs. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */
+function limitGrowth({ runs: before }: RoomDocument, after: Runs): Partial<RoomDocument> {
   const measure = (runs: Runs): number =>
     computeEncodedLength({ ...runs.findLast(({ running }) => running), options: null });
-  if (measure(after) <= Math.max(maxRunBytes, measure(before))) return after;
+  if (measure(after) <= Math.max(maxRunBytes, measure(before))) return { runs: after };
   throw new QuorateError('too-large', 'The run is too large. Clear its faults and breakpoints.');
-}
-
-/** Discards a group's earlier answers to a poll that is being opened. */
-function clearAnswers({ group }: RoomDocument, { content }: ChangeOf<'openPoll'>): Partial<RoomDocument> {
-  if (group === undefined) return {};
-  return {
-    group: {
-      ...group,
-      answers: group.answers.filter(({ question }) => question !== getPollQuestion(content)),
-    },
-  };
 }
 
 function requireRun(document: RoomDocument, id: RunId): RunEntry {
@@ -293,29 +215,6 @@ function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addS
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
   const retired = run.retired.filter((node) => !servers.includes(node));
   return updateRun(document.runs, id, { servers: all.output, retired });
-}
-
-function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'retireServers'>): Runs {
-  const run = requireRun(document, id);
-  const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
-  return updateRun(document.runs, id, { retired });
-}
-
-function excludeMember(document: RoomDocument, { run: id, node, isExcluded }: ChangeOf<'exclude'>): Runs {
-  const run = requireRun(document, id);
-  const excluded = requireGroup(document).members.filter((member) =>
-    member === node ? isExcluded : run.excluded.includes(member),
-  );
-  return updateRun(document.runs, id, { excluded });
-}
-
-function changeSpeed(
-  { document, policy }: RoomDocumentVersion,
-  speed: number,
-  by: NodeId,
-): Partial<RoomDocument> {
-  const original = document.speedOverride?.original ?? document.speed;
-  return setSpeed(document, speed, isHostOrCoHost(policy, by) ? null : { by, original });
 }
 
 function pauseOrResume(
@@ -355,37 +254,15 @@ function changeFaults(document: RoomDocument, { run: id, end, add }: ChangeOf<'f
   const before = requireRun(document, id).faults;
   const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
   const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
-  if (faults.length > maxFaults) {
-    throw new QuorateError(
-      'bad-fault',
-      `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
-    );
-  }
+  checkFaultCount(faults.length);
   return updateRun(document.runs, id, { faults });
 }
 
-function revealStrategies(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'reveal'>): Runs {
-  const { revealed, servers } = requireRun(document, id);
-  if (!servers.includes(node))
+function revealStrategies(run: RunEntry, { node, strategies }: ChangeOf<'reveal'>): Partial<RunEntry> {
+  if (!run.servers.includes(node))
     throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
-  const others = revealed.filter((entry) => entry.node !== node);
-  return updateRun(document.runs, id, {
-    revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))],
-  });
-}
-
-function endStrategies(
-  document: RoomDocument,
-  { run: id, node, strategies }: ChangeOf<'endByzantine'>,
-): Runs {
-  const revealed = requireRun(document, id).revealed.map((entry) =>
-    entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
-  );
-  return updateRun(document.runs, id, { revealed });
-}
-
-function setVerdict(document: RoomDocument, { run, isAgreementViolated }: ChangeOf<'setVerdict'>): Runs {
-  return updateRun(document.runs, requireRun(document, run).id, { isAgreementViolated });
+  const others = run.revealed.filter((entry) => entry.node !== node);
+  return { revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))] };
 }
 
 function hideWord({ hiddenWords }: RoomDocument, word: string): RoomDocument['hiddenWords'] {

@@ -1,4 +1,4 @@
-import { CounterSchema } from '@quorate/protocols/core';
+import { CounterSchema, type NodeId } from '@quorate/protocols/core';
 import { maxBreakpoints, pauseTriggers } from '@quorate/runtime';
 import { byzantineSpecSchema, maxFaults } from '@quorate/runtime/faults';
 import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/runtime/wire';
@@ -33,6 +33,7 @@ import { LabProgressSchema } from '../document/lab.js';
 import { GroupLessonSchema, LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from '../document/poll.js';
 import { RunIdSchema } from '../document/run-id.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
 import { SpareSchema } from '../document/spares.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
@@ -189,6 +190,23 @@ export const DocumentChangeSchema = v.variant('kind', [
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;
 export type DocumentChangeKind = DocumentChange['kind'];
+export type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
+
+/** The version that a change is applied to, the tab that signs the result, and the tab that asked for it. */
+export type ChangeContext = {
+  readonly version: RoomDocumentVersion;
+  readonly signer: NodeId;
+  readonly requester: NodeId;
+};
+
+/** For each kind of change, a function that returns the fields of the document that the change replaces. */
+export type Reducers = {
+  readonly [Kind in DocumentChangeKind]: (
+    document: RoomDocument,
+    change: ChangeOf<Kind>,
+    context: ChangeContext,
+  ) => Partial<RoomDocument>;
+};
 
 /** The controls that name neither a run nor a revision, and therefore need a precondition. */
 const activityControls: readonly DocumentChangeKind[] = [

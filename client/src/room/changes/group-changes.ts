@@ -1,4 +1,5 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import { initialProgress } from '../../api/labs.js';
 import { findGroupOf, maxGroupMembers, moveToGroup } from '../../api/seating.js';
@@ -15,55 +16,26 @@ import { listMissingAnswers, maxFormerSeats, maxGroupAnswers } from '../document
 import { listLostRounds } from '../document/lab.js';
 import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
 import { requireGroup, requireGroupWork } from './activity-checks.js';
-import type { DocumentChange } from './changes.js';
+import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 
-type GroupChange = Extract<
-  DocumentChange,
-  {
-    kind:
-      | 'setSeating'
-      | 'seat'
-      | 'join'
-      | 'assign'
-      | 'pauseGroups'
-      | 'moveGroups'
-      | 'setLab'
-      | 'restoreResults'
-      | 'setGroupLesson'
-      | 'callTeacher'
-      | 'answer';
-  }
->;
-
-/** Returns the fields that a change to the room's groups, or to one group's progress, replaces. */
-export function applyGroupChange(document: RoomDocument, change: GroupChange): Partial<RoomDocument> {
-  switch (change.kind) {
-    case 'setSeating':
-      return { groupWork: change.seating && { ...change.seating, assignment: null } };
-    case 'seat':
-      return { groupWork: change.seats.reduce(seat, requireGroupWork(document)) };
-    case 'join':
-      return { groupWork: join(requireGroupWork(document), change) };
-    case 'assign':
-      return assign(document, change);
-    case 'pauseGroups':
-      return updateAssignment(document, { paused: change.paused });
-    case 'moveGroups': {
-      const serial = nextCounterValue(document.groupWork?.assignment?.move?.serial ?? 0);
-      return updateAssignment(document, { move: { serial, round: change.round } });
-    }
-    case 'setLab':
-      return { group: setLab(requireGroup(document), change.lab) };
-    case 'restoreResults':
-      return { group: restoreResults(document, change) };
-    case 'setGroupLesson':
-      return { group: setLesson(document, change.lesson) };
-    case 'callTeacher':
-      return { group: { ...requireGroup(document), isCalling: change.isCalling } };
-    case 'answer':
-      return { group: recordAnswer(document, change) };
-  }
-}
+/** The changes to the room's groups and to one group's progress. */
+export const groupReducers = {
+  setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
+  seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
+  join: (document, change) => ({ groupWork: join(requireGroupWork(document), change) }),
+  assign,
+  pauseGroups: (document, { paused }) => updateAssignment(document, { paused }),
+  moveGroups(document, { round }) {
+    const serial = nextCounterValue(document.groupWork?.assignment?.move?.serial ?? 0);
+    return updateAssignment(document, { move: { serial, round } });
+  },
+  setLab: (document, { lab }) => ({ group: setLab(requireGroup(document), lab) }),
+  restoreResults: (document, change) => ({ group: restoreResults(document, change) }),
+  restoreActivity,
+  setGroupLesson: (document, { lesson }) => ({ group: setLesson(document, lesson) }),
+  callTeacher: (document, { isCalling }) => ({ group: { ...requireGroup(document), isCalling } }),
+  answer: (document, change) => ({ group: recordAnswer(document, change) }),
+} satisfies Partial<Reducers>;
 
 type Seat = { readonly node: NodeId; readonly group: number | null };
 
@@ -88,11 +60,14 @@ function join(work: GroupWork, chosen: Seat): GroupWork {
 
 function assign(
   document: RoomDocument,
-  { start }: Extract<GroupChange, { kind: 'assign' }>,
+  { start }: ChangeOf<'assign'>,
+  { version, requester }: ChangeContext,
 ): Partial<RoomDocument> {
   const work = requireGroupWork(document);
   if (start === null) return { groupWork: { ...work, assignment: null } };
-  const { serial, activity, groups } = start;
+  const { serial, activity } = start;
+  // A study group's member who is not a co-host may choose the activity, but not who sits where.
+  const { groups } = isHostOrCoHost(version.policy, requester) ? start : work;
   return {
     groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
     runs: stopRuns(document.runs),
@@ -112,10 +87,7 @@ function setLab(group: GroupState, lab: LabProgress): GroupState {
   throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
 }
 
-function restoreResults(
-  document: RoomDocument,
-  { lab, answers }: Extract<GroupChange, { kind: 'restoreResults' }>,
-): GroupState {
+function restoreResults(document: RoomDocument, { lab, answers }: ChangeOf<'restoreResults'>): GroupState {
   let group = requireGroup(document);
   for (const answer of listMissingAnswers(answers, group))
     if (!isQuestionClosed(document, answer.question)) group = recordAnswer({ ...document, group }, answer);
@@ -166,9 +138,9 @@ function recordAnswer(document: RoomDocument, { question, node, choice }: GroupA
 }
 
 /** Returns the activity of a replaced version, with the removals and the new seats of `document`. */
-export function restoreActivity(
+function restoreActivity(
   document: RoomDocument,
-  { activity }: Extract<DocumentChange, { kind: 'restoreActivity' }>,
+  { activity }: ChangeOf<'restoreActivity'>,
 ): Partial<RoomDocument> {
   if (activity.witnessed <= document.witnessed)
     throw new QuorateError('conflict', 'Another tab has restored the activity.');

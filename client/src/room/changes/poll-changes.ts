@@ -3,20 +3,50 @@ import { QuorateError } from '../../api/error.js';
 import { resumeRun } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, updateRun } from '../document/document.js';
 import {
+  getPollQuestion,
   isPollAcceptingAnswers,
   type Poll,
   type PollContent,
-  type PollOutcome,
   pollPhases,
 } from '../document/poll.js';
+import { assertNoGroupWork } from './activity-checks.js';
+import type { Reducers } from './changes.js';
 
 type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
+
+export const pollReducers = {
+  openPoll(document, { content }, { signer }) {
+    assertNoGroupWork(document);
+    return { ...openPoll(document, content, signer), ...clearAnswers(document, getPollQuestion(content)) };
+  },
+  /** A poll never moves back. Its run resumes when it stops accepting answers, unless `keepsRunPaused` is set. */
+  advancePoll(document, { serial, phase, outcome }) {
+    const poll = requirePoll(document, serial);
+    if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
+      throw new QuorateError('no-poll', 'The poll has already reached that phase.');
+    const isOver = !isPollAcceptingAnswers({ ...poll, phase });
+    const resumesRun = isOver && isPollAcceptingAnswers(poll) && poll.keepsRunPaused !== true;
+    return {
+      poll: { ...poll, phase, outcome },
+      runs: document.runs.map((run) => (resumesRun && run.id === poll.run ? resumeRun(run) : run)),
+    };
+  },
+  recount(document, { serial, first, last }) {
+    const poll = requirePoll(document, serial);
+    return { poll: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
+  },
+  /** A run that was paused for the poll stays paused. */
+  withdraw(document, { serial }) {
+    requirePoll(document, serial);
+    return { poll: null };
+  },
+} satisfies Partial<Reducers>;
 
 /**
  * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
  * that it is about.
  */
-export function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
+function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
   const poll: Poll = {
     ...content,
     serial: nextCounterValue(document.version),
@@ -31,41 +61,10 @@ export function openPoll(document: RoomDocument, content: PollContent, by: NodeI
   return { poll: { ...poll, keepsRunPaused }, runs: updateRun(document.runs, content.run, { paused: true }) };
 }
 
-/**
- * Returns the document fields after moving the poll to a later phase; it never moves back. The run resumes
- * when the poll stops accepting answers, unless `keepsRunPaused` is set.
- */
-export function advancePoll(
-  document: RoomDocument,
-  serial: number,
-  phase: Poll['phase'],
-  outcome: PollOutcome | null,
-): Fields {
-  const poll = requirePoll(document, serial);
-  if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
-    throw new QuorateError('no-poll', 'The poll has already reached that phase.');
-  const isOver = !isPollAcceptingAnswers({ ...poll, phase });
-  const resumesRun = isOver && isPollAcceptingAnswers(poll) && poll.keepsRunPaused !== true;
-  return {
-    poll: { ...poll, phase, outcome },
-    runs: document.runs.map((run) => (resumesRun && run.id === poll.run ? resumeRun(run) : run)),
-  };
-}
-
-/** Returns the poll with corrected counts in its revealed result. */
-export function recountPoll(
-  document: RoomDocument,
-  serial: number,
-  { first, last }: Pick<PollOutcome, 'first' | 'last'>,
-): Pick<Fields, 'poll'> {
-  const poll = requirePoll(document, serial);
-  return { poll: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
-}
-
-/** Returns the document fields after removing the poll. A run that was paused for it stays paused. */
-export function withdrawPoll(document: RoomDocument, serial: number): Partial<Fields> {
-  requirePoll(document, serial);
-  return { poll: null };
+/** Discards a group's earlier answers to a question. */
+function clearAnswers({ group }: RoomDocument, question: string): Partial<RoomDocument> {
+  if (group === undefined) return {};
+  return { group: { ...group, answers: group.answers.filter((answer) => answer.question !== question) } };
 }
 
 /**

@@ -10,9 +10,7 @@ import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare } from '../document/spares.js';
 import { requireGroupWork } from './activity-checks.js';
 import { removeMembers } from './admission-changes.js';
-import type { DocumentChange } from './changes.js';
-
-type ClaimAnswer = Extract<DocumentChange, { kind: 'answerClaim' }>;
+import type { ChangeContext, ChangeOf } from './changes.js';
 
 /** Records a claim in place of the tab's earlier one. */
 export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Partial<RoomDocument> {
@@ -27,11 +25,10 @@ export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Pa
 
 /** Declines a claim, or gives the seat to the claimant and revokes the absent key. It changes no run. */
 export function answerClaim(
-  version: RoomDocumentVersion,
-  { claim: { node, seat }, isConfirmed, admitted, checkpoint }: ClaimAnswer,
-  requester: NodeId,
+  document: RoomDocument,
+  { claim: { node, seat }, isConfirmed, admitted, checkpoint }: ChangeOf<'answerClaim'>,
+  { version, requester }: ChangeContext,
 ): Partial<RoomDocument> {
-  const { document, policy } = version;
   // Several tablemates may confirm at once.
   if (isConfirmed && document.replaced.some((key) => key.node === seat && key.by === node)) return {};
   const work = document.groupWork;
@@ -40,11 +37,11 @@ export function answerClaim(
   if (group === undefined || !work.claims?.some((claim) => claim.node === node && claim.seat === seat))
     throw new QuorateError('conflict', 'That claim has been answered or withdrawn.');
   if (!isConfirmed) return { groupWork: { ...work, claims: listOtherClaims(work, node) } };
-  const isTrusted = isHostOrCoHost(policy, requester);
+  const isTrusted = isHostOrCoHost(version.policy, requester);
   const groupWork = isTrusted ? addCheckpoint(work, group.number, checkpoint) : work;
   const next = replaceKey({ ...document, groupWork }, seat, node, requester);
   // A co-host must be dismissed first. See `maintainGroups`.
-  if (isHostOrCoHost(policy, seat)) return next;
+  if (isHostOrCoHost(version.policy, seat)) return next;
   return { ...next, ...removeMembers({ ...version, document: next }, [seat], admitted) };
 }
 
