@@ -39,7 +39,6 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
 export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
   const { scheduler, verify, isHidden } = options.page;
-  /** Emits when anything in `Room.info()` or the document may have changed. */
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
@@ -49,7 +48,6 @@ export function createRoomComponents(options: RoomOptions) {
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = createQuotas(scheduler, document);
   const ports = { self, scheduler, mesh, identity };
-  /** The dependencies of most of the remaining components. */
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({ ...base, isHidden, browser: options.browser });
   const admitted = new AdmittedMembers(base, options.admitted);
@@ -57,31 +55,31 @@ export function createRoomComponents(options: RoomOptions) {
 
   // Communication with other tabs.
   const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(options) });
-  const records = new SignedRecords({ ...base, presence, controlPlane });
-  const antiEntropy = new AntiEntropy({ ...base, presence, records, controlPlane });
-  const trace = new TraceExchange({ ...base, room: code, verify, isHidden, controlPlane });
-  const tunnels = new Tunnels({ ...base, createTunnelMesh, presence, controlPlane, trace });
+  const services = { ...base, presence, controlPlane };
+  const records = new SignedRecords(services);
+  const antiEntropy = new AntiEntropy({ ...services, records });
+  const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
+  const tunnels = new Tunnels({ ...services, createTunnelMesh, trace });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
-  const links = new RoomLinks({ ...base, isObserver: createNode === null, topology, tunnels });
-  const groupSync = new GroupSync({ ...base, controlPlane });
+  const links = new RoomLinks({ ...services, isObserver: createNode === null, topology, tunnels });
+  const groupSync = new GroupSync(services);
   const clocks = new PeerClocks(scheduler);
   const proposals = new Proposals({
-    ...base,
-    controlPlane,
+    ...services,
     groupSync,
     clocks,
     pingServer: options.pingServer,
   });
-  const groupReports = new GroupReports({ ...base, controlPlane, links, saver, groupSync, antiEntropy });
+  const groupReports = new GroupReports({ ...services, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.
-  const transport = { controlPlane, trace, tunnels, links };
-  const dataPlane = new DataPlane({ ...base, ...transport, createNode, presence, saver });
-  const commands = new RemoteCommands({ ...base, tunnels, links, groupSync, dataPlane, clocks });
+  const transport = { trace, tunnels, links };
+  const dataPlane = new DataPlane({ ...services, ...transport, createNode, saver });
+  const commands = new RemoteCommands({ ...services, tunnels, links, groupSync, dataPlane, clocks });
   const settings = dataPlane.nodeHandle?.settings ?? null;
-  const byzantine = new ByzantineController({ ...base, settings, saver, commands });
-  const answers = new PollAnswers({ ...base, presence, saver, commands });
-  const quotaReports = new QuotaReports({ ...base, commands });
+  const byzantine = new ByzantineController({ ...services, settings, saver, commands });
+  const answers = new PollAnswers({ ...services, saver, commands });
+  const quotaReports = new QuotaReports({ ...services, commands });
 
   document.room.onRejected((from, code, message) =>
     controlPlane.refuse(from, { plane: 'document', code, message }),
@@ -101,10 +99,9 @@ export function createRoomComponents(options: RoomOptions) {
   commands.onPollAnswer((from, answer, done) => answers.receiveAnswer(from, answer, done));
 
   return {
-    ...base,
+    ...services,
     flashed,
-    roundTrips: new RoundTrips({ ...base, controlPlane }),
-    presence,
+    roundTrips: new RoundTrips(services),
     admitted,
     saver,
     ...transport,

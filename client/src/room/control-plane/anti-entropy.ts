@@ -1,12 +1,11 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Scheduler } from '../../net/index.js';
 import { hashText } from '../hash-text.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
 import type { Reachability } from '../tabs/reachability.js';
-import type { Roster, SignedCopy, TabRecord } from '../tabs/roster.js';
+import type { SignedCopy, TabRecord } from '../tabs/roster.js';
 import type { SignedBroadcast } from '../tabs/signed-broadcast.js';
-import type { ControlPlane } from './control-plane.js';
+import type { ControlPlane, RoomServices } from './control-plane.js';
 import { type ControlMessage, ControlMessageError, maxBuckets } from './messages.js';
 
 export type AntiEntropyDependencies = {
@@ -82,21 +81,14 @@ export class AntiEntropy {
   }
 }
 
-type SignedRecordsDependencies = {
-  readonly scheduler: Pick<Scheduler, 'now'>;
-  readonly roster: Roster;
-  readonly presence: TabPresenceTracker;
-  readonly controlPlane: ControlPlane;
-};
-
 /**
  * Verifies the signed records that anti-entropy exchanges. A record from its own tab is verified only when it has
  * to be passed on, which a full mesh rarely needs.
  */
 export class SignedRecords {
-  readonly #context: SignedRecordsDependencies;
+  readonly #context: RoomServices;
 
-  constructor(context: SignedRecordsDependencies) {
+  constructor(context: RoomServices) {
     this.#context = context;
     context.controlPlane.broadcaster.onSignedRecord((record, signed) =>
       context.presence.receiveVerified(record, signed),

@@ -1,9 +1,13 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { decodeValue, WireError } from '@quorate/protocols/encoding';
+import type { Scheduler } from '../../net/index.js';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../net/index.js';
 import { rejectionNoticeRateLimits } from '../rejections.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
+import type { TabPresenceTracker } from '../tabs/presence.js';
+import type { Reachability } from '../tabs/reachability.js';
+import type { Roster } from '../tabs/roster.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
   type ControlMessage,
@@ -15,8 +19,8 @@ import {
   type RoomBroadcast,
   readRejectionNotice,
 } from './messages.js';
-import type { BroadcastVerifierDependencies } from './room-broadcaster.js';
-import { RoomBroadcaster } from './room-broadcaster.js';
+import { type BroadcastVerifierDependencies, RoomBroadcaster } from './room-broadcaster.js';
+import type { RoomQuotas } from './room-quotas.js';
 
 /**
  * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the
@@ -28,6 +32,21 @@ const overQuota = {
   plane: 'control',
   code: 'too-often',
   message: 'this tab has exceeded its quota of messages; wait a few seconds',
+};
+
+/** The dependencies that the components above the control plane have in common. */
+export type RoomServices = {
+  readonly self: NodeId;
+  readonly scheduler: Scheduler;
+  readonly mesh: Mesh;
+  /** Emits when anything in `Room.info()` or the document may have changed. */
+  readonly changed: Listeners<[]>;
+  readonly document: RoomDocuments;
+  readonly roster: Roster;
+  readonly reachability: Reachability;
+  readonly quotas: RoomQuotas;
+  readonly presence: TabPresenceTracker;
+  readonly controlPlane: ControlPlane;
 };
 
 export type ControlPlaneDependencies = GossipOverlayRoomServices &

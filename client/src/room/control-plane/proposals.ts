@@ -1,6 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
-import type { Mesh, Scheduler } from '../../net/index.js';
 import { isController, listSigners } from '../changes/permissions.js';
 import { type GroupKey, isSameGroup } from '../document/group-document.js';
 import { findSpare } from '../document/spares.js';
@@ -11,13 +10,9 @@ import {
   proposalTimeoutMs,
   type Witnesses,
 } from '../replication/proposal.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
-import type { Reachability } from '../tabs/reachability.js';
-import type { Roster } from '../tabs/roster.js';
-import type { ControlPlane } from './control-plane.js';
+import type { RoomServices } from './control-plane.js';
 import type { ControlMessage } from './messages.js';
 import type { PeerClocks } from './peer-clocks.js';
-import type { RoomQuotas } from './room-quotas.js';
 
 const checkEveryMs = 250;
 /** Number of witnesses that are asked at once, and the number that are asked if those have not accepted. */
@@ -39,17 +34,9 @@ type Pending = {
   readonly finish: (outcome: ProposalOutcome) => void;
 };
 
-export type ProposalsDependencies = {
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly quotas: RoomQuotas;
+export type ProposalsDependencies = RoomServices & {
   readonly clocks: PeerClocks;
   readonly pingServer: (onReply: () => void) => void;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly reachability: Reachability;
-  readonly controlPlane: Pick<ControlPlane, 'send'>;
   readonly groupSync: { sendDocument(peer: NodeId): void };
 };
 

@@ -9,13 +9,12 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { BreakpointHit } from '@quorate/runtime';
 import { listIssuers } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../../api/availability.js';
-import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../node/index.js';
 import type { Admission } from '../admission/admission.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listControllers, listNodesWithControlPermission } from '../changes/permissions.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
-import type { RoomQuotas } from '../control-plane/room-quotas.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import {
   findPendingBreakpoint,
   listBreakpointsForNode,
@@ -35,10 +34,7 @@ import type { RoomDocumentVersion } from '../document/signed.js';
 import { listGroupNodes } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RoomLinks } from '../links/room-links.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
-import type { TabPresenceTracker } from '../tabs/presence.js';
-import type { Reachability } from '../tabs/reachability.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
 import { NodePeerTracker } from './node-peers.js';
@@ -56,19 +52,11 @@ const maxTabsWithRequestedLinks = 32;
 /** How long a node stays paused for a reported hit that the document does not record, in real ms. */
 const provisionalPauseMs = 5_000;
 
-export type DataPlaneDependencies = {
-  readonly quotas: RoomQuotas;
-  readonly self: NodeId;
-  readonly mesh: Mesh;
-  readonly scheduler: Pick<Scheduler, 'after'>;
+export type DataPlaneDependencies = RoomServices & {
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   readonly admission: Admission;
-  readonly document: RoomDocuments;
-  readonly reachability: Reachability;
-  readonly presence: TabPresenceTracker;
   readonly saver: Pick<RoomSaver, 'keptRuns' | 'save'>;
-  readonly controlPlane: ControlPlane;
   readonly trace: TraceExchange;
   readonly tunnels: Tunnels;
   readonly links: RoomLinks;

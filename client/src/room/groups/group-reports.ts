@@ -1,18 +1,14 @@
 import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
-import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../changes/permissions.js';
 import type { AntiEntropy } from '../control-plane/anti-entropy.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { GroupKey } from '../document/group-document.js';
 import { getGeneration } from '../document/group-generation.js';
 import type { RoomLinks } from '../links/room-links.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
 import type { RoomSaver } from '../room-saver.js';
-import type { Reachability } from '../tabs/reachability.js';
-import type { Roster } from '../tabs/roster.js';
 import type { GroupSync } from './group-sync.js';
 
 /** The interval at which a group's report is compared with the last one sent, in real ms. */
@@ -37,14 +33,7 @@ type Received = {
 
 type Progress = Pick<Received, 'report' | 'witnessed'>;
 
-export type GroupReportsDependencies = {
-  readonly self: NodeId;
-  readonly scheduler: Scheduler;
-  readonly changed: Listeners<[]>;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly reachability: Reachability;
-  readonly controlPlane: Pick<ControlPlane, 'send'>;
+export type GroupReportsDependencies = RoomServices & {
   readonly links: Pick<RoomLinks, 'setReporting'>;
   readonly saver: RoomSaver;
   readonly antiEntropy: Pick<AntiEntropy, 'sendRecords'>;

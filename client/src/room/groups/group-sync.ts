@@ -1,20 +1,16 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
 import type { CurrentGroup } from '../../api/types.js';
-import { Listeners, type Mesh, type Scheduler } from '../../net/index.js';
+import { Listeners } from '../../net/index.js';
 import { getRoomRole, isController, listSigners } from '../changes/permissions.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
-import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { isSameGroup } from '../document/group-document.js';
 import { findSpare, listGroupNodes } from '../document/spares.js';
 import { createFailureLogger } from '../done-callback.js';
 import { hashText } from '../hash-text.js';
 import type { GroupDocumentReplica } from '../replication/group-replica.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from '../tabs/acting-tab.js';
-import type { Reachability } from '../tabs/reachability.js';
-import type { Roster } from '../tabs/roster.js';
 
 /**
  * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of
@@ -26,18 +22,6 @@ const visitorTimeoutMs = 12_000;
 
 type GroupMessage = Extract<ControlMessage, { type: 'group' }>;
 
-export type GroupSyncDependencies = {
-  readonly quotas: RoomQuotas;
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly changed: Listeners<[]>;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly reachability: Reachability;
-  readonly controlPlane: Pick<ControlPlane, 'send'>;
-};
-
 /**
  * Exchanges a group's document among its members and visitors, and determines which member acts for the group.
  * A visitor is a teacher or a projector page that has opened the group.
@@ -46,7 +30,7 @@ export class GroupSync {
   readonly #met = new Listeners<[peer: NodeId]>();
   /** Subscribes to the first contact with each member or visitor, which has missed this tab's broadcasts. */
   readonly onMet = this.#met.add;
-  readonly #context: GroupSyncDependencies;
+  readonly #context: RoomServices;
   #replica: GroupDocumentReplica | null = null;
   /** The linked tabs that follow the same document. The value is true once this tab has their version. */
   readonly #contacts = new Map<NodeId, boolean>();
@@ -56,7 +40,7 @@ export class GroupSync {
   #isCaughtUp = false;
   #isResigning = false;
 
-  constructor(context: GroupSyncDependencies) {
+  constructor(context: RoomServices) {
     this.#context = context;
     context.document.onGroupSigned(() => {
       for (const peer of this.#peers) this.sendDocument(peer);

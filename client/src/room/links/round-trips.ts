@@ -1,24 +1,14 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Mesh, Scheduler } from '../../net/index.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
-import type { Reachability } from '../tabs/reachability.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 
 /** Interval between two readings of a watched link, in real ms. */
 const pollIntervalMs = 1_000;
 
-type RoundTripsDependencies = {
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'after'>;
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly reachability: Pick<Reachability, 'responds' | 'isInAudience'>;
-  readonly controlPlane: Pick<ControlPlane, 'send' | 'onMessage'>;
-};
-
 /** Shares the measured round-trip times of links on request. They change too often for the tabs' records. */
 export class RoundTrips {
-  readonly #context: RoundTripsDependencies;
+  readonly #context: RoomServices;
 
-  constructor(context: RoundTripsDependencies) {
+  constructor(context: RoomServices) {
     const { controlPlane, reachability } = context;
     this.#context = context;
     controlPlane.onMessage((from, message) => {

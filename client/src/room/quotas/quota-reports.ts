@@ -1,11 +1,9 @@
 import type { NodeId, QuotaOverrun } from '@quorate/protocols/core';
 import type { QuotaReport } from '../../api/types.js';
-import type { Listeners, Scheduler } from '../../net/index.js';
 import { listSigners } from '../changes/permissions.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import { findSpare } from '../document/spares.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
-import type { Reachability } from '../tabs/reachability.js';
 
 /** A continuing overrun is reported again after this many real ms. */
 const repeatMs = 30_000;
@@ -21,12 +19,7 @@ type Entry = QuotaOverrun & {
   readonly sentTo: Set<NodeId>;
 };
 
-export type QuotaReportsDependencies = {
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now'>;
-  readonly changed: Listeners<[]>;
-  readonly document: RoomDocuments;
-  readonly reachability: Pick<Reachability, 'isPresent'>;
+export type QuotaReportsDependencies = RoomServices & {
   readonly commands: Pick<RemoteCommands, 'reportOverrun'>;
 };
 

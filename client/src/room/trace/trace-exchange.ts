@@ -3,12 +3,11 @@ import { findManifest } from '@quorate/protocols/manifest';
 import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 import { Throttle } from '@quorate/runtime/util';
 import type { TraceScope } from '../../api/types.js';
-import { type Mesh, type Scheduler, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
+import { SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
 import { getRoomRole, listSigners } from '../changes/permissions.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';
-import type { RoomQuotas } from '../control-plane/room-quotas.js';
 import { isRunSecret } from '../document/breakpoints.js';
 import { findActiveRun, getActiveRun } from '../document/document.js';
 import { listDistrusted } from '../document/replaced-keys.js';
@@ -17,7 +16,7 @@ import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-l
 import type { RoomDocuments } from '../replication/room-documents.js';
 import { chooseActingTabs } from '../tabs/acting-tab.js';
 import type { Reachability } from '../tabs/reachability.js';
-import { findRoute, type Roster } from '../tabs/roster.js';
+import { findRoute } from '../tabs/roster.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 import { selectNodesToSubscribeTo, TraceFetcher } from './trace-fetcher.js';
 import { computeTraceFrameCost } from './trace-quota.js';
@@ -76,18 +75,11 @@ type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 /** Replaces a node's periodic summary in a secret run. It shows only that the tab is awake. */
 const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
 
-export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly quotas: RoomQuotas;
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** Returns true if the page is not visible. */
-  readonly isHidden: () => boolean;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly reachability: Reachability;
-  readonly controlPlane: ControlPlane;
-};
+export type TraceExchangeDependencies = RoomServices &
+  Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
+    /** Returns true if the page is not visible. */
+    readonly isHidden: () => boolean;
+  };
 
 /**
  * Exchanges trace events between tabs. It serves this node's trace to subscribers, fetches the traces that

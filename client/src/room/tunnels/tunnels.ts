@@ -3,25 +3,19 @@ import { isWorkingLinkState } from '../../api/link-path.js';
 import {
   type FrameLane,
   Listeners,
-  type Mesh,
   PeerProtocolViolation,
-  type Scheduler,
   type SendOutcome,
   type SingleTransportMesh,
   type TunnelMeshFactory,
 } from '../../net/index.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import {
   type ControlMessage,
   decodeControlMessage,
   encodeControlMessage,
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
-import type { RoomQuotas } from '../control-plane/room-quotas.js';
-import type { RoomDocuments } from '../replication/room-documents.js';
-import type { TabPresenceTracker } from '../tabs/presence.js';
-import type { Reachability } from '../tabs/reachability.js';
-import { maxTabs, type Roster, type TabRecord } from '../tabs/roster.js';
+import { maxTabs, type TabRecord } from '../tabs/roster.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
 
@@ -49,18 +43,11 @@ const asleepFailureWeight = 0.05;
 const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
-export type TunnelsDependencies = Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
-  readonly controlPlane: Pick<ControlPlane, 'onLinkChange'>;
-  readonly reachability: Pick<Reachability, 'slowdown'>;
-  readonly quotas: RoomQuotas;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'on'>;
-  readonly createTunnelMesh: TunnelMeshFactory;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly presence: TabPresenceTracker;
-  readonly trace: TraceExchange;
-};
+export type TunnelsDependencies = RoomServices &
+  Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
+    readonly createTunnelMesh: TunnelMeshFactory;
+    readonly trace: TraceExchange;
+  };
 
 /**
  * Manages this tab's tunnels: authenticated, encrypted connections whose packets are forwarded by other tabs.
