@@ -17,11 +17,13 @@ type MetricSources = {
   readonly refusals: RefusalLog;
 };
 
+type Metric = [name: string, help: string, value: number | ReadonlyMap<string, number>];
+
 /**
  * Formats one metric, either a single value or one value per `reason` label. By Prometheus convention, a name
  * ending in `_total` is a counter.
  */
-function formatMetric(name: string, help: string, value: number | ReadonlyMap<string, number>): string[] {
+function formatMetric([name, help, value]: Metric): string[] {
   return [
     `# HELP ${name} ${help}`,
     `# TYPE ${name} ${name.endsWith('_total') ? 'counter' : 'gauge'}`,
@@ -35,51 +37,33 @@ function formatMetric(name: string, help: string, value: number | ReadonlyMap<st
  * Returns the server's metrics in the Prometheus text format. They contain only counts and nothing that
  * identifies a user.
  */
-export function formatMetrics({
-  io,
-  rooms,
-  cluster,
-  roomService,
-  router,
-  backlog,
-  refusals,
-}: MetricSources): string {
+export function formatMetrics(sources: MetricSources): string {
+  const { io, rooms, cluster, roomService, router, backlog, refusals } = sources;
   const { relay } = router;
   const { user, system } = process.cpuUsage();
-  return [
-    ...formatMetric(
-      'quorate_rooms',
-      'Rooms in the server cluster, including recently emptied rooms.',
-      rooms.size,
-    ),
-    ...formatMetric('quorate_members', 'Room members connected to this server.', rooms.localClaims().length),
-    ...formatMetric('quorate_connections', 'Connections to this server.', io.engine.clientsCount),
-    ...formatMetric(
-      'quorate_servers',
-      'Reachable servers in the cluster, including this one.',
-      cluster.serverCount,
-    ),
-    ...formatMetric(
+  const metrics: Metric[] = [
+    ['quorate_rooms', 'Rooms in the server cluster, including recently emptied rooms.', rooms.size],
+    ['quorate_members', 'Room members connected to this server.', rooms.localClaims().length],
+    ['quorate_connections', 'Connections to this server.', io.engine.clientsCount],
+    ['quorate_servers', 'Reachable servers in the cluster, including this one.', cluster.serverCount],
+    [
       'quorate_redis_down',
       '1 while Redis is unreachable or refuses commands.',
       Number(cluster.isDisconnected),
-    ),
-    ...formatMetric('quorate_signals_relayed_total', 'Signals forwarded.', router.signalsRelayed),
-    ...formatMetric('quorate_refusals_total', 'Refused requests, by reason.', refusals.counts),
-    ...formatMetric(
+    ],
+    ['quorate_signals_relayed_total', 'Signals forwarded.', router.signalsRelayed],
+    ['quorate_refusals_total', 'Refused requests, by reason.', refusals.counts],
+    [
       'quorate_attempts_delayed_total',
       'Open and join attempts delayed by the per-address limit.',
       roomService.attempts.delayedCount,
-    ),
-    ...formatMetric('quorate_relay_packets_total', 'Relay packets forwarded.', relay.forwarded.packets),
-    ...formatMetric('quorate_relay_bytes_total', 'Bytes of relay packets forwarded.', relay.forwarded.bytes),
-    ...formatMetric('quorate_relay_dropped_total', 'Relay packets dropped, by reason.', relay.dropped),
-    ...formatMetric('quorate_queued_bytes', 'Bytes queued for sending to clients.', backlog.bytes),
-    ...formatMetric('process_cpu_seconds_total', 'User and system CPU time.', (user + system) / 1e6),
-    ...formatMetric(
-      'process_resident_memory_bytes',
-      'Resident memory size in bytes.',
-      process.memoryUsage.rss(),
-    ),
-  ].join('\n');
+    ],
+    ['quorate_relay_packets_total', 'Relay packets forwarded.', relay.forwarded.packets],
+    ['quorate_relay_bytes_total', 'Bytes of relay packets forwarded.', relay.forwarded.bytes],
+    ['quorate_relay_dropped_total', 'Relay packets dropped, by reason.', relay.dropped],
+    ['quorate_queued_bytes', 'Bytes queued for sending to clients.', backlog.bytes],
+    ['process_cpu_seconds_total', 'User and system CPU time.', (user + system) / 1e6],
+    ['process_resident_memory_bytes', 'Resident memory size in bytes.', process.memoryUsage.rss()],
+  ];
+  return metrics.flatMap(formatMetric).join('\n');
 }

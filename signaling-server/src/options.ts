@@ -123,81 +123,84 @@ function parseProxy(text: string, previous: readonly string[]): readonly string[
   return [...previous, text];
 }
 
-function addIceOptions(command: Command): Command {
-  return command
-    .addOption(
-      new Option(
-        '--ice <server>',
-        'ICE server, as stun:HOST:PORT or as JSON (one {"urls":..., "username":..., "credential":...} object or an array); may be repeated',
-      )
-        .argParser(parseIce)
-        .default([], 'none, which is enough on a LAN'),
-    )
-    .addOption(
-      new Option(
-        '--turn <host>',
-        `hostname of your coturn server (UDP 3478, TCP and TLS 443), or a single turn: or turns: URL; may be repeated. The shared secret is read from ${turnSecretEnvName}`,
-      )
-        .argParser(parseTurn)
-        .default([], 'none'),
-    )
-    .addOption(
-      new Option(
-        '--stun <port>',
-        'UDP port of the built-in STUN server, or off; on many school networks, tabs need it to connect directly',
-      )
-        .argParser(parseStun)
-        .default(undefined, 'same as --port, or a free port if that is in use'),
-    );
-}
+const listGeneralOptions = (staticDefault: string) => [
+  new Option('-p, --port <number>', 'port to listen on; 0 picks a free port')
+    .argParser(parsePort)
+    .default(3000),
+  new Option('--host <address>', 'address to listen on; 127.0.0.1 accepts local connections only').default(
+    '0.0.0.0',
+  ),
+  new Option('--members <number>', 'maximum number of tabs in a room, including watchers')
+    .argParser(parseMembers)
+    .default(defaultServerLimits.maxMembers),
+  new Option('--relay <state>', 'relay encrypted packets between tabs that cannot connect directly')
+    .choices(['on', 'off'])
+    .default('on'),
+  new Option(
+    '--origin <origin>',
+    'also accept pages from this origin, such as a statically hosted client; may be repeated',
+  )
+    .argParser(parseOriginOption)
+    .default([], "only the server's own origin"),
+  new Option('--static <dir>', 'directory of the built client').default(staticDefault, 'the bundled client'),
+  new Option('--no-solutions', 'leave out the reference solutions of the programming assignments'),
+  new Option('--site <dir>', 'write the static site to this new directory, instead of starting the server'),
+];
 
-function addHttpsOptions(command: Command): Command {
-  return command
-    .addOption(
-      new Option(
-        '--https',
-        'serve HTTPS with a self-signed certificate stored in ~/.quorate, so that phones keep their screens on; each browser shows a warning first',
-      )
-        .conflicts(['cert', 'key'])
-        .default(false),
-    )
-    .addOption(
-      new Option(
-        '--cert <file>',
-        'serve HTTPS with this certificate chain (PEM, server certificate first)',
-      ).default(undefined, 'none: plain HTTP'),
-    )
-    .addOption(new Option('--key <file>', 'private key for --cert (PEM)'));
-}
+const iceOptions = [
+  new Option(
+    '--ice <server>',
+    'ICE server, as stun:HOST:PORT or as JSON (one {"urls":..., "username":..., "credential":...} object or an array); may be repeated',
+  )
+    .argParser(parseIce)
+    .default([], 'none, which is enough on a LAN'),
+  new Option(
+    '--turn <host>',
+    `hostname of your coturn server (UDP 3478, TCP and TLS 443), or a single turn: or turns: URL; may be repeated. The shared secret is read from ${turnSecretEnvName}`,
+  )
+    .argParser(parseTurn)
+    .default([], 'none'),
+  new Option(
+    '--stun <port>',
+    'UDP port of the built-in STUN server, or off; on many school networks, tabs need it to connect directly',
+  )
+    .argParser(parseStun)
+    .default(undefined, 'same as --port, or a free port if that is in use'),
+];
 
-function addClusterOptions(command: Command): Command {
-  return command
-    .addOption(
-      new Option(
-        '--redis <url>',
-        'share rooms with all servers that use this Redis, given as redis://[:PASSWORD@]HOST[:PORT] or rediss://...',
-      ).env('QUORATE_REDIS'),
-    )
-    .addOption(
-      new Option(
-        '--trust-proxy <address>',
-        'trust X-Forwarded-For and X-Forwarded-Host from this address or network (10.0.0.0/8, loopback, uniquelocal); may be repeated',
-      )
-        .argParser(parseProxy)
-        .default([], 'none'),
-    )
-    .addOption(
-      new Option(
-        '--drain <seconds>',
-        'on shutdown, keep serving for this long while /readyz fails, so that a load balancer sends new clients elsewhere',
-      )
-        .argParser(parseSeconds)
-        .default(0),
-    )
-    .addOption(
-      new Option('--log-level <level>', 'log level; logs go to stderr').choices(logLevels).default('warn'),
-    );
-}
+const httpsOptions = [
+  new Option(
+    '--https',
+    'serve HTTPS with a self-signed certificate stored in ~/.quorate, so that phones keep their screens on; each browser shows a warning first',
+  )
+    .conflicts(['cert', 'key'])
+    .default(false),
+  new Option(
+    '--cert <file>',
+    'serve HTTPS with this certificate chain (PEM, server certificate first)',
+  ).default(undefined, 'none: plain HTTP'),
+  new Option('--key <file>', 'private key for --cert (PEM)'),
+];
+
+const clusterOptions = [
+  new Option(
+    '--redis <url>',
+    'share rooms with all servers that use this Redis, given as redis://[:PASSWORD@]HOST[:PORT] or rediss://...',
+  ).env('QUORATE_REDIS'),
+  new Option(
+    '--trust-proxy <address>',
+    'trust X-Forwarded-For and X-Forwarded-Host from this address or network (10.0.0.0/8, loopback, uniquelocal); may be repeated',
+  )
+    .argParser(parseProxy)
+    .default([], 'none'),
+  new Option(
+    '--drain <seconds>',
+    'on shutdown, keep serving for this long while /readyz fails, so that a load balancer sends new clients elsewhere',
+  )
+    .argParser(parseSeconds)
+    .default(0),
+  new Option('--log-level <level>', 'log level; logs go to stderr').choices(logLevels).default('warn'),
+];
 
 /**
  * Creates the command-line parser. On an invalid argument it prints one line to stderr and exits; it also
@@ -206,43 +209,6 @@ function addClusterOptions(command: Command): Command {
 export function createCommandLineParser(staticDefault: string): Command {
   const command = new Command()
     .description('Serves the Quorate web app and runs the signaling server that connects its tabs.')
-    .addOption(
-      new Option('-p, --port <number>', 'port to listen on; 0 picks a free port')
-        .argParser(parsePort)
-        .default(3000),
-    )
-    .addOption(
-      new Option(
-        '--host <address>',
-        'address to listen on; 127.0.0.1 accepts local connections only',
-      ).default('0.0.0.0'),
-    )
-    .addOption(
-      new Option('--members <number>', 'maximum number of tabs in a room, including watchers')
-        .argParser(parseMembers)
-        .default(defaultServerLimits.maxMembers),
-    )
-    .addOption(
-      new Option('--relay <state>', 'relay encrypted packets between tabs that cannot connect directly')
-        .choices(['on', 'off'])
-        .default('on'),
-    )
-    .addOption(
-      new Option(
-        '--origin <origin>',
-        'also accept pages from this origin, such as a statically hosted client; may be repeated',
-      )
-        .argParser(parseOriginOption)
-        .default([], "only the server's own origin"),
-    )
-    .addOption(
-      new Option('--static <dir>', 'directory of the built client').default(
-        staticDefault,
-        'the bundled client',
-      ),
-    )
-    .option('--no-solutions', 'leave out the reference solutions of the programming assignments')
-    .option('--site <dir>', 'write the static site to this new directory, instead of starting the server')
     .addHelpText(
       'after',
       '\nEndpoints for operators: /healthz (liveness), /readyz (readiness), /metrics (Prometheus).',
@@ -253,5 +219,12 @@ export function createCommandLineParser(staticDefault: string): Command {
       outputError: (text, write) =>
         write(`${text.trim().replaceAll('\n', ' ').replace(/\.?$/, '.')} See --help.\n`),
     });
-  return addClusterOptions(addHttpsOptions(addIceOptions(command)));
+  for (const option of [
+    ...listGeneralOptions(staticDefault),
+    ...iceOptions,
+    ...httpsOptions,
+    ...clusterOptions,
+  ])
+    command.addOption(option);
+  return command;
 }

@@ -16,7 +16,11 @@ export function findVoterSetWithoutMajority(
 }
 
 /** Returns whether a fault cuts the link between a leader and a node in either direction. */
-export function isLinkCut(faults: readonly FaultWithId[], leader: string | null, node: string): boolean {
+export function isLinkCut(
+  faults: readonly Pick<FaultWithId, 'fault'>[],
+  leader: string | null,
+  node: string,
+): boolean {
   return faults.some(
     ({ fault }) =>
       leader !== null &&

@@ -1,8 +1,8 @@
 import { byzantineQuorumSize, majority, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
-import { affectsLink } from '@quorate/runtime/faults';
 import { isNodeUp } from './availability.js';
 import { findConnectedComponents } from './connected-components.js';
+import { isLinkCut } from './majorities.js';
 import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
 /** The reason why a command has no response yet, as far as this tab knows. */
@@ -38,11 +38,7 @@ export function getCommandWaitReason(
   if (!isQuorum(up)) return 'no-majority';
 
   const self = tabs.find((tab) => tab.self)?.id ?? '';
-  const areLinked = (a: NodeId, b: NodeId): boolean =>
-    a === b ||
-    !faults.some(
-      ({ fault }) => fault.kind === 'cut' && (affectsLink(fault, a, b) || affectsLink(fault, b, a)),
-    );
+  const areLinked = (a: NodeId, b: NodeId): boolean => a === b || !isLinkCut(faults, a, b);
   const sides = findConnectedComponents(
     up.filter((node) => voters.includes(node) || incoming.includes(node)),
     areLinked,

@@ -6,7 +6,7 @@ export { createSimplePeerConnectionFactory } from './browser/simple-peer-connect
 export { type FrameLane, PeerProtocolViolation } from './framing/index.js';
 export type { Connection, ConnectionEvents } from './mesh/connection.js';
 export { FairTaskQueue } from './mesh/fair-task-queue.js';
-export type { MeshIdentityProvider } from './mesh/identity.js';
+export type { MeshIdentityProvider, SignatureVerifier } from './mesh/identity.js';
 export { Listeners } from './mesh/listeners.js';
 export { createMesh } from './mesh/mesh.js';
 export type { RelayPacketTransport } from './relay/ports.js';

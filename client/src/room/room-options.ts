@@ -1,11 +1,17 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { QuorateError } from '../api/error.js';
-import type { Mesh, MeshIdentityProvider, Scheduler, TunnelMeshFactory } from '../net/index.js';
+import type {
+  Mesh,
+  MeshIdentityProvider,
+  Scheduler,
+  SignatureVerifier,
+  TunnelMeshFactory,
+} from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission } from './admission/admission.js';
 import type { StoredMembers } from './admission/admitted-members.js';
 import type { OverlayLoader } from './control-plane/lazy-overlay.js';
-import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
+import type { RoomDocumentVersion, Signer } from './document/signed.js';
 import type { DoneCallback } from './done-callback.js';
 import type { ChangeLoader } from './replication/document-replica.js';
 import type { PersistedRoomState } from './stored-state.js';
@@ -45,7 +51,7 @@ export type SpareLaunch = {
 export type SpareLauncher = (launch: SpareLaunch) => () => void;
 
 /** The dependencies and initial state of a `Room`. */
-export type RoomOptions = {
+export type RoomOptions = Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'recovery'> & {
   readonly self: NodeId;
   readonly code: string;
   /** Signs with this tab's key. Null if the page only observes. */
@@ -73,10 +79,6 @@ export type RoomOptions = {
   readonly setSignalingEnabled: (wanted: boolean) => void;
   /** Calls `onReply` if the signaling server replies to a request that is sent now. */
   readonly pingServer: (onReply: () => void) => void;
-  readonly byzantine: PersistedRoomState['byzantine'];
-  readonly answers: PersistedRoomState['answers'];
-  readonly groups: PersistedRoomState['groups'];
-  readonly recovery: PersistedRoomState['recovery'];
   readonly save: (state: PersistedRoomState, done: DoneCallback) => void;
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
   readonly maxFullMeshSize: number | undefined;

@@ -166,8 +166,7 @@ export class Room {
 
   /** True if this tab is the host or, in the host's absence, the first co-host that responds. */
   get isActingHost(): boolean {
-    const { version } = this.#components.document;
-    return version !== null && this.reachability.findActingTab(listSigners(version)) === this.self;
+    return this.reachability.findActingTab(listSigners(this.#components.document.version)) === this.self;
   }
 
   /** True if this tab may control the cluster: as host, co-host, group member or student with full permissions. */

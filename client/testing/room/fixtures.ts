@@ -1,6 +1,6 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/protocols/core';
-import { Listeners } from '../../src/net/index.js';
+import { Listeners, type SignatureVerifier } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
 import { applyDocumentChange } from '../../src/room/changes/apply-change.js';
@@ -10,7 +10,7 @@ import { encodeBroadcast } from '../../src/room/control-plane/room-broadcaster.j
 import { createRoomDocument, type RunEntry } from '../../src/room/document/document.js';
 import type { Poll } from '../../src/room/document/poll.js';
 import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
-import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../../src/room/document/signed.js';
+import type { RoomDocumentVersion, Signer } from '../../src/room/document/signed.js';
 import type { DoneCallback } from '../../src/room/done-callback.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
 import type { PageEnvironment } from '../../src/room/room-options.js';

@@ -1,5 +1,13 @@
 import type { Ticket } from '@quorate/runtime/wire';
 
+/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
+export type SignatureVerifier = (
+  publicKey: Uint8Array,
+  bytes: Uint8Array,
+  signature: Uint8Array,
+  done: (isValid: boolean) => void,
+) => void;
+
 /**
  * Provides this tab's identity and verifies the identities of peers. It returns results through callbacks,
  * because signing and verifying may be asynchronous or run on another thread.
@@ -20,11 +28,5 @@ export type MeshIdentityProvider = {
   randomBytes(length: number): Uint8Array<ArrayBuffer>;
   /** Signs the bytes and calls `done` with the signature, or with null if the browser failed to sign. */
   sign(bytes: Uint8Array, done: (signature: Uint8Array | null) => void): void;
-  /** Calls `done` with whether `signature` is a valid signature of `bytes` under `publicKey`. */
-  verify(
-    publicKey: Uint8Array,
-    bytes: Uint8Array,
-    signature: Uint8Array,
-    done: (isValid: boolean) => void,
-  ): void;
+  readonly verify: SignatureVerifier;
 };

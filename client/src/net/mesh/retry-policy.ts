@@ -1,7 +1,8 @@
 import { isAuthFailureReason, type SignalRoute } from '../types.js';
-import type { ConnectionAttempt } from './attempt.js';
 import type { LinkEndReason } from './link.js';
 import type { PeerConnectorDependencies } from './peer-context.js';
+
+type EndedAttempt = { readonly upAtMs: number | null; readonly route: SignalRoute };
 
 const BACKOFF_BASE_MS = 500;
 const MAX_BACKOFF_MS = 15_000;
@@ -88,7 +89,7 @@ export class RetryPolicy {
     if (route.by === 'server') this.#distrustServer(false);
   }
 
-  recordEnd({ upAtMs, route }: ConnectionAttempt, { reason, problem }: LinkEndReason): void {
+  recordEnd({ upAtMs, route }: EndedAttempt, { reason, problem }: LinkEndReason): void {
     if (upAtMs !== null && this.#now() - upAtMs >= STABLE_AFTER_MS) this.#failures = 0;
     // A link that was replaced or is no longer wanted does not count as a failure.
     if (reason !== 'replaced' && reason !== 'released') this.#failures += 1;

@@ -193,7 +193,8 @@ export class NodeWorker {
       ...this.#ports,
       incarnation: message.incarnation,
       configureTrace: (everyMs, limits) => this.#node?.runtime.configureTrace(everyMs, limits),
-      faultCounts: () => this.#faultCounts(),
+      faultCounts: () =>
+        (this.#newestRun === null ? null : this.#node?.runtime.run(this.#newestRun))?.faultCounts() ?? {},
       decidedSummary: (run) => {
         const { recentCommands = [], tally = [] } = this.#node?.runtime.run(run) ?? {};
         return { decided: recentCommands, tally };
@@ -252,13 +253,6 @@ export class NodeWorker {
           reason: error.message,
         }),
     };
-  }
-
-  /** Returns how many messages each injected fault has affected in the newest run, by fault id. */
-  #faultCounts(): { readonly [fault: string]: number } {
-    return (
-      (this.#newestRun === null ? undefined : this.#node?.runtime.run(this.#newestRun)?.faultCounts()) ?? {}
-    );
   }
 
   /** Starts a run. Other commands are queued until it has started. */

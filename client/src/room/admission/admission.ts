@@ -10,8 +10,8 @@ import {
   signalingLimits,
   type Ticket,
 } from '@quorate/runtime/wire';
-import { Listeners } from '../../net/index.js';
-import { type SignatureVerifier, verifyDocumentSignatures } from '../document/signed.js';
+import { Listeners, type SignatureVerifier } from '../../net/index.js';
+import { verifyDocumentSignatures } from '../document/signed.js';
 
 const maxCachedTickets = 2 * signalingLimits.maxMembers;
 

@@ -9,6 +9,10 @@ import type { RoomApiPreconditions } from './preconditions.js';
 
 type CurrentPoll = { readonly room: Room; readonly poll: Poll };
 
+function advancePoll(room: Room, { serial }: Poll, phase: Poll['phase'], outcome: Poll['outcome'] = null) {
+  return changeRoomDocument(room, { kind: 'advancePoll', serial, phase, outcome });
+}
+
 /**
  * Implements `window.quorate.polls`, the scripting API for putting multiple-choice questions to the class.
  */
@@ -43,22 +47,12 @@ export class RoomPollsApi implements PollsApi {
   async discuss(): Promise<void> {
     const { room, poll } = this.#ownPoll();
     await promisify((done) => room.answers.recordFirstRound(done));
-    await changeRoomDocument(room, {
-      kind: 'advancePoll',
-      serial: poll.serial,
-      phase: 'discuss',
-      outcome: null,
-    });
+    await advancePoll(room, poll, 'discuss');
   }
 
   async close(): Promise<void> {
     const { room, poll } = this.#ownPoll();
-    await changeRoomDocument(room, {
-      kind: 'advancePoll',
-      serial: poll.serial,
-      phase: 'closed',
-      outcome: null,
-    });
+    await advancePoll(room, poll, 'closed');
   }
 
   async reveal(correctChoice: number | null, replies: readonly string[] = []): Promise<void> {
@@ -72,7 +66,7 @@ export class RoomPollsApi implements PollsApi {
       );
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
     const outcome = { correctChoice, first, last, ...(replies.length > 0 && { replies }) };
-    await changeRoomDocument(room, { kind: 'advancePoll', serial: poll.serial, phase: 'revealed', outcome });
+    await advancePoll(room, poll, 'revealed', outcome);
   }
 
   async withdraw(): Promise<void> {

@@ -85,8 +85,8 @@ export function getRoomRole(version: RoomDocumentVersion | null, node: NodeId): 
 }
 
 /** Returns the tabs that may sign the room document: the host first, and then the co-hosts. */
-export function listSigners({ document, coHostList }: RoomDocumentVersion): readonly NodeId[] {
-  return [document.host, ...coHostList.coHosts];
+export function listSigners(version: RoomDocumentVersion | null): readonly NodeId[] {
+  return version === null ? [] : [version.document.host, ...version.coHostList.coHosts];
 }
 
 export function isActivityChange({ kind }: { readonly kind: DocumentChangeKind }): boolean {

@@ -6,13 +6,14 @@ import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers } from '../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../api/types.js';
+import type { SignatureVerifier } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
 import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema } from './lab.js';
 import { GroupLessonSchema, maxScenes } from './lesson.js';
 import { reassignAnswers } from './replaced-keys.js';
-import { parsePart, type SignatureVerifier, SignedDocumentSchema, type Signer } from './signed.js';
+import { parsePart, SignedDocumentSchema, type Signer } from './signed.js';
 
 /** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
 export const GroupKeySchema = v.object({

@@ -14,6 +14,7 @@ import {
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { findGroupOf } from '../../api/seating.js';
+import type { SignatureVerifier } from '../../net/index.js';
 import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
 
@@ -83,14 +84,6 @@ export type Signer = {
   /** Calls `done`, possibly synchronously, with the signature, or with null if the browser failed to sign. */
   sign(bytes: Uint8Array, done: (signature: Uint8Array | null) => void): void;
 };
-
-/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
-export type SignatureVerifier = (
-  publicKey: Uint8Array,
-  bytes: Uint8Array,
-  signature: Uint8Array,
-  done: (isValid: boolean) => void,
-) => void;
 
 /**
  * Thrown when a document version fails validation. The message is sent back to the peer that sent the

@@ -267,8 +267,7 @@ export class GroupReports {
   }
 
   get #teachers(): readonly NodeId[] {
-    const { version } = this.#context.document;
-    return version === null ? [] : listSigners(version);
+    return listSigners(this.#context.document.version);
   }
 
   /** Returns the linked pages to which this tab passes reports on. */

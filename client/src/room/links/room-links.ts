@@ -5,12 +5,10 @@ import { listSigners } from '../changes/permissions.js';
 import { listGroupNodes } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
-import type { Reachability } from '../tabs/reachability.js';
-import { unusedLinkLingerMs } from '../tabs/reachability.js';
+import { type Reachability, unusedLinkLingerMs } from '../tabs/reachability.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Tunnels } from '../tunnels/tunnels.js';
-import type { RoomTopology } from './room-topology.js';
-import { ExtraLinkSelector } from './room-topology.js';
+import { ExtraLinkSelector, type RoomTopology } from './room-topology.js';
 
 /**
  * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
@@ -151,7 +149,7 @@ export class RoomLinks {
    */
   #listTeachers(): readonly NodeId[] {
     const { self, document, isObserver } = this.#context;
-    const signers = document.version === null ? [] : listSigners(document.version);
+    const signers = listSigners(document.version);
     const needsGroup = document.workingGroups !== null && document.groupOf(self) === null;
     return isObserver || needsGroup || this.#isReporting || signers.includes(self) ? signers : [];
   }

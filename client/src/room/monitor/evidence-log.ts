@@ -16,6 +16,7 @@ import {
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { deriveNodeId } from '@quorate/runtime/wire';
 import type { EquivocationEvidence, SignedStatement } from '../../api/evidence.js';
+import type { SignatureVerifier } from '../../net/index.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**
@@ -35,14 +36,6 @@ export const maxEvidencePerMessage = 32;
 const maxRuns = 64;
 /** Maximum number of unverified pieces of evidence that are queued from one tab. */
 const maxPendingClaims = 32;
-
-/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
-type SignatureVerifier = (
-  publicKey: Uint8Array,
-  bytes: Uint8Array,
-  signature: Uint8Array,
-  done: (isValid: boolean) => void,
-) => void;
 
 export type EvidenceLogDependencies = {
   /** The room's code, which is part of every signed statement. */

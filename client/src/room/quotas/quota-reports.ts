@@ -103,7 +103,6 @@ export class QuotaReports {
   }
 
   get #teachers(): readonly NodeId[] {
-    const { version } = this.#context.document;
-    return version === null ? [] : listSigners(version);
+    return listSigners(this.#context.document.version);
   }
 }

@@ -10,7 +10,7 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
-import { Listeners } from '../../net/index.js';
+import { Listeners, type SignatureVerifier } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 import { authoring } from '../changes/apply-change.js';
 import type { DocumentChange } from '../changes/changes.js';
@@ -18,7 +18,7 @@ import type { ControlMessage } from '../control-plane/messages.js';
 import { PeerClocks } from '../control-plane/peer-clocks.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
 import { RoomQuotas } from '../control-plane/room-quotas.js';
-import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
+import type { RoomDocumentVersion, Signer } from '../document/signed.js';
 import { RoomDocuments } from '../replication/room-documents.js';
 import { Roster } from '../tabs/roster.js';
 import { RemoteCommands } from './remote-commands.js';

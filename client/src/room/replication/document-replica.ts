@@ -1,10 +1,16 @@
 import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
-import { FairTaskQueue, Listeners } from '../../net/index.js';
+import { FairTaskQueue, Listeners, type SignatureVerifier } from '../../net/index.js';
 import type { AppliedChange, Authoring } from '../changes/apply-change.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { getPrecondition, isAutomaticKind, isControl, isRanked, needsWitness } from '../changes/changes.js';
+import {
+  type DocumentChange,
+  getPrecondition,
+  isAutomaticKind,
+  isControl,
+  isRanked,
+  needsWitness,
+} from '../changes/changes.js';
 import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
@@ -15,7 +21,6 @@ import type { GroupKey } from '../document/group-document.js';
 import {
   InvalidDocumentVersionError,
   type RoomDocumentVersion,
-  type SignatureVerifier,
   type SignedDocument,
   type Signer,
 } from '../document/signed.js';

@@ -408,7 +408,7 @@ export class TraceExchange {
     const { version, workingGroups, group } = document;
     const candidates =
       workingGroups === null
-        ? [...(version === null ? [] : listSigners(version)), ...this.#listTabs()]
+        ? [...listSigners(version), ...this.#listTabs()]
         : [...reachability.peers].filter((peer) => document.groupOf(peer) === group?.key.number);
     const isAble = (tab: NodeId): boolean =>
       tab !== node && reachability.isPresent(tab) && !findSpare(version?.document, tab);

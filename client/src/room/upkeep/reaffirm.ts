@@ -58,7 +58,7 @@ function followBreaks(room: Room, scope: Scope): void {
 }
 
 function listAuthors({ document, roomVersion }: Room, scope: Scope): readonly NodeId[] {
-  return (scope === 'group' ? document?.group?.members : roomVersion && listSigners(roomVersion)) ?? [];
+  return (scope === 'group' ? document?.group?.members : listSigners(roomVersion)) ?? [];
 }
 
 /** Returns whether a possible witness responds. */
