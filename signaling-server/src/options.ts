@@ -7,10 +7,10 @@ import {
 } from '@quorate/runtime/wire';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import * as v from 'valibot';
-import { parseOrigin } from './handshake-checks.js';
 import { parseTurnUrls, turnSecretEnvName } from './ice/turn.js';
 import { defaultServerLimits } from './limits.js';
 import { createRequestSourceResolver } from './request-source.js';
+import { parseOrigin } from './socket-server.js';
 
 const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
 

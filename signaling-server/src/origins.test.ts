@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { checkOrigin } from './handshake-checks.js';
+import { checkOrigin } from './socket-server.js';
 import { createSocket, startServer, waitForConnection } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';

@@ -9,7 +9,6 @@ import { limitHttpConnections } from './bounds/http-connections.js';
 import { createThrottledErrorLog, RefusalLog } from './bounds/logs.js';
 import { RelayLimiter } from './bounds/relay.js';
 import { SessionIndex } from './bounds/session-index.js';
-import { checkOrigin } from './handshake-checks.js';
 import { createHttpHandler } from './http.js';
 import { type Certificate, getCertificateDnsNames } from './https/certificate.js';
 import { IceServerProvider } from './ice/ice.js';
@@ -26,7 +25,7 @@ import { RoomRegistry } from './rooms/rooms.js';
 import { type ServerCluster, singleServerCluster } from './server-cluster/cluster-messages.js';
 import { connectRedis } from './server-cluster/redis.js';
 import { RedisServerCluster } from './server-cluster/redis-cluster.js';
-import { createSocketServer, type SocketServer } from './socket-server.js';
+import { checkOrigin, createSocketServer, type SocketServer } from './socket-server.js';
 
 export type SignalingServerOptions = {
   /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */

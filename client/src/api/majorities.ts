@@ -1,6 +1,8 @@
-import { majority } from '@quorate/protocols/core';
+import { byzantineQuorumSize, majority, type NodeId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
-import type { ClusterStatus } from './types.js';
+import { isNodeUp } from './availability.js';
+import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
 /**
  * Returns the voter set that lacks a majority of present nodes, or null if there is none. During a membership
@@ -32,4 +34,68 @@ export function isLinkCut(
 /** Returns whether a new Raft run of these people would have a quorum. Fewer than three get enough spare nodes. */
 export function canFormQuorum(people: readonly string[], isPresent: (node: string) => boolean): boolean {
   return people.length < 3 || 2 * people.filter(isPresent).length > people.length;
+}
+
+/**
+ * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves
+ * the order of `nodes`.
+ */
+export function findConnectedComponents(
+  nodes: readonly NodeId[],
+  reaches: (from: NodeId, to: NodeId) => boolean,
+): readonly (readonly NodeId[])[] {
+  let groups: readonly (readonly NodeId[])[] = [];
+  for (const node of nodes) {
+    const isLinked = (group: readonly NodeId[]): boolean =>
+      group.some((other) => reaches(node, other) || reaches(other, node));
+    const joined = [...groups.filter(isLinked).flat(), node];
+    groups = [...groups.filter((group) => !isLinked(group)), joined];
+  }
+  const placeOf = (node: NodeId): number => nodes.indexOf(node);
+  return groups
+    .map((group) => group.toSorted((a, b) => placeOf(a) - placeOf(b)))
+    .sort(([a = ''], [b = '']) => placeOf(a) - placeOf(b));
+}
+
+/** The reason why a command has no response yet, as far as this tab knows. */
+export type CommandWaitReason = 'paused' | 'no-majority' | 'partitioned' | 'no-leader' | 'on-its-way';
+
+/** Returns how many of `voterCount` voters a decision needs under a protocol. */
+export function getQuorumSize(protocol: string | null, voterCount: number): number {
+  const isByzantine = findManifest(protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
+  return (isByzantine ? byzantineQuorumSize : majority)(voterCount);
+}
+
+/**
+ * Returns the most fundamental reason why a command from the user's own node has no response yet. For example,
+ * a missing quorum takes priority over a missing leader.
+ */
+export function getCommandWaitReason(
+  status: ClusterStatus,
+  tabs: readonly NodeInfo[],
+  faults: readonly Pick<ActiveFault, 'fault'>[] = [],
+): CommandWaitReason {
+  const { protocol, voters, incoming, leader } = status;
+  if (status.paused) return 'paused';
+  const kind = findManifest(protocol ?? '')?.kind;
+  if (kind === 'broadcast' || kind === 'custom') return 'on-its-way';
+  // During a membership change, a decision needs a quorum of both sets.
+  const isQuorum = (nodes: readonly NodeId[]): boolean =>
+    [voters, incoming].every(
+      (set) =>
+        set.length === 0 ||
+        set.filter((node) => nodes.includes(node)).length >= getQuorumSize(protocol, set.length),
+    );
+  const up = tabs.filter(isNodeUp).map(({ id }) => id);
+  if (!isQuorum(up)) return 'no-majority';
+
+  const self = tabs.find((tab) => tab.self)?.id ?? '';
+  const areLinked = (a: NodeId, b: NodeId): boolean => a === b || !isLinkCut(faults, a, b);
+  const sides = findConnectedComponents(
+    up.filter((node) => voters.includes(node) || incoming.includes(node)),
+    areLinked,
+  );
+  if (!sides.some((side) => isQuorum(side) && side.some((node) => areLinked(self, node))))
+    return 'partitioned';
+  return kind === 'decision' || up.includes(leader ?? '') ? 'on-its-way' : 'no-leader';
 }

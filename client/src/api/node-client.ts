@@ -17,9 +17,8 @@ import {
 import { decodeDecision } from '@quorate/protocols/paxos';
 import type { RequestResult } from '@quorate/runtime';
 import { encodeOperation } from '@quorate/runtime/store';
-import { mapError, QuorateError } from './error.js';
+import { mapError, QuorateError, toResultBytesOrError } from './error.js';
 import { OperationHistory } from './operation-history.js';
-import { toResultBytesOrError } from './request-errors.js';
 import type { ChosenValue, ClientApi, Command, CommandResult, Json, OperationHistoryEvent } from './types.js';
 
 /** A client request, encoded for a node's runtime. */

@@ -1,10 +1,12 @@
 import {
+  type AnyProtocolManifest,
   maxVoters,
   minClusterSpeed,
   type NodeId,
   OptionsError,
   serverInstanceName,
 } from '@quorate/protocols/core';
+import { findManifest, listProtocolNames } from '@quorate/protocols/manifest';
 import {
   type Breakpoint,
   breakpointSchema,
@@ -177,4 +179,15 @@ export function parseManualChoice(voters: readonly string[], choice: unknown): M
     'bad-fault',
     "Give {phase: 'PrePrepare'|'Prepare'|'Commit', to, request: 0|1|null}.",
   );
+}
+
+/**
+ * Looks up a protocol's description (its manifest) by name. Throws a `QuorateError` with code
+ * `unknown-protocol` if there is none.
+ */
+export function requireProtocol(name: string | undefined): AnyProtocolManifest {
+  const found = findManifest(name ?? '');
+  if (found !== null) return found;
+  const known = listProtocolNames().join(', ');
+  throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
 }

@@ -13,7 +13,7 @@ import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import { signTicket } from '../room/admission/issue-ticket.js';
-import { createNodeIdOwnershipProver, createSigner } from '../room/browser/signatures.js';
+import { createNodeIdOwnershipProver, createSigner } from '../room/browser/page.js';
 import { createRoomDocument } from '../room/document/document.js';
 import type { Route } from '../ui/platform/routes.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/wake-lock.js';

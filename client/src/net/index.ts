@@ -3,10 +3,9 @@ export { browserScheduler, createBrowserMeshDependencies } from './browser/ports
 export { SignalingClient } from './browser/signaling.js';
 export { SignalingError, type SignalingErrorCode, transientErrorCodes } from './browser/signaling-error.js';
 export { createSimplePeerConnectionFactory } from './browser/simple-peer-connection.js';
-export { type FrameLane, PeerProtocolViolation } from './framing/index.js';
+export { type FrameLane, PeerProtocolViolation } from './framing/framing.js';
 export type { Connection, ConnectionEvents } from './mesh/connection.js';
 export { FairTaskQueue } from './mesh/fair-task-queue.js';
-export type { MeshIdentityProvider, SignatureVerifier } from './mesh/identity.js';
 export { Listeners } from './mesh/listeners.js';
 export { createMesh } from './mesh/mesh.js';
 export type { RelayPacketTransport } from './relay/ports.js';
@@ -19,11 +18,13 @@ export type {
   LinkInfo,
   LinkState,
   Mesh,
+  MeshIdentityProvider,
   MeshListener,
   Scheduler,
   SendOutcome,
   SignalingTransport,
   SignalRoute,
+  SignatureVerifier,
   SingleTransportMesh,
 } from './types.js';
 export { BACKUP_CHANNEL_OFFSET, SLOW_ROUND_TRIP_MS } from './types.js';

@@ -23,7 +23,7 @@ import {
   MAX_MESSAGE_BYTES,
   MessageWriter,
   PeerProtocolViolation,
-} from '../net/framing/index.js';
+} from '../net/framing/framing.js';
 import { decodeLinkMessage, encodeLinkMessage } from '../net/mesh/link-messages.js';
 import { decodeForwardingMessage, encodeForwardingMessage } from '../net/signaling/forwarding-messages.js';
 import { parseSignal } from '../net/signaling/signals.js';

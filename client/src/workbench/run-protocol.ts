@@ -1,6 +1,5 @@
 import { computed } from '@preact/signals';
-import { findVoterSetWithoutMajority } from '../api/majorities.js';
-import { getQuorumSize } from '../api/wait-reason.js';
+import { findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import { isSilentOutage } from '../cluster/state/narration/current-state.js';

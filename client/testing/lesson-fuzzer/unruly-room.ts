@@ -2,8 +2,8 @@ import { assert, nextFloat, nextInt, type RandomState, seedRandom } from '@quora
 import { byzantineStrategies } from '@quorate/runtime/faults';
 import { QuorateError } from '../../src/api/error.js';
 import { encodeBroadcast, encodeProposal } from '../../src/api/node-client.js';
-import { requireProtocol } from '../../src/api/require-protocol.js';
 import type { QuorateApi } from '../../src/api/types.js';
+import { requireProtocol } from '../../src/api/validation.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { createConsoleApi, type Room } from '../../src/room/index.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';

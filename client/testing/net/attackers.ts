@@ -3,7 +3,7 @@ import {
   MessageWriter,
   PeerProtocolViolation,
   type WirePriorityClass,
-} from '../../src/net/framing/index.js';
+} from '../../src/net/framing/framing.js';
 import type { Connection, ConnectionEvents } from '../../src/net/mesh/connection.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '../../src/net/mesh/link-messages.js';
 import { encodeSignedHandshakeData, type SignedHandshakeData } from '../../src/net/mesh/signed-handshake.js';

@@ -1,7 +1,6 @@
-import type { FrameLane } from '../../src/net/framing/index.js';
-import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
+import type { FrameLane } from '../../src/net/framing/framing.js';
 import { createMesh } from '../../src/net/mesh/mesh.js';
-import type { Mesh } from '../../src/net/types.js';
+import type { Mesh, MeshIdentityProvider } from '../../src/net/types.js';
 import { ScriptedPeer } from './attackers.js';
 import { createFakeIdentityProvider } from './virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';

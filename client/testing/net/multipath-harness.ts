@@ -1,5 +1,5 @@
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { FrameLane } from '../../src/net/framing/index.js';
+import type { FrameLane } from '../../src/net/framing/framing.js';
 import { createMesh } from '../../src/net/mesh/mesh.js';
 import { MultipathMesh } from '../../src/net/paths/multipath-mesh.js';
 import type { EphemeralKeyPair, EphemeralKeyPairFactory } from '../../src/net/relay/ports.js';

@@ -2,8 +2,8 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { nextInt, seedRandom } from '@quorate/protocols/core';
 import { encodeValue } from '@quorate/protocols/encoding';
 import type { Ticket } from '@quorate/runtime/wire';
-import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
 import { encodeSignalStatement, type ForwardedSignal } from '../../src/net/signaling/forwarding-messages.js';
+import type { MeshIdentityProvider } from '../../src/net/types.js';
 
 const KEY_BYTES = 32;
 

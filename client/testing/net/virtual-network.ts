@@ -1,5 +1,5 @@
 import { TimerQueue } from '@quorate/runtime/util';
-import type { ChannelName } from '../../src/net/framing/index.js';
+import type { ChannelName } from '../../src/net/framing/framing.js';
 import type { Connection, ConnectionEvents, ConnectionFactory } from '../../src/net/mesh/connection.js';
 import type { CertificateFingerprints } from '../../src/net/mesh/fingerprint.js';
 import type { ConnectionSignal } from '../../src/net/signaling/signals.js';

@@ -1,8 +1,7 @@
 import { normaliseRoomCode, RoomCodeSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { deriveRoomCode } from './codes.js';
-import { roomCodeFirstWords, roomCodeSecondWords } from './words.js';
+import { deriveRoomCode, roomCodeFirstWords, roomCodeSecondWords } from './codes.js';
 
 /** Whether two words differ by at most one changed, added or removed letter. */
 function areNeighbours(a: string, b: string): boolean {

@@ -12,8 +12,7 @@ import {
   type NodeListener,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { browserPageEnvironment } from '../../room/browser/page.js';
-import { createMeshIdentityProvider, createSigner } from '../../room/browser/signatures.js';
+import { browserPageEnvironment, createMeshIdentityProvider, createSigner } from '../../room/browser/page.js';
 import { Room } from '../../room/index.js';
 import type { RoomOptions } from '../../room/room-options.js';
 import { describeBrowser } from './browser-name.js';

@@ -3,7 +3,7 @@ import type { NodeId, ProtocolKind } from '@quorate/protocols/core';
 import { maxBreakpoints, type RequestResult } from '@quorate/runtime';
 import { type Fault, type FaultWithId, getSupportedStrategies } from '@quorate/runtime/faults';
 import type { SimulationAction } from '@quorate/simulator';
-import { createNotPlayerError, QuorateError } from '../../api/error.js';
+import { createNotPlayerError, QuorateError, toResultBytesOrError } from '../../api/error.js';
 import {
   type EncodedRequest,
   encodeBroadcast,
@@ -12,7 +12,6 @@ import {
   NodeClient,
   type RequestTarget,
 } from '../../api/node-client.js';
-import { toResultBytesOrError } from '../../api/request-errors.js';
 import type { BreakpointsApi, ByzantineApi, ClientApi, FaultsApi } from '../../api/types.js';
 import {
   checkFaultCount,

@@ -8,8 +8,7 @@ import {
   withoutVerification,
 } from '@quorate/simulator';
 import { QuorateError } from '../../api/error.js';
-import { requireProtocol } from '../../api/require-protocol.js';
-import { checkProtocolOptions, parseSpeed, validateVoters } from '../../api/validation.js';
+import { checkProtocolOptions, parseSpeed, requireProtocol, validateVoters } from '../../api/validation.js';
 
 /** The room code that simulated nodes include in the data that they sign. */
 export const simulatedRoomCode = 'simulation';

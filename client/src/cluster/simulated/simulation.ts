@@ -9,8 +9,7 @@ import {
   simulationActionSchema,
 } from '@quorate/simulator';
 import * as v from 'valibot';
-import { QuorateError } from '../../api/error.js';
-import { stepErrorMessages } from '../../api/request-errors.js';
+import { QuorateError, stepErrorMessages } from '../../api/error.js';
 import type { ClusterStatus, StartOptions } from '../../api/types.js';
 import { idleStatus } from '../../room/monitor/observed-run.js';
 import { RunObserver } from './run-observer.js';

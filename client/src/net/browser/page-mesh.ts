@@ -1,8 +1,7 @@
-import type { MeshIdentityProvider } from '../mesh/identity.js';
 import { createMesh, type MeshDependencies } from '../mesh/mesh.js';
 import { MultipathMesh } from '../paths/multipath-mesh.js';
 import type { RelayMeshOptions } from '../relay/relay-mesh.js';
-import type { Mesh, SingleTransportMesh } from '../types.js';
+import type { Mesh, MeshIdentityProvider, SingleTransportMesh } from '../types.js';
 import type { SignalingClient } from './signaling.js';
 
 /**

@@ -27,9 +27,11 @@ import { Listeners } from '../mesh/listeners.js';
 import type { RelayPacketTransport } from '../relay/ports.js';
 import type { SignalingTransport } from '../types.js';
 import {
+  RelaySocket,
   SignalingConnection,
   type SignalingOptions,
   type SignalingRoomInfo,
+  type SignalingSocket,
   type SignalingState,
 } from './signaling-connection.js';
 import {
@@ -43,8 +45,6 @@ import {
   undeliveredSignalErrorCodes,
   validateRequest,
 } from './signaling-error.js';
-import type { SignalingSocket } from './signaling-socket.js';
-import { RelaySocket } from './signaling-socket.js';
 import { maxReconnectDelayMs } from './socket-factory.js';
 
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */

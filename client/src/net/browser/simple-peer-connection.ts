@@ -1,5 +1,5 @@
 import SimplePeer, { type PeerError } from 'simple-peer';
-import type { ChannelName } from '../framing/index.js';
+import type { ChannelName } from '../framing/framing.js';
 import type {
   Connection,
   ConnectionEndReason,

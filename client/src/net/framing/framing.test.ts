@@ -9,9 +9,9 @@ import {
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
+  type PeerProtocolViolation,
   type WirePriorityClass,
 } from './framing.js';
-import type { PeerProtocolViolation } from './lanes.js';
 
 type Received = { readonly lane: WirePriorityClass; readonly frame: Uint8Array };
 

@@ -1,10 +1,10 @@
 import {
+  type ChannelName,
   MAX_FRAME_BYTES,
   type MessageWriter,
   PRIORITY_CLASSES_BY_CHANNEL,
   type WirePriorityClass,
 } from './framing.js';
-import type { ChannelName } from './lanes.js';
 
 export type QueueLimits = { readonly maxBytes: number; readonly maxFrames: number };
 

@@ -1,4 +1,4 @@
-import type { ChannelName } from '../framing/index.js';
+import type { ChannelName } from '../framing/framing.js';
 import type { ConnectionSignal } from '../signaling/signals.js';
 import type { LinkFailureReason, PacketTamperingKind } from '../types.js';
 import type { CertificateFingerprints } from './fingerprint.js';

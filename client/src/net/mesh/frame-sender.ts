@@ -3,9 +3,9 @@ import {
   type FrameLane,
   getChannelForPriorityClass,
   MAX_MESSAGE_BYTES,
-  SendQueue,
   type WirePriorityClass,
-} from '../framing/index.js';
+} from '../framing/framing.js';
+import { SendQueue } from '../framing/send-queue.js';
 import type { SendOutcome } from '../types.js';
 import type { Connection } from './connection.js';
 import type { PeerConnectorDependencies } from './peer-context.js';

@@ -1,8 +1,7 @@
 import { equalBytes } from '@quorate/protocols/core';
-import { PeerProtocolViolation } from '../framing/index.js';
-import type { AuthFailureReason } from '../types.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
+import type { AuthFailureReason, MeshIdentityProvider } from '../types.js';
 import type { CertificateFingerprints } from './fingerprint.js';
-import type { MeshIdentityProvider } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
 import {
   checkSignedHandshakeData,

@@ -4,7 +4,7 @@ import { encodeValue } from '@quorate/protocols/encoding';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createFakeTicket } from '../../../testing/net/virtual-identity.js';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 import {
   decodeLinkMessage,
   encodeLinkMessage,

@@ -1,7 +1,7 @@
 import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import { TicketSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { linkViolationCodes, PeerProtocolViolation } from '../framing/index.js';
+import { linkViolationCodes, PeerProtocolViolation } from '../framing/framing.js';
 import { authFailureReasons, linkDownReasons } from '../types.js';
 
 /**

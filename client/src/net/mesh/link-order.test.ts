@@ -11,7 +11,7 @@ import {
   MAX_MESSAGE_BYTES,
   MessageWriter,
   PeerProtocolViolation,
-} from '../framing/index.js';
+} from '../framing/framing.js';
 import type { Connection, ConnectionEvents } from './connection.js';
 import { Handshake } from './handshake.js';
 import { Link } from './link.js';

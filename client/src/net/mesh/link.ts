@@ -6,16 +6,16 @@ import {
   MAX_FRAME_BYTES,
   PeerProtocolViolation,
   type WirePriorityClass,
-} from '../framing/index.js';
+} from '../framing/framing.js';
 import type { ConnectionSignal } from '../signaling/signals.js';
-import type {
-  AuthFailureReason,
-  LinkDownReason,
-  LinkFailureReason,
-  PacketTamperingKind,
-  SendOutcome,
+import {
+  type AuthFailureReason,
+  type LinkDownReason,
+  type LinkFailureReason,
+  type PacketTamperingKind,
+  type SendOutcome,
+  SLOW_ROUND_TRIP_MS,
 } from '../types.js';
-import { SLOW_ROUND_TRIP_MS } from '../types.js';
 import type { Connection, ConnectionEndReason } from './connection.js';
 import { FrameSender, LOW_WATER_BYTES } from './frame-sender.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';

@@ -1,6 +1,6 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets } from '@quorate/protocols/core';
-import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
+import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/framing.js';
 import { isForwardingFrame } from '../signaling/forwarding-messages.js';
 import { SignalForwarder } from '../signaling/signal-forwarder.js';
 import {
@@ -13,6 +13,7 @@ import type {
   LinkDownReason,
   LinkInfo,
   LinkState,
+  MeshIdentityProvider,
   MeshListener,
   Scheduler,
   SendOutcome,
@@ -21,7 +22,6 @@ import type {
   SingleTransportMesh,
 } from '../types.js';
 import type { ConnectionFactory } from './connection.js';
-import type { MeshIdentityProvider } from './identity.js';
 import type { Link } from './link.js';
 import { combineListeners } from './listeners.js';
 import { PeerConnector } from './peer-connector.js';

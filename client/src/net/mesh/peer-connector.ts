@@ -8,7 +8,6 @@ import {
   type LinkState,
   type SignalRoute,
 } from '../types.js';
-import { type ConnectionAttempt, toMeshSignal } from './attempt.js';
 import { Link, type LinkEndReason } from './link.js';
 import type { PeerConnectorDependencies } from './peer-context.js';
 import { RetryPolicy } from './retry-policy.js';
@@ -388,5 +387,53 @@ export class PeerConnector {
     const { session: initiatorSession = null, generation = 0 } = this.#offers.last ?? {};
     this.#signal(generation, { kind: 'request-offer', session, initiatorSession }, viaPeers);
     this.#backOff(1);
+  }
+}
+
+/** The state of one attempt to establish a link. It also represents the link while the link is up. */
+type ConnectionAttempt = {
+  readonly link: Link;
+  readonly generation: number;
+  readonly initiatorSession: string;
+  readonly cancelDeadline: () => void;
+  /**
+   * The signaling messages that the initiator has sent, kept so that they can be resent if the peer's page
+   * comes online later.
+   */
+  readonly sent: MeshSignalingMessage[];
+  /**
+   * A random id for the peer's current page load. It is known once the peer's SDP offer or answer has
+   * arrived.
+   */
+  peerSession: string | null;
+  /**
+   * Whether the peer's SDP offer or answer came through the signaling server or through another tab. If
+   * authentication fails, that forwarder is the suspect.
+   */
+  route: SignalRoute;
+  /**
+   * True if this attempt sends its signaling messages through already linked tabs, when there are any,
+   * instead of the server.
+   */
+  readonly viaPeers: boolean;
+  upAtMs: number | null;
+};
+
+/**
+ * Converts a connection's offer, answer or ICE candidate into the signaling message for the peer. `session`
+ * identifies the sending page load.
+ */
+function toMeshSignal(
+  signal: ConnectionSignal,
+  session: string,
+  initiatorSession: string,
+): MeshSignalingMessage {
+  switch (signal.type) {
+    case 'candidate':
+      return { kind: 'candidate', session, initiatorSession, candidate: signal.candidate };
+    case 'offer':
+      return { kind: 'offer', session, sdp: signal.sdp };
+    case 'answer':
+      return { kind: 'answer', session, initiatorSession, sdp: signal.sdp };
   }
 }

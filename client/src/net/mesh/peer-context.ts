@@ -1,9 +1,8 @@
 import type { KeyedTokenBuckets } from '@quorate/protocols/core';
-import type { MessageWriter } from '../framing/index.js';
+import type { MessageWriter } from '../framing/framing.js';
 import type { MeshSignalingMessage } from '../signaling/signals.js';
-import type { MeshListener, Scheduler } from '../types.js';
+import type { MeshIdentityProvider, MeshListener, Scheduler } from '../types.js';
 import type { ConnectionFactory } from './connection.js';
-import type { MeshIdentityProvider } from './identity.js';
 
 /** Replaces the default timing of a mesh's links. */
 export type LinkTiming = {

@@ -1,4 +1,5 @@
-import { type FrameLane, MAX_FRAME_BYTES, PeerProtocolViolation, QUEUE_LIMITS } from '../framing/index.js';
+import { type FrameLane, MAX_FRAME_BYTES, PeerProtocolViolation } from '../framing/framing.js';
+import { QUEUE_LIMITS } from '../framing/send-queue.js';
 import type { LinkDownReason, Scheduler, SendOutcome } from '../types.js';
 import {
   decodeTransportSwitchMessage,

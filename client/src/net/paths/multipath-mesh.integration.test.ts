@@ -5,7 +5,8 @@ import {
   createMultipathPagePair,
   range,
 } from '../../../testing/net/multipath-harness.js';
-import { type FrameLane, QUEUE_LIMITS } from '../framing/index.js';
+import type { FrameLane } from '../framing/framing.js';
+import { QUEUE_LIMITS } from '../framing/send-queue.js';
 import { TRANSPORT_LOSS_GRACE_MS } from './multipath-link.js';
 import { UNUSED_RELAY_CLOSE_DELAY_MS } from './multipath-mesh.js';
 

@@ -1,11 +1,11 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { FrameLane, PeerProtocolViolation } from '../framing/index.js';
-import type { MeshIdentityProvider } from '../mesh/identity.js';
+import type { FrameLane, PeerProtocolViolation } from '../framing/framing.js';
 import { combineListeners } from '../mesh/listeners.js';
 import type {
   LinkInfo,
   LinkState,
   Mesh,
+  MeshIdentityProvider,
   MeshListener,
   Scheduler,
   SendOutcome,

@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/protocols/core';
 import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 import { MESH_FRAME_TAG } from '../signaling/forwarding-messages.js';
 
 /*

@@ -1,5 +1,5 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import type { ChannelName } from '../framing/index.js';
+import type { ChannelName } from '../framing/framing.js';
 import type { Connection, ConnectionEndReason, ConnectionEvents } from '../mesh/connection.js';
 import type { CertificateFingerprints } from '../mesh/fingerprint.js';
 import type { ConnectionSignal } from '../signaling/signals.js';

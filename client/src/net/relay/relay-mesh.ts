@@ -6,10 +6,9 @@ import type { ConnectionFactory } from '../mesh/connection.js';
 import { createMesh, type MeshOptions } from '../mesh/mesh.js';
 import { decodeSignal } from '../signaling/signals.js';
 import type { Scheduler, SignalingTransport, SingleTransportMesh } from '../types.js';
-import { SIGNALING_PACKET_TYPE } from './packets.js';
+import { SIGNALING_PACKET_TYPE, SignalCipher } from './packets.js';
 import type { EphemeralKeyPairFactory, RelayPacketTransport, SignalKeyDirectory } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
-import { SignalCipher } from './signal-cipher.js';
 
 const plaintextSignals: Pick<SignalCipher, 'seal' | 'open'> = {
   seal: (_to, signal, done) => done(signal),

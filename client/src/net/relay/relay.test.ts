@@ -13,8 +13,7 @@ import type { RelayedPacket } from '../../../testing/net/virtual-relay.js';
 import { encodeLinkMessage } from '../mesh/link-messages.js';
 import { ENCRYPTED_PACKET_TYPE } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
-import { MAX_SEND_WINDOW_BYTES } from './send-window.js';
-import { ACK_PROBE_INTERVAL_MS, MAX_UNANSWERED_PROBES } from './stream.js';
+import { ACK_PROBE_INTERVAL_MS, MAX_SEND_WINDOW_BYTES, MAX_UNANSWERED_PROBES } from './stream.js';
 
 const bytesIn = (packets: readonly RelayedPacket[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);

@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js';
 import { CounterSchema } from '@quorate/protocols/core';
 import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 import { LinkTicketSchema } from '../mesh/link-messages.js';
 
 /*

@@ -1,6 +1,6 @@
 import { KeyedTokenBuckets } from '@quorate/protocols/core';
 import type { Ticket } from '@quorate/runtime/wire';
-import type { MeshIdentityProvider } from '../mesh/identity.js';
+import type { MeshIdentityProvider } from '../types.js';
 
 /** The failed verifications that one neighbour may cause. Beyond them, what it relays is dropped unverified. */
 const FAILURE_LIMITS = { burst: 5, perSecond: 0.5 } as const;

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createMeshHarness, getLinkState, type VirtualPage } from '../../../testing/net/mesh-harness.js';
 import { createFakeIdentityProvider, createForwardedSignal } from '../../../testing/net/virtual-identity.js';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,

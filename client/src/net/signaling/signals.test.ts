@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 import { type MeshSignalingMessage, parseConnectionSignal, parseSignal } from './signals.js';
 
 const valid: readonly MeshSignalingMessage[] = [

@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/protocols/core';
 import { decodeValue, WireError } from '@quorate/protocols/encoding';
 import * as v from 'valibot';
-import { PeerProtocolViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/framing.js';
 
 /*
  * The signaling messages that two tabs exchange through a `SignalingTransport`. `session` identifies the sending

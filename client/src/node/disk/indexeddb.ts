@@ -9,11 +9,10 @@ import {
   replayStoredBatch,
 } from '@quorate/runtime';
 import { type IDBPDatabase, unwrap } from 'idb';
-import { decodeDiskBatches } from './batch-codec.js';
 import { type DiskOwnerRecord, type DiskSchema, openDatabase } from './database.js';
 import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { shouldCompactWal } from './wal.js';
+import { decodeDiskBatches, shouldCompactWal } from './wal.js';
 
 /*
  * Stores the same log as the OPFS disk in IndexedDB, with one record per group of batches and one strict

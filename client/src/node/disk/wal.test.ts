@@ -7,10 +7,15 @@ import {
   type FullDiskContents,
 } from '@quorate/runtime';
 import { describe, expect, it } from 'vitest';
-import { decodeDiskBatches } from './batch-codec.js';
-import { crc32c } from './crc32c.js';
-import { openWal, shouldCompactWal, type Wal, type WalFile, type WalFiles } from './wal.js';
-import { walHeaderBytes } from './wal-header.js';
+import {
+  decodeDiskBatches,
+  openWal,
+  shouldCompactWal,
+  type Wal,
+  type WalFile,
+  type WalFiles,
+} from './wal.js';
+import { crc32c, walHeaderBytes } from './wal-header.js';
 
 class PowerCut extends Error {}
 

@@ -1,4 +1,4 @@
-import { encodeValue } from '@quorate/protocols/encoding';
+import { decodeTrustedValue, encodeValue } from '@quorate/protocols/encoding';
 import {
   type DiskArea,
   type DiskBatch,
@@ -6,9 +6,7 @@ import {
   type FullDiskContents,
   replayStoredBatch,
 } from '@quorate/runtime';
-import { decodeDiskBatches } from './batch-codec.js';
-import { crc32c } from './crc32c.js';
-import { encodeWalHeader, readWalHeader, type WalHeader, walHeaderBytes } from './wal-header.js';
+import { crc32c, encodeWalHeader, readWalHeader, type WalHeader, walHeaderBytes } from './wal-header.js';
 
 /*
  * A write-ahead log stored in two files, one of which is current. Each file is a header followed by frames:
@@ -229,4 +227,18 @@ function frameLength(header: Uint8Array, sequence: number | null): number | null
   if (view.getUint32(0, true) !== frameMagic) return null;
   if (sequence !== null && view.getUint32(4, true) !== sequence) return null;
   return view.getUint32(8, true);
+}
+
+/**
+ * Decodes a stored record into the batches of disk writes that it holds. Throws a `DiskError` with the code
+ * `corrupt` if the bytes are invalid.
+ */
+export function decodeDiskBatches(bytes: Uint8Array): readonly DiskBatch[] {
+  try {
+    // No validation is needed: only this node writes here, and the log's checksums or the database guarantee
+    // integrity.
+    return decodeTrustedValue(bytes) as DiskBatch[];
+  } catch (error) {
+    throw new DiskError('corrupt', 'a disk record cannot be decoded', error);
+  }
 }

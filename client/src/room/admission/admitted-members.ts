@@ -1,5 +1,6 @@
-import { CounterSchema, type NodeId } from '@quorate/protocols/core';
+import { CounterSchema, evictOldest, type NodeId } from '@quorate/protocols/core';
 import {
+  type Applicant,
   findAdmissionRefusal,
   isListed,
   type Member,
@@ -8,6 +9,7 @@ import {
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { RoomInfo } from '../../api/types.js';
+import type { Scheduler } from '../../net/index.js';
 import type { RoomDocuments } from '../replication/room-documents.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
@@ -92,6 +94,38 @@ export class AdmittedMembers {
     return (
       findAdmissionRefusal(policy, nodeId) === null &&
       (epoch >= policy.admission.epoch || isListed(policy, nodeId))
+    );
+  }
+}
+
+/** An applicant asks every second. One that has not asked for this many real ms has left. */
+const expiryMs = 15_000;
+
+/** The applicants that are waiting outside a locked room, as the host or a co-host sees them. */
+export class WaitingList {
+  readonly #admission: Admission;
+  readonly #scheduler: Pick<Scheduler, 'now'>;
+  readonly #entries = new Map<NodeId, Applicant & { readonly atMs: number }>();
+
+  constructor(admission: Admission, scheduler: Pick<Scheduler, 'now'>) {
+    this.#admission = admission;
+    this.#scheduler = scheduler;
+  }
+
+  add(applicant: Applicant): void {
+    // Expired entries must not displace the applicant who has waited longest.
+    for (const [nodeId, { atMs }] of this.#entries)
+      if (this.#scheduler.now() - atMs >= expiryMs) this.#entries.delete(nodeId);
+    this.#entries.set(applicant.nodeId, { ...applicant, atMs: this.#scheduler.now() });
+    evictOldest(this.#entries, signalingLimits.maxMembers);
+  }
+
+  /** Returns the applicants in order of arrival. */
+  list(): Applicant[] {
+    return [...this.#entries.values()].filter(
+      ({ nodeId, atMs }) =>
+        this.#scheduler.now() - atMs < expiryMs &&
+        findAdmissionRefusal(this.#admission.policy, nodeId) === 'room-locked',
     );
   }
 }

@@ -3,7 +3,7 @@ import { maxBreakpoints } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/fixtures.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { requireProtocol } from '../../api/require-protocol.js';
+import { requireProtocol } from '../../api/validation.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import type { DocumentChange } from '../changes/changes.js';
 import type { BreakpointEntry, RunEntry } from '../document/document.js';

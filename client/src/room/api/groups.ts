@@ -4,7 +4,6 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { requireProtocol } from '../../api/require-protocol.js';
 import {
   addToStudyGroup,
   completeSeating,
@@ -20,7 +19,7 @@ import type {
   LabProgress,
   SeatingOptions,
 } from '../../api/types.js';
-import { checkProtocolOptions } from '../../api/validation.js';
+import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import { requireGroupWork } from '../changes/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../changes/changes.js';
 import { listStudents, seemsToHaveSeat } from '../groups/seat-claims.js';

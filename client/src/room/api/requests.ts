@@ -11,8 +11,8 @@ import {
   NodeClient,
   type RequestTarget,
 } from '../../api/node-client.js';
-import { requireProtocol } from '../../api/require-protocol.js';
 import type { Command, Json } from '../../api/types.js';
+import { requireProtocol } from '../../api/validation.js';
 import { nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 import { promisify, sendNodeCommand } from './async-commands.js';

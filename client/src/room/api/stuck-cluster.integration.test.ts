@@ -7,7 +7,7 @@ import {
 } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { getCommandWaitReason } from '../../api/wait-reason.js';
+import { getCommandWaitReason } from '../../api/majorities.js';
 import { findRejoinedVoters } from '../../cluster/state/membership/voters.js';
 import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/narration.js';
 import { restoreRejoinedVoters } from '../../workbench/membership/actions.js';

@@ -3,9 +3,8 @@ import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { countHostAppointees, isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../api/error.js';
-import { requireProtocol } from '../../api/require-protocol.js';
 import { findGroupOf } from '../../api/seating.js';
-import { checkFaultCount, listFaultNodes, validateVoters } from '../../api/validation.js';
+import { checkFaultCount, listFaultNodes, requireProtocol, validateVoters } from '../../api/validation.js';
 import {
   addBreakpoints,
   findPendingBreakpoint,

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { isWorkingLinkState } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/availability.js';
 import { isController, listSigners } from '../changes/permissions.js';
 import { type GroupKey, isSameGroup } from '../document/group-document.js';
 import { findSpare } from '../document/spares.js';

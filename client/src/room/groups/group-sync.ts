@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { isWorkingLinkState } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/availability.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
 import { getRoomRole, isController, listSigners } from '../changes/permissions.js';

@@ -1,13 +1,10 @@
 import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/protocols/core';
 import type { Submission } from '@quorate/protocols/custom';
-import { QuorateError } from '../../api/error.js';
-import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
+import { QuorateError, stepErrorMessages, toResultBytesOrError } from '../../api/error.js';
 import type { CodeOffer } from '../../api/types.js';
-import type { Mesh, Scheduler, SendOutcome } from '../../net/index.js';
-import { Listeners } from '../../net/index.js';
+import { Listeners, type Mesh, type Scheduler, type SendOutcome } from '../../net/index.js';
 import type { RequestOutcome } from '../../node/index.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { isControl } from '../changes/changes.js';
+import { type DocumentChange, isControl } from '../changes/changes.js';
 import {
   checkByzantinePermission,
   checkControlPermission,

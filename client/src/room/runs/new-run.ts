@@ -1,7 +1,6 @@
 import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/protocols/core';
 import { QuorateError } from '../../api/error.js';
-import { requireProtocol } from '../../api/require-protocol.js';
-import { checkProtocolOptions } from '../../api/validation.js';
+import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import { requireGroup } from '../changes/activity-checks.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import { countSpares } from '../document/spares.js';

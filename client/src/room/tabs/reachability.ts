@@ -1,6 +1,6 @@
 import { evictOldest, type NodeId } from '@quorate/protocols/core';
 import type { Member } from '@quorate/runtime/wire';
-import { isWorkingLinkState } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/availability.js';
 import type { RoomInfo } from '../../api/types.js';
 import { type LinkDownReason, type LinkInfo, type Mesh, SLOW_ROUND_TRIP_MS } from '../../net/index.js';
 import type { RoomDocuments } from '../replication/room-documents.js';

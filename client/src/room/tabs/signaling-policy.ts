@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { isWorkingLinkState } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/availability.js';
 import type { LinkInfo } from '../../net/index.js';
 import type { RoomDocument } from '../document/document.js';
 import type { Reachability } from './reachability.js';

@@ -1,5 +1,5 @@
 import { evictOldest, type NodeId } from '@quorate/protocols/core';
-import { isWorkingLinkState } from '../../api/link-path.js';
+import { isWorkingLinkState } from '../../api/availability.js';
 import {
   type FrameLane,
   Listeners,

@@ -1,5 +1,5 @@
 import { QuorateError } from '../../api/error.js';
-import type { CommandWaitReason } from '../../api/wait-reason.js';
+import type { CommandWaitReason } from '../../api/majorities.js';
 import type { Scheduler } from '../../net/index.js';
 
 /** Real time without a quorum after which a script's request logs a warning, and after which it fails. */

@@ -2,8 +2,7 @@ import { getOwn } from '@quorate/protocols/core';
 import { type MessageStepKind, messageStepDelayMs } from '@quorate/runtime';
 import { anyNodeWildcard } from '@quorate/runtime/faults';
 import { formatCommandText } from '@quorate/runtime/store';
-import { findConnectedComponents } from '../../api/connected-components.js';
-import { isLinkCut } from '../../api/majorities.js';
+import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
 import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { usesRelay } from '../../../api/link-path.js';
+import { usesRelay } from '../../../api/availability.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/timers.js';

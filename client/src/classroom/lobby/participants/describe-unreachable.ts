@@ -1,4 +1,4 @@
-import { isWorkingLinkState } from '../../../api/link-path.js';
+import { isWorkingLinkState } from '../../../api/availability.js';
 import type { RoomInfo } from '../../../api/types.js';
 import { lobbyText } from '../text.js';
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/link-path.js';
+import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/availability.js';
 import type { TabInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
 import { rootFontPx } from '../../../ui/font.js';

@@ -1,5 +1,4 @@
-import { isTabResponding } from '../../../api/availability.js';
-import { getLinkPathBetween } from '../../../api/link-path.js';
+import { getLinkPathBetween, isTabResponding } from '../../../api/availability.js';
 import type { LinkPath, NodeInfo } from '../../../api/types.js';
 
 /** Returns the state of the real connection between two tabs. It counts only once both of them report it. */

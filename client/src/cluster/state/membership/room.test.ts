@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
+import { getCommandWaitReason } from '../../../api/majorities.js';
 import type { ClusterStatus, TabInfo } from '../../../api/types.js';
-import { getCommandWaitReason } from '../../../api/wait-reason.js';
 import { findVotersWithClosedTabs } from './tabs.js';
 import { countTabs } from './voters.js';
 

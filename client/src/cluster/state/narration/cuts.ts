@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { findConnectedComponents } from '../../../api/connected-components.js';
+import { findConnectedComponents } from '../../../api/majorities.js';
 import type { CutLinks } from '../timeline/timeline-events.js';
 import type { Narration } from './narration-state.js';
 
