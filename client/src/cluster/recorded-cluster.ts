@@ -61,7 +61,6 @@ function finalStatus(
   for (const event of events) observed.addEvent(event);
   return {
     ...idleStatus,
-    voters,
     ...observed.clusterStatus(null),
     ...observed.membership(voters),
     protocol,

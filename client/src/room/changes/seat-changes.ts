@@ -108,7 +108,11 @@ function replaceKey(
   };
 }
 
-function addCheckpoint(work: GroupWork, number: number, checkpoint: ClaimAnswer['checkpoint']): GroupWork {
+function addCheckpoint(
+  work: GroupWork,
+  number: number,
+  checkpoint: ChangeOf<'answerClaim'>['checkpoint'],
+): GroupWork {
   const { assignment } = work;
   if (assignment === null || checkpoint === null) return work;
   const others = assignment.checkpoints?.filter((each) => each.number !== number) ?? [];
