@@ -1,6 +1,84 @@
-import { mountNetworkCheck } from '../classroom/network-check/views/mount.js';
-import { parseRoute, setCurrentFolder } from '../ui/platform/routes.js';
-import { openNetworkCheck } from './open-network-check.js';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { normaliseRoomCode, type RoomPolicy } from '@quorate/runtime/wire';
+import {
+  type NetworkCheckAddresses,
+  resolveNetworkCheckAddresses,
+} from '../classroom/network-check/addresses.js';
+import type { NetworkCheckResults } from '../classroom/network-check/findings.js';
+import { HostNetworkCheck } from '../classroom/network-check/host-check.js';
+import { networkCheckMemberNames } from '../classroom/network-check/members.js';
+import { PhoneNetworkCheck } from '../classroom/network-check/phone-check.js';
+import { mountNetworkCheck, type NetworkCheckPage } from '../classroom/network-check/views/mount.js';
+import { SignalingClient } from '../net/index.js';
+import { createObserverIdentity } from '../node/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
+import { signTicket } from '../room/admission/issue-ticket.js';
+import { createNodeIdOwnershipProver, createSigner } from '../room/browser/page.js';
+import { createRoomDocument } from '../room/document/document.js';
+import { parseRoute, type Route, setCurrentFolder } from '../ui/platform/routes.js';
+import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/wake-lock.js';
+import { describeBrowser } from './connection/browser-name.js';
+import { createHost, signNewRoom } from './connection/hosting.js';
+import { ServerLocator } from './connection/server/server-locator.js';
+
+const deviceKey = 'quorate.check-device';
+
+/** Opens the page that tests whether a classroom's devices can connect to each other. */
+async function openNetworkCheck(route: Route): Promise<NetworkCheckPage> {
+  if (route.page !== 'checkHost' && route.page !== 'checkPhone') return { page: 'start' };
+  const signaling = new SignalingClient();
+  const screen = keepScreenOn();
+  if (route.page === 'checkHost')
+    return {
+      page: 'host',
+      check: new HostNetworkCheck(signaling, () => openCheckRoom(signaling), findAddresses(signaling)),
+    };
+  const visitor = await createObserverIdentity();
+  signaling.setProver(createNodeIdOwnershipProver(visitor));
+  const device = loadPreference(deviceKey) ?? (await createObserverIdentity()).nodeId;
+  savePreference(deviceKey, device);
+  const phone = { nodeId: visitor.nodeId, device, browser: describeBrowser(navigator.userAgent), screen };
+  return {
+    page: 'phone',
+    check: new PhoneNetworkCheck(signaling, normaliseRoomCode(route.room), phone, findAddresses(signaling)),
+  };
+}
+
+async function openCheckRoom(signaling: SignalingClient): Promise<RoomPolicy> {
+  const { identity, code } = await createHost(signaling, createObserverIdentity);
+  const document = createRoomDocument(code, identity.nodeId, Date.now());
+  const { ticket, version } = await signNewRoom(identity, networkCheckMemberNames.host, document);
+  const { policy } = version;
+  signaling.issuer = (applicant, done) =>
+    signTicket(createSigner(identity), policy, { ...applicant, admittedMs: Date.now() }, (issued) =>
+      done(issued ?? 'host-away'),
+    );
+  await signaling.join({ ticket, policy });
+  return policy;
+}
+
+/** Requests a wake lock to keep the screen on, and returns a reactive signal with the result. */
+function keepScreenOn() {
+  const isAnswered = signal(false);
+  void keepScreenAwake().then(() => {
+    isAnswered.value = true;
+  });
+  return computed((): NetworkCheckResults['screen'] | undefined => {
+    if (!isSecureContext) return 'needs-https';
+    if (!('wakeLock' in navigator)) return 'missing';
+    if (!isAnswered.value) return undefined;
+    return canKeepScreenOn.value ? 'ok' : 'refused';
+  });
+}
+
+/**
+ * Resolves to the URLs that phones use to join the network check, once the signaling server has been located.
+ */
+async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal<NetworkCheckAddresses>> {
+  const server = new ServerLocator(signaling, new URL('..', window.location.href));
+  const url = await server.found;
+  return computed(() => resolveNetworkCheckAddresses(window.location.href, url, server.lanAddresses.value));
+}
 
 setCurrentFolder('check/');
 const place = document.getElementById('app');

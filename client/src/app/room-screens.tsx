@@ -1,11 +1,10 @@
 import type { JSX } from 'preact';
 import { RoomCodeDialog } from '../classroom/lobby/invite/InvitePanel.js';
 import { LinkingPage } from '../classroom/lobby/LinkingPage.js';
-import { Lobby } from '../classroom/lobby/Lobby.js';
+import { KeepScreenOnHint, Lobby } from '../classroom/lobby/Lobby.js';
 import { MembersDialog } from '../classroom/lobby/members/MembersDialog.js';
 import { NetworkDialog, SettingsDialog } from '../classroom/lobby/settings/SettingsDialog.js';
 import { UnloadGuard, UnsavedDataDialog } from '../classroom/lobby/UnsavedData.js';
-import { KeepScreenOnHint } from '../classroom/lobby/WaitingPanel.js';
 import { RejectedUpdatesList } from '../classroom/notices/RejectedUpdates.js';
 import { RoomNotices } from '../classroom/notices/RoomNotices.js';
 import { ProjectorView } from '../classroom/projector/ProjectorView.js';

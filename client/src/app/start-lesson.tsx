@@ -4,10 +4,10 @@ import { chooseByKey, createLessonActions, previousStepShortcut } from '../activ
 import { findLessonPlaces, startFreePlay } from '../activities/lesson/free-play.js';
 import type { CourseEntry } from '../activities/lesson/lesson.js';
 import { type LessonPosition, LessonSession } from '../activities/lesson/lesson-session.js';
+import { RehearsedWording } from '../activities/lesson/step-text.js';
 import { playerText } from '../activities/lesson/text.js';
 import { FreePlayPage } from '../activities/lesson/views/FreePlayPage.js';
 import { LessonPage } from '../activities/lesson/views/LessonPage.js';
-import { RehearsedWording } from '../activities/lesson/wording.js';
 import { saveBookmark } from '../activities/progress.js';
 import { findPlannedWording } from '../classroom/plans/plan.js';
 import { type Cluster, withoutControl } from '../cluster/cluster.js';

@@ -3,8 +3,7 @@ import { listAssignments } from '@quorate/grader/assignments';
 import { describe, expect, it } from 'vitest';
 import { getModel } from '../../testing/lab-fuzzer/models.js';
 import { solutions } from '../../testing/labs/solutions.js';
-import { experimentStep } from '../activities/lesson/lesson.js';
-import { extractFunction } from '../activities/lesson/source-code.js';
+import { experimentStep, extractFunction } from '../activities/lesson/lesson.js';
 import { maxScenes } from '../room/document/lesson.js';
 import { course, findLesson, labs, units } from './curriculum.js';
 

@@ -3,7 +3,7 @@ import { assert } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { countTaps, labTimeoutMs, startRoomLab } from '../../testing/labs/room-lab.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
-import { estimateMinutes } from '../activities/lab/duration.js';
+import { estimateMinutes } from '../activities/lab/lab.js';
 import { labs } from './curriculum.js';
 import { getRoundNotes } from './teaching-notes.js';
 

@@ -1,6 +1,6 @@
 import { formatEventField } from '../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../ui/text/josa.js';
-import { summarizeNames } from '../ui/text/names.ko.js';
+import { summarizeNames } from '../ui/text/lists.ko.js';
 import { formatNumber } from '../ui/text/sentence.js';
 import type {
   byzantineStateText,

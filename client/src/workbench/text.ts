@@ -1,6 +1,6 @@
 import { type EventSentenceFormatters, formatEventField } from '../ui/text/event-sentences.js';
 import { defineText } from '../ui/text/language.js';
-import { summarizeNames } from '../ui/text/names.en.js';
+import { summarizeNames } from '../ui/text/lists.en.js';
 import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /**

@@ -3,7 +3,7 @@ import { forEachSeed, isSweep, listSeeds } from '@quorate/protocols/testing/seed
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
-import { ExperimentTrial } from '../../src/activities/lesson/experiment-trial.js';
+import { ExperimentTrial } from '../../src/activities/lesson/experiment-session.js';
 import type {
   Experiment,
   FactsOf,

@@ -3,7 +3,7 @@ import { assert } from '@quorate/protocols/core';
 import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
 import type { Facts } from '../lesson/lesson.js';
-import { fillTemplate } from '../lesson/wording.js';
+import { fillTemplate } from '../lesson/step-text.js';
 import type { GoalText, RoundText } from './lab.js';
 import { labsText } from './text.js';
 

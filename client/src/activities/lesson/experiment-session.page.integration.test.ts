@@ -7,8 +7,7 @@ import { lessonLanguage } from '../../ui/text/example-values.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { createStores } from '../../workbench/stores/index.js';
 import { Stage } from '../stage/stage.js';
-import { ExperimentSession } from './experiment-session.js';
-import { ExperimentTrial } from './experiment-trial.js';
+import { ExperimentSession, ExperimentTrial } from './experiment-session.js';
 
 beforeEach(() => stubBrowser());
 

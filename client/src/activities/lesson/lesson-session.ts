@@ -3,7 +3,7 @@ import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import { markCompleted } from '../progress.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
-import { FramePlayer } from './frame-player.js';
+import { FramePlayer } from './frame.js';
 import { type CourseEntry, experimentStep, type Lesson, type Scene } from './lesson.js';
 import { LessonRunner } from './lesson-runner.js';
 import { PlaybackClock } from './playback-clock.js';

@@ -12,8 +12,8 @@ import {
   type Scene,
   type Step,
 } from './lesson.js';
+import { findReworded } from './step-text.js';
 import type { FigureSource } from './use-snapshot.js';
-import { findReworded } from './wording.js';
 
 /** Returns the source of a step's figure, or of the next step's while the cluster is running to it. */
 export function getStepSource(

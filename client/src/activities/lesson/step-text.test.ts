@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { findLesson } from '../../course/curriculum.js';
 import { enableRedaction } from '../../ui/redaction/redact.js';
-import { getStepText } from './step-text.js';
+import { fillTemplate, getStepText } from './step-text.js';
 
 afterEach(() => enableRedaction(() => undefined));
 
@@ -18,4 +18,20 @@ it('describes an experiment with the lesson’s example values, whatever this pa
   const { lesson } = findLesson('election-restriction') ?? expect.unreachable();
   const scene = { step: 'explore', facts: { behind: 'b', tea: '녹차' } };
   expect(getStepText(lesson, scene, () => undefined).body).toContain('녹차');
+});
+
+it('adapts a Korean particle to the fact before it, and leaves other endings alone', () => {
+  expect(fillTemplate('{a}가 {b}을 {a}와의 {b}이므로', { a: '하준', b: '민지' })).toBe(
+    '하준이 민지를 하준과의 민지이므로',
+  );
+});
+
+it('expands neither unknown placeholders nor those in a student’s name', () => {
+  expect(fillTemplate('{constructor} {a} {b}', { a: '{b}', b: ['x', 'y'] })).toBe(
+    '{constructor} {b} x and y',
+  );
+});
+
+it('limits the length of a text that repeats a large fact', () => {
+  expect(fillTemplate('{a}'.repeat(2_500), { a: 'x'.repeat(8_000) })).toHaveLength(2_000);
 });

@@ -1,9 +1,12 @@
 import { getOwn } from '@quorate/protocols/core';
-import type { LessonWording } from '../../api/types.js';
+import { createContext } from 'preact';
+import type { LessonWording, RoomInfo } from '../../api/types.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
+import { appendKoreanParticle, particlePairs } from '../../ui/text/josa.js';
+import { language } from '../../ui/text/language.js';
+import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
 import type { Facts, Lesson, Scene, StepText } from './lesson.js';
-import { fillTemplate, findReworded, mapStepText } from './wording.js';
+import { playerText } from './text.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
 export type FindNodeName = (id: string) => string | undefined;
@@ -39,4 +42,67 @@ export function mapFacts(facts: Facts, map: (value: string) => string): Facts {
     typeof value === 'number' ? value : typeof value === 'string' ? map(value) : value.map(map),
   ]);
   return Object.fromEntries(mapped);
+}
+
+/** Matches a placeholder such as `{leader}`. It captures the name, and the Korean particle that follows, if any. */
+export const placeholderPattern = /\{ ?([\p{L}\w-]+) ?\}([은는이가을를](?![가-힣])|[과와]|으?로|)/gu;
+/** Maximum length of a text with its facts filled in. Both come from other tabs. */
+const maxFilledLength = 2_000;
+
+/** The wording of a lesson that a teacher rehearses alone. */
+export const RehearsedWording = createContext<LessonWording | undefined>(undefined);
+
+/** Returns the teacher's wording of the room's or the group's lesson. */
+export function getRoomWording(room: RoomInfo | null): LessonWording | undefined {
+  if (!room?.group) return room?.lesson?.wording;
+  const activity = room.groupWork?.assignment?.activity;
+  return activity?.kind === 'lesson' ? activity.wording : undefined;
+}
+
+/** Returns the teacher's text for a key in the current language, or undefined if the built-in text applies. */
+export function findReworded(wording: LessonWording | undefined, key: string): string | undefined {
+  return wording?.[`${key}.${language.value}`] ?? wording?.[key];
+}
+
+/** Replaces each string of a step's text. `replace` receives the string's key in a `LessonWording`. */
+export function mapStepText(
+  step: string,
+  { headline, body, question, choices = {} }: StepText,
+  replace: (key: string, text: string) => string,
+): StepText {
+  const map = (part: string, text: string): string => replace(`${step}.${part}`, text);
+  const text = { headline: map('headline', headline), body: map('body', body) };
+  if (question === undefined) return text;
+  const mapped = Object.entries(choices).map(([id, { label, reply }]) => [
+    id,
+    { label: map(`${id}.label`, label), reply: map(`${id}.reply`, reply) },
+  ]);
+  return { ...text, question: map('question', question), choices: Object.fromEntries(mapped) };
+}
+
+/** Returns all strings of a lesson's steps, by their keys. */
+export function toWording(steps: { readonly [step: string]: StepText }): LessonWording {
+  const wording: Record<string, string> = {};
+  for (const [step, text] of Object.entries(steps))
+    mapStepText(step, text, (key, template) => {
+      wording[key] = template;
+      return template;
+    });
+  return wording;
+}
+
+/** Replaces placeholders with facts, and adapts a Korean particle to each. An unknown placeholder stays as it is. */
+export function fillTemplate(template: string, facts: Facts, mapLiteral = (text: string) => text): string {
+  const pieces = stripMarkup(template).split(placeholderPattern);
+  let filled = '';
+  for (let i = 0; i < pieces.length && filled.length < maxFilledLength; i += 3) {
+    const [literal = '', name, particle = ''] = pieces.slice(i, i + 3);
+    filled += mapLiteral(literal);
+    if (name === undefined) break;
+    const fact = getOwn(facts, name) ?? `{${name}}`;
+    const value = typeof fact === 'object' ? playerText.value.joinList(fact) : String(fact);
+    const pair = particlePairs.find((each) => each.split('/').includes(particle));
+    filled += pair === undefined ? value : appendKoreanParticle(value, pair);
+  }
+  return filled.slice(0, maxFilledLength);
 }

@@ -1,4 +1,4 @@
-import type { playerText } from './text.js';
+import type { playerText, waitText } from './text.js';
 
 export const lessonPlayer: typeof playerText.value = {
   place: (unit, number, count) => `${unit} · 레슨 ${number}/${count}`,
@@ -47,4 +47,11 @@ export const lessonPlayer: typeof playerText.value = {
   backToPlan: '수업 계획으로',
   joinList: (values) => values.join(', '),
   nextLesson: '다음 레슨',
+};
+
+export const stageWait: typeof waitText.value = {
+  waitingFor: (names) => `${names} 님을 기다리고 있습니다.`,
+  overdue: (names) =>
+    names === '' ? '평소보다 오래 걸리고 있습니다.' : `아직 ${names} 님의 노드를 기다리고 있습니다.`,
+  continueWithout: (names) => `${names} 님 없이 계속`,
 };

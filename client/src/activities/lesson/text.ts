@@ -1,5 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
-import { joinNames } from '../../ui/text/names.en.js';
+import { joinNames } from '../../ui/text/lists.en.js';
 
 export const playerText = defineText('lessonPlayer', {
   place: (unit: string, number: number, count: number) => `${unit} · lesson ${number} of ${count}`,
@@ -48,4 +48,12 @@ export const playerText = defineText('lessonPlayer', {
   backToPlan: 'Back to the plan',
   joinList: (values: readonly string[]) => joinNames(values),
   nextLesson: 'Next lesson',
+});
+
+/** What lessons and labs say about a delay. `names` is empty if no node is known to be awaited. */
+export const waitText = defineText('stageWait', {
+  waitingFor: (names: string) => `Waiting for ${names}.`,
+  overdue: (names: string): string =>
+    names === '' ? 'This is taking longer than usual.' : `Still waiting for ${names}.`,
+  continueWithout: (names: string) => `Continue without ${names}`,
 });

@@ -1,6 +1,6 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import { QuorateError } from '../../api/error.js';
-import { withTimeout } from '../../browser/index.js';
+import { withTimeout } from '../../browser/request.js';
 import { joiningText } from '../../classroom/home/text.js';
 import { isNetworkCheckRoom } from '../../classroom/network-check/members.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';

@@ -1,10 +1,17 @@
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { getFreeClusterOptions } from '@quorate/protocols/manifest';
-import { NodeIdSchema, type RoomPolicy, type Ticket } from '@quorate/runtime/wire';
+import {
+  type Credentials,
+  CredentialsSchema,
+  NodeIdSchema,
+  type RoomPolicy,
+  type Ticket,
+} from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroupMembers } from '../../api/seating.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
-import type { UnclaimedIdentity } from '../../node/index.js';
+import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
 import { signTicket } from '../../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/page.js';
 import type { RoomDocument } from '../../room/document/document.js';
@@ -18,7 +25,6 @@ import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 export { issueTicket } from '../../room/admission/issue-ticket.js';
 export { authoring } from '../../room/changes/apply-change.js';
-export { openWatcherSession } from './watcher-session.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
 export async function createHost(
@@ -90,4 +96,52 @@ export function admitOwnPage(room: Room, node: unknown): void {
   if (!v.is(NodeIdSchema, node) || !admission.locked || [...admission.listed, ...removed].includes(node))
     return;
   room.change({ kind: 'admit', node }, createFailureLogger('A page of this browser was not admitted'));
+}
+
+const SessionSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ seed: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)), ...CredentialsSchema.entries }),
+);
+
+type WatcherSession = {
+  readonly identity: UnclaimedIdentity;
+  /** The credentials from before the reload, if any. */
+  readonly stored: Credentials | null;
+  /** Saves the key and these credentials when the page closes. */
+  keep(credentials: Credentials): void;
+};
+
+/**
+ * Returns the identity of a watch-only page, which keeps its key and its ticket across reloads. They are in
+ * `sessionStorage` only while the page is closed, so that a duplicate of the tab gets a key of its own.
+ */
+export async function openWatcherSession(code: string, hostKey: string | null): Promise<WatcherSession> {
+  const key = `quorate.watcher.${code}.${hostKey}`;
+  const session = v.safeParse(SessionSchema, swapItem(key, ''));
+  const seed = session.success ? hexToBytes(session.output.seed) : crypto.getRandomValues(new Uint8Array(32));
+  const stored = session.success ? session.output : null;
+  let kept: Credentials | null = stored;
+  window.addEventListener('pagehide', () => {
+    swapItem(key, JSON.stringify({ seed: bytesToHex(seed), ticket: kept?.ticket, policy: kept?.policy }));
+  });
+  return {
+    identity: await createObserverIdentity(seed),
+    stored,
+    keep: (credentials) => {
+      kept = credentials;
+    },
+  };
+}
+
+/** Stores a value in `sessionStorage`, and returns the previous one. */
+function swapItem(key: string, value: string): string | null {
+  try {
+    const before = sessionStorage.getItem(key);
+    sessionStorage.setItem(key, value);
+    return before;
+  } catch (cause) {
+    console.warn('This page must be admitted again after a reload:', cause);
+    return null;
+  }
 }

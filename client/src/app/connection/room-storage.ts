@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import { type Ticket, TicketSchema } from '@quorate/runtime/wire';
 import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
-import { Database } from '../../browser/index.js';
+import { Database } from '../../browser/database.js';
 import { verifySignatureWithCallback } from '../../room/browser/page.js';
 import {
   ByzantineRecordsSchema,

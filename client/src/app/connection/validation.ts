@@ -2,7 +2,7 @@ import { describeValidationIssues, normaliseRoomCode, RoomCodeSchema } from '@qu
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
-import { BrowserError } from '../../browser/index.js';
+import { BrowserError } from '../../browser/request.js';
 import { SignalingError } from '../../net/index.js';
 import { isValidHostFingerprint } from '../../room/index.js';
 

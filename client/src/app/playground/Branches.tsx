@@ -1,4 +1,4 @@
-import type { ClusterRewind } from '../../cluster/cluster.js';
+import { type ClusterRewind, requireControl } from '../../cluster/cluster.js';
 import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
 import { type Action, ActionButton } from '../../workbench/actions/action.js';
@@ -6,12 +6,15 @@ import { useStores } from '../../workbench/stores/index.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
 import './playground.css';
-import { messageStepKinds } from '@quorate/runtime';
+import { type MessageStepKind, messageStepKinds } from '@quorate/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import { Notice } from '../../ui/Notice.js';
-import { outOfOrderDisabledReason, stepMessage } from '../../workbench/inspector/node-actions.js';
-import { useFocusAfterRemount, usePlayground } from './context.js';
-import { stepViewedMessage } from './past-message.js';
+import {
+  createMessageStep,
+  outOfOrderDisabledReason,
+  stepMessage,
+} from '../../workbench/inspector/node-actions.js';
+import { type PlaygroundState, useFocusAfterRemount, usePlayground } from './context.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;
@@ -121,4 +124,20 @@ export function PastMessageButtons({ message }: { readonly message: TrackedMessa
       <p class="hint">{branchesText.value.startsBranch}</p>
     </>
   );
+}
+
+/**
+ * Delivers, drops or otherwise acts on an in-flight message in the playground, as `how` specifies. If the
+ * user is viewing an earlier time, it first branches the simulation at that time.
+ */
+export async function stepViewedMessage(
+  playground: PlaygroundState,
+  flight: TrackedMessage,
+  how: MessageStepKind,
+): Promise<void> {
+  const { cluster, viewStore } = playground.stores;
+  const past = viewStore.past.shown.peek();
+  if (past !== null) await cluster.rewind?.branchAt(past.localMs);
+  const { cluster: shown, commands } = playground.stores;
+  commands.act(() => requireControl(shown).step(createMessageStep(how, flight)));
 }

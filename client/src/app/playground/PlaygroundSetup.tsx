@@ -1,5 +1,5 @@
 import { getLobbyText } from '../../classroom/lobby/lobby-text.js';
-import { NodeTile } from '../../classroom/lobby/participants/NodeTile.js';
+import { NodeTile } from '../../classroom/lobby/participants/ParticipantsPanel.js';
 import { StartPanel } from '../../classroom/lobby/StartPanel.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { formatRoute, maxTabCount } from '../../ui/platform/routes.js';

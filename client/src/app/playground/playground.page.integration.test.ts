@@ -4,8 +4,8 @@ import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/play
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { parsePlaygroundHash } from '../../workbench/setup/playground-url.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { stepViewedMessage } from './Branches.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
-import { stepViewedMessage } from './past-message.js';
 
 usePlaygroundBrowser();
 

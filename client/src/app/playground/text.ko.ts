@@ -1,5 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import type { branchesText, playgroundSetupText } from './text.js';
 
 export const branches: typeof branchesText.value = {

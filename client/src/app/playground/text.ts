@@ -1,5 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { pluralize } from '../../ui/text/sentence.js';
 
 /** Text for playground branches, undo and links that replay a run. */

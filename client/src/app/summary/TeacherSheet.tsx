@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { stripTerms } from '../../activities/glossary/terms.js';
-import { allowance, countScreens, estimateMinutes } from '../../activities/lab/duration.js';
 import type { Lab, Round } from '../../activities/lab/lab.js';
+import { allowance, countScreens, estimateMinutes } from '../../activities/lab/lab.js';
 import { labsText } from '../../activities/lab/text.js';
 import { groupsText } from '../../classroom/groups/text.js';
 import { getRoundNotes, type RoundNotes } from '../../course/teaching-notes.js';

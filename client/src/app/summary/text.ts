@@ -1,5 +1,4 @@
-import type { allowance } from '../../activities/lab/duration.js';
-import type { Round } from '../../activities/lab/lab.js';
+import type { allowance, Round } from '../../activities/lab/lab.js';
 import { defineText } from '../../ui/text/language.js';
 
 export const sheetText = defineText('teacherSheet', {

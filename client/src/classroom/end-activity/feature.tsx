@@ -1,12 +1,16 @@
+import { computed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
-import { ActionButton } from '../../workbench/actions/action.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { useStores } from '../../workbench/stores/index.js';
-import { isStudyGroup } from '../../workbench/stores/room.js';
+import { type Stores, useStores } from '../../workbench/stores/index.js';
+import { canManageRoom, getAssignment, isStudyGroup } from '../../workbench/stores/room.js';
+import { hasFinished } from '../groups/activity.js';
 import { EndActivityDialog } from '../groups/overview/dialogs.js';
 import { groupsText } from '../groups/text.js';
-import { endActivity, endOrConfirm, followActivityEnd } from './actions.js';
+import { latestTeachingSession } from '../lesson/actions.js';
+import { leaveLesson } from '../lesson/teaching-session.js';
+import { hasActivity } from '../lobby/room-activity.js';
 
 /** The way from every activity of a class back to the lobby. */
 export const activityEnd: Feature = {
@@ -31,4 +35,52 @@ function ReturnToLobby() {
   const stores = useStores();
   useLayoutEffect(() => followActivityEnd(stores), [stores]);
   return null;
+}
+
+/** Ends a class's lesson, group work or free cluster. The students keep their tables for the next group work. */
+export const endActivity: Action = {
+  label: () => groupsText.value.end,
+  title: () => groupsText.value.endTitle,
+  isAvailable: ({ room }) => canManageRoom(room) && !isStudyGroup(room) && hasActivity(room),
+  perform: controlRoom(async (api, { commands, navigation }) => {
+    navigation.overlay.value = null;
+    commands.setScript(null);
+    latestTeachingSession.value?.end();
+    api.groups.show();
+    if (api.room().groupWork?.assignment) await api.groups.stop();
+    if (api.room().lesson !== null) await leaveLesson(api);
+    if (api.room().poll !== null) await api.polls.withdraw();
+    if (api.status().run !== null) await api.stop();
+    // Every other fault has ended with its run. The next activity retries a restart that fails.
+    await api
+      .clearFaults()
+      .catch((error: unknown) => console.warn('A crashed node could not be restarted:', error));
+  }),
+};
+
+/** Ends the activity, after a confirmation if that would interrupt a group. */
+const endOrConfirm: Action = {
+  ...endActivity,
+  perform: (stores, key) => {
+    const { room, navigation } = stores;
+    const activity = getAssignment(room)?.activity;
+    const interrupts =
+      activity && room?.groups.value.some(({ report }) => !(report && hasFinished(activity, report)));
+    return interrupts ? navigation.toggleOverlay('end-activity') : endActivity.perform(stores, key);
+  },
+};
+
+/**
+ * Returns this page to the lobby whenever an activity ends, whichever screen or earlier time its user had selected.
+ * Returns an unsubscribe function.
+ */
+function followActivityEnd({ room, commands, navigation, timeline }: Stores): () => void {
+  // A change of protocol stops one run before it starts the next.
+  const isActive = computed(() => hasActivity(room) || commands.startingProtocol.value !== null);
+  return isActive.subscribe((active) => {
+    if (active) return;
+    navigation.show(null);
+    navigation.groupPage.value = null;
+    timeline.goToNow();
+  });
 }

@@ -25,8 +25,8 @@ import {
   toggleProjection,
 } from './actions.js';
 import { hasFinished } from './activity.js';
-import { formatMemberNames } from './names.js';
-import { useGroupStatus } from './overview/useGroupStatus.js';
+import { formatMemberNames } from './members.js';
+import { useGroupStatus } from './overview/Overview.js';
 import { StartingCluster } from './StartingCluster.js';
 import { groupsText } from './text.js';
 import './groups.css';

@@ -1,4 +1,4 @@
-import { estimateMinutes } from '../../activities/lab/duration.js';
+import { estimateMinutes } from '../../activities/lab/lab.js';
 import type { GroupActivity } from '../../api/types.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { useStores } from '../../workbench/stores/index.js';

@@ -18,7 +18,7 @@ import { groupText } from '../../workbench/stores/text.js';
 import { withdrawLobbyPoll } from '../lobby/room-activity.js';
 import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
-import { listStudents } from './lobby/tables.js';
+import { listStudents } from './members.js';
 import { groupLobbyText, groupsText } from './text.js';
 
 /** The smallest size at which every lab needs no spare node. */

@@ -3,8 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useStores } from '../../workbench/stores/index.js';
-import { enterRoom, loadParticipantName } from './enter-room.js';
-import { parseInvitation } from './invitation.js';
+import { enterRoom, loadParticipantName, parseInvitation } from './enter-room.js';
 import { homeText } from './text.js';
 import './home.css';
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
+import { useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { playerText } from '../../activities/lesson/text.js';
 import { ExperimentView, TrialList } from '../../activities/lesson/views/ExperimentView.js';
 import { LessonLayout } from '../../activities/lesson/views/LessonLayout.js';
@@ -37,13 +37,29 @@ import { classroomText } from '../lesson/text.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { ClassScene } from './ClassScene.js';
 import { GroupLesson } from './GroupLesson.js';
-import { LessonButtons } from './LessonButtons.js';
 import { LessonCluster } from './LessonCluster.js';
 import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult, PollProgress } from './LessonPoll.js';
 import { useClassExperiment } from './use-simulations.js';
 import './classroom.css';
+import type { Signal } from '@preact/signals';
+import { Menu } from '../../ui/Menu.js';
+import { ActionButton } from '../../workbench/actions/action.js';
 import { useClusterMembers } from '../../workbench/members.js';
+import {
+  createBackAction,
+  createExportAction,
+  createPrimaryAction,
+  createRepeatAction,
+  createRerunAction,
+  createSkipAction,
+  hasJustAdvanced,
+  isGroupTrialPlaying,
+  isPollRecent,
+  isTeaching,
+} from '../lesson/actions.js';
+import { minPressIntervalMs } from '../lesson/teaching-session.js';
+import { createContinueAction } from '../plans/actions.js';
 
 type Props = { readonly lesson: ClassLesson };
 
@@ -224,4 +240,57 @@ function OwnNodeHint({ lesson: { scene, isSimulated } }: { readonly lesson: Clas
       {describeOwnNode()} {describeWhatToWatch()}
     </p>
   );
+}
+
+/** Time for which a group waits for every member's answer, in ms. */
+const answerTimeMs = 30_000;
+
+type LessonButtonsProps = { readonly lesson: ClassLesson; readonly isTrialPlaying: boolean };
+
+/** The buttons of a class's teachers, or of a group's members. */
+function LessonButtons({ lesson, isTrialPlaying }: LessonButtonsProps) {
+  const stores = useStores();
+  const text = classroomText.value;
+  const isLed = lesson.group === undefined;
+  const planned =
+    isLed && lesson.status === 'waiting' && isLastStep(getShownLesson(lesson))
+      ? createContinueAction(stores)
+      : undefined;
+  const revision = lesson.group?.revision;
+  const firstRevision = useRef(revision);
+  useFlag(hasJustAdvanced, revision !== firstRevision.current, minPressIntervalMs, revision);
+  useFlag(isPollRecent, !isLed && isPollOpen(lesson), answerTimeMs, lesson.scene?.step);
+  useFlag(isGroupTrialPlaying, !isLed && isTrialPlaying);
+  return (
+    <>
+      {isTeaching(stores, lesson) && <PollProgress lesson={getShownLesson(lesson)} />}
+      <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
+        {isLed && <ActionButton action={createRepeatAction(lesson)} />}
+        <ActionButton action={createSkipAction(lesson)} />
+        <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
+        {isLed && <ActionButton action={createExportAction(lesson)} />}
+      </Menu>
+      <ActionButton action={createBackAction(lesson)} />
+      {!isLed && isLastStep(getShownLesson(lesson)) && (
+        <p class="lesson-finished" role="status">
+          {lesson.view?.trial ? text.finished : text.tryExperiment}
+        </p>
+      )}
+      <ActionButton action={planned ?? createPrimaryAction(stores, lesson)} />
+    </>
+  );
+}
+
+/** Sets `flag` while `isOn`, for at most `limitMs` if that is given. A new `key` restarts that time. */
+function useFlag(flag: Signal<boolean>, isOn: boolean, limitMs?: number, key?: unknown): void {
+  useLayoutEffect(() => {
+    if (!isOn) return undefined;
+    flag.value = true;
+    const end = (): void => {
+      clearTimeout(timer);
+      flag.value = false;
+    };
+    const timer = limitMs === undefined ? undefined : setTimeout(end, limitMs);
+    return end;
+  }, [isOn, key]);
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { waitText } from '../../activities/stage/text.js';
+import { waitText } from '../../activities/lesson/text.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import { isRunActive } from '../../cluster/cluster.js';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import type { StepText } from '../../activities/lesson/lesson.js';
+import { waitText } from '../../activities/lesson/text.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../../activities/lesson/views/StepView.js';
-import { waitText } from '../../activities/stage/text.js';
 import type { PollInfo } from '../../api/types.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { ActionButton } from '../../workbench/actions/action.js';
@@ -10,9 +10,9 @@ import { canManageRoom, getRoomInfo } from '../../workbench/stores/room.js';
 import { answerQuestion, askAgain, isTeaching } from '../lesson/actions.js';
 import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from '../lesson/class-lesson.js';
 import { startDiscussion } from '../polls/PollControls.js';
+import { usePollAnswer } from '../polls/poll-state.js';
 import { getChoiceLetter } from '../polls/poll-text.js';
 import { pollsText } from '../polls/text.js';
-import { usePollAnswer } from '../polls/use-poll-answer.js';
 import { getResultKey } from '../record/record-poll.js';
 import './classroom.css';
 

@@ -1,21 +1,26 @@
 import { useEffect } from 'preact/hooks';
 import { chooseByKey } from '../../activities/lesson/actions.js';
-import { isActionAvailable } from '../../workbench/actions/action.js';
+import { ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
 import { toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
 import type { Feature } from '../../workbench/feature.js';
-import { useStores } from '../../workbench/stores/index.js';
+import { useCluster, useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
+import { listUnits } from '../curriculum.js';
 import {
   chooseLesson,
   createBackAction,
   createPrimaryAction,
+  createStartAction,
   isTeaching,
   resumeTeaching,
 } from '../lesson/actions.js';
-import { findAssignedLesson, resolveClassLesson } from '../lesson/class-lesson.js';
+import { countMissingTabs, findAssignedLesson, resolveClassLesson } from '../lesson/class-lesson.js';
+import { classroomText } from '../lesson/text.js';
+import { showPlan } from '../plans/actions.js';
 import { ClassroomPage } from './ClassroomPage.js';
 import { shownGroupLesson } from './GroupLesson.js';
-import { LessonList, TeachCard } from './LessonList.js';
+import './lesson-list.css';
+import '../lobby/lobby.css';
 
 /** Teaches the guided lessons to the whole class on the room's tabs, or to each group in a simulation. */
 export const classroom: Feature = {
@@ -49,4 +54,53 @@ function ResumeTeaching() {
   const { room, commands } = useStores();
   useEffect(() => commands.actInBackground(() => resumeTeaching({ room })), [room, commands]);
   return null;
+}
+
+/** The dialog in which the teacher picks a lesson. */
+function LessonList() {
+  const cluster = useCluster();
+  const text = classroomText.value;
+  return (
+    <div class="teach-list">
+      <div class="buttons">
+        <h2 class="space">{text.listTitle}</h2>
+        <ActionButton action={showPlan} />
+      </div>
+      <p class="muted">{text.listIntro}</p>
+      <div class="teach-units">
+        {listUnits().map((unit) => (
+          <section key={unit.title}>
+            <h3>{unit.title}</h3>
+            {unit.lessons.map((entry) => {
+              const { title, summary } = entry.lesson.text.value;
+              return (
+                <ActionButton
+                  key={entry.id}
+                  action={{ ...createStartAction(entry, () => title), title: () => summary }}
+                >
+                  <span>{title}</span>{' '}
+                  {countMissingTabs(cluster, entry.lesson) > 0 && (
+                    <small>{text.tabCount(entry.lesson.nodeCount)}</small>
+                  )}{' '}
+                  <small class="teach-summary">{summary}</small>
+                </ActionButton>
+              );
+            })}
+          </section>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** The lobby's card that opens the list of lessons. */
+function TeachCard() {
+  const text = classroomText.value;
+  return (
+    <section class="panel start-card" aria-label={text.cardTitle}>
+      <h2>{text.cardTitle}</h2>
+      <p class="muted">{text.cardIntro}</p>
+      <ActionButton action={chooseLesson} />
+    </section>
+  );
 }

@@ -21,10 +21,10 @@ import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { getLobbyText } from './lobby-text.js';
 import { withdrawLobbyPoll } from './room-activity.js';
-import { SettingsButton } from './SettingsButton.js';
-import { lobbyText } from './text.js';
+import { lobbyText, roomSettingsText } from './text.js';
 import '../../ui/styles/select.css';
 import './lobby.css';
+import { Button } from '../../ui/Button.js';
 
 /** The panel that starts a protocol outside a lesson, or stops the one that is running. */
 export function StartPanel() {
@@ -157,4 +157,13 @@ export async function startRunAndShowCluster(
   } finally {
     isStarting = false;
   }
+}
+
+export function SettingsButton() {
+  const { navigation } = useStores();
+  return (
+    <Button kind="quiet" onClick={() => navigation.toggleOverlay('settings')}>
+      {roomSettingsText.value.title}…
+    </Button>
+  );
 }

@@ -1,5 +1,5 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { withTimeout } from '../../browser/index.js';
+import { withTimeout } from '../../browser/request.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';
 import type { SignalingClient } from '../../net/index.js';
 import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';

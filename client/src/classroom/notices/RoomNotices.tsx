@@ -1,16 +1,17 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isTabIsolated, usesRelay } from '../../api/availability.js';
-import type { AuthFailure } from '../../api/types.js';
+import type { AuthFailure, QuotaReport } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender, useSustainedCondition } from '../../ui/hooks/timers.js';
 import { Notice } from '../../ui/Notice.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { type Action, ActionButton } from '../../workbench/actions/action.js';
+import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
 import { PausedByNotice } from '../../workbench/frame/PausedByNotice.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
@@ -23,10 +24,10 @@ import {
   showsLessonOrLab,
 } from '../../workbench/stores/room.js';
 import { offlineText } from '../../workbench/text.js';
+import { listNamedMembers } from '../lobby/members/MembersDialog.js';
 import { roomControlText, signalingText } from '../lobby/text.js';
-import { QuotaNotice } from './QuotaNotice.js';
 import { LostChangeNotice } from './RejectedUpdates.js';
-import { authFailuresText, serverOfflineText } from './text.js';
+import { authFailuresText, quotaText, serverOfflineText } from './text.js';
 
 /** The notices about the room, on each of its screens. */
 export function RoomNotices() {
@@ -83,7 +84,7 @@ function AuthenticationWarning() {
   const { room, roster } = useStores();
   const closed = useSignal<readonly string[]>([]);
   const entries = getRoomInfo(room)?.authFailures ?? [];
-  const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
+  const entry = entries.findLast((each) => !closed.value.includes(identifyFailure(each)));
   if (entry === undefined) return null;
   const text = authFailuresText.value;
   const who = markUpNodeName(roster.nameOf(entry.node));
@@ -97,7 +98,7 @@ function AuthenticationWarning() {
     <Notice
       kind="warning"
       onClose={() => {
-        closed.value = [...closed.value, caseOf(entry)];
+        closed.value = [...closed.value, identifyFailure(entry)];
       }}
     >
       <p class="error">
@@ -107,7 +108,7 @@ function AuthenticationWarning() {
   );
 }
 
-function caseOf({ node, problem, via }: AuthFailure): string {
+function identifyFailure({ node, problem, via }: AuthFailure): string {
   return `${node} ${problem} ${via}`;
 }
 
@@ -230,4 +231,51 @@ function NewRunNotice() {
       </p>
     </Notice>
   );
+}
+
+/** Shows the teacher one member who has exceeded a quota. A report that could be false names its sources. */
+function QuotaNotice() {
+  const { room, navigation } = useStores();
+  const closed = useSignal<readonly string[]>([]);
+  const all = getRoomInfo(room)?.quotaReports ?? [];
+  // A member that has sent no record is not among the room's tabs.
+  const names = new Map(
+    (all.length === 0 ? [] : listNamedMembers(room)).map(({ id, name }) => [id, redact(name)]),
+  );
+  const reports = all.filter(
+    (each) => !closed.value.includes(identifyReport(each)) && names.has(each.member),
+  );
+  // A newer report must not replace the name just before the teacher presses Remove.
+  const shown = useRef<string | null>(null);
+  const report = reports.find(({ member }) => member === shown.current) ?? reports[0];
+  shown.current = report?.member ?? null;
+  if (report === undefined || navigation.isProjector) return null;
+  const { member, quota, isCertain, reporters } = report;
+  const text = quotaText.value;
+  const nameOf = (node: string): string => markUpNodeName(names.get(node) ?? node.slice(0, 6));
+  const remove: Action = {
+    label: () => roomControlText.value.remove,
+    title: () => roomControlText.value.removeTitle,
+    perform: controlRoom(({ members }) => members.remove(member)),
+  };
+  const close = (): void => {
+    closed.value = [...closed.value, ...reports.filter((each) => each.member === member).map(identifyReport)];
+  };
+  return (
+    <Notice kind="request" onClose={close}>
+      <div>
+        <p>
+          <Sentence text={text[isCertain ? 'exceeded' : 'reported'](nameOf(member), text.quotas[quota])} />
+        </p>
+        <p class="hint">
+          <Sentence text={isCertain ? text.contained : text.sources(reporters.map(nameOf))} />
+        </p>
+      </div>
+      <ActionButton action={remove} />
+    </Notice>
+  );
+}
+
+function identifyReport({ member, quota, isCertain }: QuotaReport): string {
+  return `${member} ${quota} ${isCertain}`;
 }

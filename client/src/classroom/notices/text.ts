@@ -1,5 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount } from '../../ui/text/sentence.js';
 
 export const serverOfflineText = defineText('serverOffline', {

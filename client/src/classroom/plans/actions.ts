@@ -14,7 +14,7 @@ import {
   requireRoom,
 } from '../../workbench/stores/room.js';
 import { getCurriculum } from '../curriculum.js';
-import { endActivity } from '../end-activity/actions.js';
+import { endActivity } from '../end-activity/feature.js';
 import { defaultGroupSize } from '../groups/actions.js';
 import { withExampleLanguage } from '../groups/activity.js';
 import { groupLobbyText } from '../groups/text.js';

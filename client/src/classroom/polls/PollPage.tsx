@@ -8,11 +8,10 @@ import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { WithdrawButton } from './PollControls.js';
-import { dismissedPoll, getPoll } from './poll-state.js';
+import { dismissedPoll, getPoll, usePollAnswer } from './poll-state.js';
 import type { PollText } from './poll-text.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
-import { usePollAnswer } from './use-poll-answer.js';
 import './polls.css';
 
 /** The full-screen page that students and projector views see during a poll. */

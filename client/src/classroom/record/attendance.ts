@@ -1,7 +1,6 @@
 import type { GroupInfo, RoomInfo } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
-import { followRoom } from './follow-room.js';
-import { type ClassRecord, findOrAppend, updateRecord } from './record.js';
+import { type ClassRecord, findOrAppend, followRoom, updateRecord } from './record.js';
 
 /** Who is in a room, and who has answered if the teacher records that. It contains no choices. */
 export type Attendance = Pick<RoomInfo, 'replaced'> & {

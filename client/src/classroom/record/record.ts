@@ -1,6 +1,8 @@
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import * as v from 'valibot';
+import type { GroupInfo, RoomInfo } from '../../api/types.js';
 import { followPreference, loadPreference, savePreference } from '../../preferences.js';
+import type { RoomSignals } from '../../room/index.js';
 
 const CountsSchema = v.array(v.number());
 
@@ -186,4 +188,21 @@ export function formatToday(): string {
   const date = new Date();
   const parts = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
   return parts.map((part) => String(part).padStart(2, '0')).join('-');
+}
+
+/**
+ * Calls `record` whenever the result of `select` changes. The room's state changes several times a second, and
+ * storage is slow. Returns an unsubscribe function.
+ */
+export function followRoom<Selected>(
+  { api, info, groups }: RoomSignals,
+  select: (room: RoomInfo, groups: readonly GroupInfo[]) => Selected | null,
+  record: (selected: Selected) => void,
+): () => void {
+  // The signals are updated separately, so their values could pair one assignment with another's reports.
+  const selected = computed(() => info.value && groups.value && select(api.room(), api.groups.list()));
+  return computed(() => JSON.stringify(selected.value)).subscribe(() => {
+    const value = selected.peek();
+    if (value !== null) record(value);
+  });
 }

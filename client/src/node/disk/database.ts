@@ -1,6 +1,6 @@
 import { DiskError } from '@quorate/runtime';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { retryOnce } from '../../browser/index.js';
+import { retryOnce } from '../../browser/request.js';
 
 /* The schema of a node's IndexedDB disk, and the operations that do not write records. */
 

@@ -1,5 +1,5 @@
 import { DiskError, GroupCommitDisk } from '@quorate/runtime';
-import { retryOnce, withTimeout } from '../../browser/index.js';
+import { retryOnce, withTimeout } from '../../browser/request.js';
 import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { domExceptionName, logFileNames, nullIfNotFound, opfsRootName } from './opfs-folder.js';

@@ -1,6 +1,6 @@
 import { clipTextToCodePoints, type NodeId } from '@quorate/protocols/core';
 import { signalingLimits } from '@quorate/runtime/wire';
-import { retryOnce } from '../../browser/index.js';
+import { retryOnce } from '../../browser/request.js';
 import { hasStoredDisk, removeStoredDisk } from '../disk/index.js';
 import {
   deriveNodeId,

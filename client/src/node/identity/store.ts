@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { DBSchema } from 'idb';
-import { Database } from '../../browser/index.js';
+import { Database } from '../../browser/database.js';
 import { removeStoredDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
 

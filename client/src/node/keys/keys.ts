@@ -1,7 +1,7 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { evictOldest } from '@quorate/protocols/core';
-import { withTimeout } from '../../browser/index.js';
+import { withTimeout } from '../../browser/request.js';
 import { queueCpuHeavyTask } from './cpu-task-queue.js';
 import { isUnsafeCurvePoint, verifySignatureStrictly } from './strict.js';
 

@@ -4,7 +4,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import type { ballotFamilyText } from './ballots.text.js';
 
 export const ballotFamily: typeof ballotFamilyText.value = {

@@ -5,7 +5,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import type { SharedText } from '../protocol-text.js';
 import { createInvariantTexts } from './invariant-text.js';
 

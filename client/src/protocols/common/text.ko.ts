@@ -1,5 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { listFewNames, summarizeNames } from '../../ui/text/names.ko.js';
+import { listFewNames, summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { eventText, invariantsText, labelsText, quorumText, wordingText } from './text.js';
 

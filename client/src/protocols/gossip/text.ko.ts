@@ -5,7 +5,7 @@ import {
   getNodeNameFromField,
 } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
+import { formatBroadcastRange } from '../../ui/text/lists.ko.js';
 import type { gossipText } from './text.js';
 
 const neighbourDown: { readonly [why: string]: string } = {

@@ -6,7 +6,7 @@ import {
   getNodeNameFromField,
 } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
+import { formatBroadcastRange } from '../../ui/text/lists.en.js';
 import { formatCount } from '../../ui/text/sentence.js';
 import type { BroadcastText } from '../common/broadcast/text.js';
 

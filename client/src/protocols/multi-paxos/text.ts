@@ -1,6 +1,6 @@
 import { defineSentences, formatEventField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import type { LogText } from '../common/log/describe.js';
 

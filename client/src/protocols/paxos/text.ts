@@ -5,7 +5,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 import type { ConsensusText } from '../protocol-text.js';
 

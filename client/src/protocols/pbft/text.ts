@@ -7,7 +7,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';
 import { createInvariantTexts } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';

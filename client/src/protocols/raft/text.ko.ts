@@ -9,8 +9,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatEntryRange } from '../../ui/text/ranges.ko.js';
+import { formatEntryRange, summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { raftText } from './text.js';
 

@@ -5,8 +5,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
+import { formatBroadcastRange, summarizeNames } from '../../ui/text/lists.ko.js';
 import type { reliableText, suspicionText } from './text.js';
 
 export const reliable: typeof reliableText.value = {

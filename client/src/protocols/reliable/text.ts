@@ -6,8 +6,7 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
-import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
+import { formatBroadcastRange, summarizeNames } from '../../ui/text/lists.en.js';
 import { pluralize } from '../../ui/text/sentence.js';
 import type { BroadcastText } from '../common/broadcast/text.js';
 

@@ -1,6 +1,6 @@
 import { type ClaimSlotKind, getOwn } from '@quorate/protocols/core';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { behaviourText, byzantineText, evidenceText, manualText, SentValues } from './text.js';
 

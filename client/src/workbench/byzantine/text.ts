@@ -1,7 +1,7 @@
 import { type ClaimSlotKind, getOwn } from '@quorate/protocols/core';
 import type { ManualPhase } from '@quorate/runtime/faults';
 import { defineText } from '../../ui/text/language.js';
-import { summarizeNames } from '../../ui/text/names.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, formatNumber } from '../../ui/text/sentence.js';
 
 /**

@@ -1,5 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
-import { listFewNames, summarizeNames } from '../../ui/text/names.en.js';
+import { listFewNames, summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
 
 /**

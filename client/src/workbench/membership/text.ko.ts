@@ -1,5 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { summarizeNames } from '../../ui/text/names.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import type { membershipText } from './text.js';
 
 export const membership: typeof membershipText.value = {

@@ -5,7 +5,7 @@ import { NoticeArea } from '../../../ui/Notice.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
-import { waitText } from '../../stage/text.js';
+import { waitText } from '../../lesson/text.js';
 import type { RoundContext } from '../lab.js';
 import { getMistakesKey } from '../progress.js';
 import { byHandText, labsText } from '../text.js';

@@ -2,7 +2,7 @@ import { getOwn } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import { Button } from '../../../ui/Button.js';
 import { useSustainedCondition } from '../../../ui/hooks/timers.js';
-import { waitText } from '../../stage/text.js';
+import { waitText } from '../../lesson/text.js';
 import { findGoal, findOutcome, isAwaitingPlayers } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabView, LabViewProps } from './lab-view.js';

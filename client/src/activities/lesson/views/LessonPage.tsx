@@ -7,8 +7,8 @@ import { useCommands, useStores } from '../../../workbench/stores/index.js';
 import type { LessonActions } from '../actions.js';
 import { ExperimentSession } from '../experiment-session.js';
 import type { CodeReference, Scene } from '../lesson.js';
+import { extractFunction } from '../lesson.js';
 import type { LessonSession } from '../lesson-session.js';
-import { extractFunction } from '../source-code.js';
 import { playerText } from '../text.js';
 import { type ExperimentControls, ExperimentView, TrialList } from './ExperimentView.js';
 import { LessonBar, LessonLayout, useIsUpright } from './LessonLayout.js';
@@ -18,7 +18,7 @@ import './lesson-page.css';
 import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../../workbench/text.js';
 import { describeStepFigure } from '../step-figure.js';
-import { RehearsedWording } from '../wording.js';
+import { RehearsedWording } from '../step-text.js';
 
 type Props = {
   readonly session: LessonSession;

@@ -5,7 +5,7 @@ import { PauseIcon, PlayIcon } from '../../../ui/icons.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { formatNumber, stripMarkup } from '../../../ui/text/sentence.js';
 import type { ExperimentSession } from '../experiment-session.js';
-import type { FramePlayer } from '../frame-player.js';
+import type { FramePlayer } from '../frame.js';
 import { playerText } from '../text.js';
 import type { ShownFigure } from '../use-snapshot.js';
 import type { ExperimentControls } from './ExperimentView.js';

@@ -5,9 +5,8 @@ import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import type { CourseEntry, Lesson, Scene, StepText } from '../lesson.js';
-import { getStepText } from '../step-text.js';
+import { getRoomWording, getStepText, RehearsedWording } from '../step-text.js';
 import { playerText } from '../text.js';
-import { getRoomWording, RehearsedWording } from '../wording.js';
 import './step.css';
 
 /** Returns a function that gives the text of a lesson's scene, with the names of this page's nodes. */

@@ -6,7 +6,7 @@ import { Slot } from '../../../workbench/feature.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { requireRoom } from '../../../workbench/stores/room.js';
 import { listUnits } from '../../curriculum.js';
-import { SettingsButton } from '../../lobby/SettingsButton.js';
+import { SettingsButton } from '../../lobby/StartPanel.js';
 import { leaveSetup, startActivity } from '../actions.js';
 import { describeActivity, listLabActivities } from '../activity.js';
 import { LabHint } from '../LabHint.js';

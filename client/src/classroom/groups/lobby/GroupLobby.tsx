@@ -5,15 +5,14 @@ import { canManageRoom, getHostName, getOwnGroup } from '../../../workbench/stor
 import { groupText } from '../../../workbench/stores/text.js';
 import { joiningText } from '../../home/text.js';
 import { InvitePanel } from '../../lobby/invite/InvitePanel.js';
+import { KeepScreenOnHint, LeaveButton } from '../../lobby/Lobby.js';
 import { lobbyText } from '../../lobby/text.js';
-import { KeepScreenOnHint, LeaveButton } from '../../lobby/WaitingPanel.js';
 import { formGroups, joinGroup } from '../actions.js';
-import { formatMemberNames } from '../names.js';
+import { formatMemberNames, listTables } from '../members.js';
 import { PossibleSeats } from '../seats/Seats.js';
 import { groupLobbyText } from '../text.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
-import { listTables } from './tables.js';
 import '../../lobby/lobby.css';
 import './group-lobby.css';
 

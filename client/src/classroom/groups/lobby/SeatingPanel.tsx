@@ -7,8 +7,8 @@ import { groupText } from '../../../workbench/stores/text.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
 import { ParticipantDetails } from '../../lobby/participants/ParticipantDetails.js';
 import { UnreachableNotice } from '../../lobby/participants/ParticipantsPanel.js';
+import { listStudents, listTables, listUnseated } from '../members.js';
 import { groupLobbyText } from '../text.js';
-import { listStudents, listTables, listUnseated } from './tables.js';
 import '../../../ui/styles/select.css';
 import './group-lobby.css';
 

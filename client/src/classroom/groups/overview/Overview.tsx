@@ -2,7 +2,7 @@ import type { GroupActivity, GroupAssignment, GroupInfo } from '../../../api/typ
 import { QrCode } from '../../../ui/QrCode.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
-import { getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
+import { getGroups, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { formatRoomCode, useInvite } from '../../lobby/invite/invite.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
@@ -11,15 +11,15 @@ import { compareResults, toggleAllPaused } from '../actions.js';
 import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { LabHint } from '../LabHint.js';
-import { listUnseated } from '../lobby/tables.js';
+import { listUnseated } from '../members.js';
 import { groupStatusText, groupsText } from '../text.js';
-import { useGroupStatus } from './useGroupStatus.js';
 import './overview.css';
 import { findOutcome, initialProgress } from '../../../activities/lab/progress.js';
+import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { getNameInitial } from '../../../ui/initial.js';
-import { showGroupPage } from '../group-page.js';
-import { formatMemberNames, getMemberName } from '../names.js';
-import type { GroupStatus } from './group-status.js';
+import { isPublicScreen, showGroupPage } from '../group-page.js';
+import { formatMemberNames, getMemberName } from '../members.js';
+import { describeGroup, type GroupStatus } from './group-status.js';
 
 /** Maximum number of groups whose full rows fit on one screen. */
 const maxFullRows = 6;
@@ -171,4 +171,17 @@ function Rounds({ activity, group: { report } }: GroupRowProps) {
       ))}
     </div>
   );
+}
+
+/** Returns a function that describes a group as this page sees it, and rerenders as time passes. */
+export function useGroupStatus(assignment: GroupAssignment): (group: GroupInfo) => GroupStatus {
+  const stores = useStores();
+  const { room } = stores;
+  usePeriodicRerender(500);
+  return (group) =>
+    describeGroup(assignment, group, room?.dateMs() ?? 0, {
+      isPublic: isPublicScreen(stores),
+      nameOf: (id) => getMemberName(room, id),
+      isInRoom: (id) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
+    });
 }

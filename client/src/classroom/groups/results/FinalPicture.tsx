@@ -3,15 +3,27 @@ import type { GroupActivity } from '../../../api/types.js';
 import { PanelView } from '../../../figure/FigureView.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
-import { useStores } from '../../../workbench/stores/index.js';
+import { type Stores, useStores } from '../../../workbench/stores/index.js';
 import { getAssignment, getCurrentGroup } from '../../../workbench/stores/room.js';
 import { pictureText } from '../../../workbench/text.js';
 import { describeActivity, findAssignedLab } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { showGroupPage } from '../group-page.js';
 import { groupResultsText, groupsText } from '../text.js';
-import { decodePicture, encodePicture } from './final-picture.js';
 import './group-results.css';
+import * as v from 'valibot';
+import { stripTerms } from '../../../activities/glossary/terms.js';
+import type { Lab } from '../../../activities/lab/lab.js';
+import { findOutcome, getRound } from '../../../activities/lab/progress.js';
+import { markUpFacts } from '../../../activities/lesson/step-text.js';
+import type { LabProgress } from '../../../api/labs.js';
+import { maxPictureLength } from '../../../api/limits.js';
+import { maxGroupMembers } from '../../../api/seating.js';
+import { cluster } from '../../../figure/parts/cluster.js';
+import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
+import { getPicture } from '../../../workbench/picture/use-picture.js';
+import { getRunProtocol } from '../../../workbench/run-protocol.js';
+import { recordText } from '../../record/text.js';
 
 /** Time for the last trace events before a verdict to reach this page, in real ms. */
 const traceDelayMs = 1_000;
@@ -67,4 +79,101 @@ export function FinalPicturePage({ activity, round, picture }: Props) {
       )}
     </ClassPage>
   );
+}
+
+/** Maximum number of each log's newest positions in a picture. */
+const maxColumns = 6;
+const maxArrows = 8;
+
+const optionalText = v.optional(v.string());
+const flag = v.optional(v.boolean(), false);
+const tone = v.optional(
+  v.union([v.pipe(v.number(), v.integer(), v.minValue(0)), v.picklist(['plain', 'muted', 'fault', 'good'])]),
+);
+const CellSchema = v.object({
+  text: optionalText,
+  value: optionalText,
+  overwritten: optionalText,
+  tone,
+  isCommitted: flag,
+});
+const NodeSchema = v.object({
+  ...{ isLeader: flag, isCrashed: flag, isSilent: flag, isByzantine: flag, isTentative: flag },
+  value: optionalText,
+  tone,
+  role: v.optional(v.object({ text: v.string(), tone })),
+  cells: v.array(CellSchema),
+});
+
+/** A message between two positions in `nodes`. */
+const ArrowSchema = v.object({ from: v.string(), to: v.string(), label: optionalText, tone });
+/** The verdict, nodes, messages and logs of a run. It has no names, because the class discusses only the run. */
+const PictureSchema = v.object({
+  summary: v.string(),
+  explanation: v.string(),
+  heading: v.string(),
+  columns: v.pipe(v.array(v.string()), v.maxLength(maxColumns)),
+  nodes: v.pipe(v.array(NodeSchema), v.minLength(1), v.maxLength(maxGroupMembers)),
+  arrows: v.optional(v.pipe(v.array(ArrowSchema), v.maxLength(maxArrows)), []),
+});
+const EncodedSchema = v.pipe(v.string(), v.parseJson(), PictureSchema);
+
+/** Encodes the displayed nodes and logs for a group's report. Returns null if there are none or they do not fit. */
+function encodePicture(stores: Stores, lab: Lab, progress: LabProgress): string | null {
+  const { actors, rows, drawNodes } = getPicture(stores);
+  const getPosition = (node: string) => String(actors.findIndex(({ id }) => id === node));
+  const ids = [...new Set([...actors, ...stores.roster.tabs].map(({ id }) => id))];
+  const facts = markUpFacts(progress.facts, (id) =>
+    ids.includes(id) ? recordText.value.anonymousNode(ids.indexOf(id) + 1) : undefined,
+  );
+  const outcome = findOutcome(lab, progress);
+  // No time passes in a round by hand, so the messages of all its steps would be drawn together.
+  const recent = getRound(lab, progress).Result === undefined ? drawNodes().arrows : [];
+  const arrows = recent.filter(
+    ({ fate, label }) => fate === 'delivered' && !actors.some(({ name }) => label?.includes(name)),
+  );
+  const { figure } = getRunProtocol(stores.cluster);
+  const labels = figure.getLogColumns?.();
+  const last = labels?.length ?? Math.max(3, ...rows.map(({ length }) => length));
+  const indexes = Array.from({ length: Math.min(last, maxColumns) }, (_, i) => last - i).reverse();
+  const { success, output } = v.safeParse(PictureSchema, {
+    summary: outcome?.summary,
+    explanation: outcome && stripTerms(outcome.explain(facts)),
+    heading: figure.getLogHeading(),
+    arrows: arrows
+      .slice(0, maxArrows)
+      .map((arrow) => ({ ...arrow, from: getPosition(arrow.from), to: getPosition(arrow.to) })),
+    columns: indexes.map((index) => labels?.[index - 1] ?? String(index)),
+    nodes: rows.map((row, i) => ({ ...actors[i], cells: indexes.map((index) => row.getCell(index)) })),
+  });
+  const encoded = JSON.stringify(output, (_, value) => (value === false ? undefined : value));
+  return success && encoded.length <= maxPictureLength ? encoded : null;
+}
+
+/** Returns the verdict and the panels of an encoded picture, or null if it is malformed. */
+function decodePicture(encoded: string) {
+  const parsed = v.safeParse(EncodedSchema, encoded);
+  if (!parsed.success) return null;
+  const { summary, explanation, heading, columns, nodes } = parsed.output;
+  const actors = nodes.map((node, i) => ({
+    ...node,
+    id: String(i),
+    name: recordText.value.anonymousNode(i + 1),
+  }));
+  const rows = actors.map(({ name, isCrashed, cells }) => ({
+    name,
+    isCrashed,
+    length: cells.length,
+    getCell: (index: number) => cells[index - 1] ?? {},
+  }));
+  const isDrawn = (node: string) => actors.some(({ id }) => id === node);
+  const arrows = parsed.output.arrows
+    .filter(({ from, to }) => from !== to && isDrawn(from) && isDrawn(to))
+    .map((arrow, i) => ({ ...arrow, id: String(i), fate: 'delivered' as const }));
+  return {
+    summary,
+    explanation,
+    nodes: cluster({ actors, arrows }),
+    logs: clusterLogs({ rows, heading, columns }),
+  };
 }

@@ -12,7 +12,7 @@ import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { isPublicScreen, showGroupPage } from '../group-page.js';
-import { findTabName } from '../names.js';
+import { findTabName } from '../members.js';
 import { groupResultsText, groupsText } from '../text.js';
 import { collectResults, type GroupResult, isQuestionClosed, type QuestionResults } from './results.js';
 import './group-results.css';

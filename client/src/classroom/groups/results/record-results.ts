@@ -3,9 +3,9 @@ import { findOutcome } from '../../../activities/lab/progress.js';
 import { maxGroupMembers } from '../../../api/seating.js';
 import type { GroupInfo, RoomInfo } from '../../../api/types.js';
 import type { RoomSignals } from '../../../room/index.js';
-import { followRoom } from '../../record/follow-room.js';
 import {
   findOrAppend,
+  followRoom,
   type RecordedActivity,
   type RecordedQuestion,
   type RecordedRun,

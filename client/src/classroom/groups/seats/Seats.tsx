@@ -22,8 +22,8 @@ import '../lobby/group-lobby.css';
 import type { SeatClaim } from '../../../api/groups.js';
 import { Notice } from '../../../ui/Notice.js';
 import { LinkingPage } from '../../lobby/LinkingPage.js';
-import { LeaveButton } from '../../lobby/WaitingPanel.js';
-import { getMemberName } from '../names.js';
+import { LeaveButton } from '../../lobby/Lobby.js';
+import { getMemberName } from '../members.js';
 
 type Props = { readonly work: GroupWork };
 

@@ -17,13 +17,14 @@ import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/r
 import { tabName } from '../../../workbench/stores/roster.js';
 import { linkText, pictureText } from '../../../workbench/text.js';
 import { addSpares } from '../add-spares.js';
+import { describeUnreachable } from '../LinkingPage.js';
 import { getLobbyText } from '../lobby-text.js';
 import { MembersButton } from '../members/MembersDialog.js';
 import { lobbyText, roomControlText } from '../text.js';
-import { describeUnreachable } from './describe-unreachable.js';
-import { NodeTile } from './NodeTile.js';
 import { ParticipantDetails, VoterCheckbox } from './ParticipantDetails.js';
 import './participants.css';
+import type { ComponentChildren } from 'preact';
+import { getNameInitial } from '../../../ui/initial.js';
 
 /** Shows who has joined. Clicking a participant opens a menu with their details and actions. */
 export function ParticipantsPanel() {
@@ -115,5 +116,25 @@ export function UnreachableNotice() {
     <p class="error" role="status">
       {describeUnreachable(info)}
     </p>
+  );
+}
+
+type NodeTileProps = {
+  readonly name: string;
+  readonly isVoter: boolean;
+  readonly isOffline?: boolean;
+  /** The caption below the name. */
+  readonly children: ComponentChildren;
+};
+
+/** A node before a run starts: a disc with its initial, which is filled for a voter, and its name. */
+export function NodeTile({ name, isVoter, isOffline = false, children }: NodeTileProps) {
+  return (
+    <span class={`node-tile ${isVoter ? 'is-voter' : ''} ${isOffline ? 'is-offline' : ''}`}>
+      <span class="avatar" aria-hidden="true">
+        {getNameInitial(name)}
+      </span>
+      <strong>{name}</strong> <small>{children}</small>
+    </span>
   );
 }

@@ -10,7 +10,7 @@ import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { getLobbyText } from '../lobby-text.js';
 import { lobbyText } from '../text.js';
-import './mesh.css';
+import './settings.css';
 
 type LinkLook = 'up' | 'relayed' | 'none';
 

@@ -6,9 +6,8 @@ import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../lobby/invite/invite.js';
 import { lobbyText } from '../../lobby/text.js';
-import { listRequiredFirewallRules } from '../firewall-rules.js';
-import type { HostNetworkCheck, RunningNetworkCheck } from '../host-check.js';
-import type { PhoneStatus } from '../phone-list.js';
+import { listRequiredFirewallRules } from '../addresses.js';
+import type { HostNetworkCheck, PhoneStatus, RunningNetworkCheck } from '../host-check.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,

@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein';
 import { glossaryText } from '../../../activities/glossary/text.js';
-import { placeholderPattern } from '../../../activities/lesson/wording.js';
+import { placeholderPattern } from '../../../activities/lesson/step-text.js';
 import { maxChoiceLength, maxReplyLength } from '../../../api/limits.js';
 import type { Block, ReportProblem } from './markdown.js';
 import { planFileText } from './text.js';

@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { toWording } from '../../../activities/lesson/wording.js';
+import { toWording } from '../../../activities/lesson/step-text.js';
 import { language, readInEachLanguage } from '../../../ui/text/language.js';
 import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';

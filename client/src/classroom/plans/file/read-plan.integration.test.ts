@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { findReworded, toWording } from '../../../activities/lesson/wording.js';
+import { findReworded, toWording } from '../../../activities/lesson/step-text.js';
 import { course, curriculum } from '../../../course/curriculum.js';
 import { language, languageCodes, setLanguage } from '../../../ui/text/language.js';
 import { setCurriculum } from '../../curriculum.js';

@@ -1,5 +1,5 @@
 import type { CourseEntry, Lesson } from '../../../activities/lesson/lesson.js';
-import { mapStepText } from '../../../activities/lesson/wording.js';
+import { mapStepText } from '../../../activities/lesson/step-text.js';
 import type { LessonWording } from '../../../api/types.js';
 import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';

@@ -1,6 +1,6 @@
 import type { ExperimentResult } from '../../../activities/lesson/lesson.js';
 import { defineText } from '../../../ui/text/language.js';
-import { joinNames } from '../../../ui/text/names.en.js';
+import { joinNames } from '../../../ui/text/lists.en.js';
 
 export const text = defineText('byzantinePrimaryLesson', {
   experiment: ([, ...backups]: readonly string[]) => ({

@@ -5,8 +5,7 @@ import {
   getNodeNamesFromField,
 } from '../../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../../ui/text/josa.js';
-import { summarizeNames } from '../../../ui/text/names.ko.js';
-import { formatEntryRange } from '../../../ui/text/ranges.ko.js';
+import { formatEntryRange, summarizeNames } from '../../../ui/text/lists.ko.js';
 import type { logFamilyText, logText } from './text.js';
 
 export const logFamily: typeof logFamilyText.value = {

@@ -6,8 +6,7 @@ import {
   getNodeNamesFromField,
 } from '../../../ui/text/event-sentences.js';
 import { defineText } from '../../../ui/text/language.js';
-import { summarizeNames } from '../../../ui/text/names.en.js';
-import { formatEntryRange } from '../../../ui/text/ranges.en.js';
+import { formatEntryRange, summarizeNames } from '../../../ui/text/lists.en.js';
 import { formatCount, pluralize } from '../../../ui/text/sentence.js';
 import type { SharedText } from '../../protocol-text.js';
 

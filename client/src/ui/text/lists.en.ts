@@ -1,3 +1,15 @@
+import { formatNumber } from './sentence.js';
+
+/** Formats a range of log indexes, such as `entries 3 to 5`. */
+export const formatEntryRange = (first: number, last: number): string =>
+  first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
+
+/** Formats a range of one sender's sequence numbers, such as `broadcasts 3 to 5`. */
+export const formatBroadcastRange = (first: number, last: number): string =>
+  first === last
+    ? `broadcast ${formatNumber(last)}`
+    : `broadcasts ${formatNumber(first)} to ${formatNumber(last)}`;
+
 const maxNames = 4;
 
 /** Joins names as in `Ada, Jun and Minji`. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseInvitation, parseRoomCode } from './invitation.js';
+import { parseInvitation, parseRoomCode } from './enter-room.js';
 
 describe('parseInvitation', () => {
   test.each([

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { resolveNetworkCheckAddresses } from './addresses.js';
-import { type FirewallRule, listRequiredFirewallRules } from './firewall-rules.js';
+import { type FirewallRule, listRequiredFirewallRules, resolveNetworkCheckAddresses } from './addresses.js';
 
 const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
 const lines = (rules: readonly FirewallRule[]) =>

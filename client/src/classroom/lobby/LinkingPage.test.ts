@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
-import { describeUnreachable } from './describe-unreachable.js';
+import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { describeUnreachable } from './LinkingPage.js';
 
 test.each([
   ['another student', false, 'although other tabs are connected'],

@@ -2,8 +2,8 @@ import { type Json, signalingLimits } from '@quorate/runtime/wire';
 import { expect, it } from 'vitest';
 import { Listeners } from '../../net/index.js';
 import type { PartialNetworkCheckResults } from './findings.js';
+import { PhoneList } from './host-check.js';
 import { NetworkCheckChannel, type PhoneReport } from './messages.js';
-import { PhoneList } from './phone-list.js';
 
 function report(device: string, found: PartialNetworkCheckResults = {}): PhoneReport {
   return { kind: 'report', device: device.padStart(16, 'd'), browser: 'Chrome/phone', found };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from '../../../room/index.js';
-import { listNamedMembers } from './member-names.js';
+import { listNamedMembers } from './MembersDialog.js';
 
 test('numbers members that pose as a classmate or as the projector', () => {
   const sim = new SimulatedRoom(2, 1, { names: ['Kim', 'Ada'] });

@@ -1,2 +1,0 @@
-export { Database } from './database.js';
-export { BrowserError, retryOnce, withTimeout } from './request.js';
