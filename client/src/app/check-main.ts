@@ -15,6 +15,7 @@ import { loadPreference, savePreference } from '../preferences.js';
 import { signTicket } from '../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../room/browser/page.js';
 import { createRoomDocument } from '../room/document/document.js';
+import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute, type Route, setCurrentFolder } from '../ui/platform/routes.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/wake-lock.js';
 import { describeBrowser } from './connection/browser-name.js';
@@ -81,6 +82,4 @@ async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal
 }
 
 setCurrentFolder('check/');
-const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no #app element');
-mountNetworkCheck(await openNetworkCheck(parseRoute()), place);
+mountNetworkCheck(await openNetworkCheck(parseRoute()), getAppElement());

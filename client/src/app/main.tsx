@@ -1,5 +1,6 @@
 import { LiveCluster } from '../cluster/live-cluster.js';
 import { createConsoleApi, type RoomSignals } from '../room/index.js';
+import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute } from '../ui/platform/routes.js';
 import type { RoomConnection } from '../workbench/stores/connection.js';
 import { BrowserConnection } from './connection/browser-connection.js';
@@ -8,9 +9,7 @@ import { mountRoomPage } from './mount-room.js';
 const connection = new BrowserConnection();
 const { room } = connection;
 Object.assign(window, { quorate: createConsoleApi(room.api) });
-const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no #app element');
-mountRoomPage({ cluster: new LiveCluster(room), room, connection }, place);
+mountRoomPage({ cluster: new LiveCluster(room), room, connection }, getAppElement());
 reloadOnHistoryNavigation(connection, room);
 
 /** Enters the room that the URL requests. The page itself displays any error. */

@@ -1,12 +1,13 @@
 import type { AnyProtocol } from '@quorate/protocols/core';
 import { quorateVersion } from '@quorate/runtime/util';
+import type { ComponentChildren } from 'preact';
 import { h } from 'preact';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { findLab, findLesson, findQuiz, summaryNames } from '../course/curriculum.js';
-import { loadFonts, mountPage } from '../ui/mount-page.js';
+import { getAppElement, loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import {
   defaultTabCount,
@@ -34,31 +35,30 @@ import { startLesson } from './start-lesson.js';
  * runs the lessons, the playground, labs and quizzes, and displays recorded runs.
  */
 
-const root = document.getElementById('app');
-if (root === null) throw new Error('the page has no #app element');
+const root = getAppElement();
 root.replaceChildren();
 setCurrentFolder('playground/');
 
-/** Shows the table of contents. `unknownId` is the lesson, lab or quiz that the URL names, if it does not exist. */
-function showContents(route: Route, element: Element, unknownId: string | null = null): void {
-  handleDroppedFiles(element);
+function mountWithFonts(page: ComponentChildren): void {
   loadFonts();
-  mountPage(
+  mountPage(page, root);
+}
+
+/** Shows the table of contents. `unknownId` is the lesson, lab or quiz that the URL names, if it does not exist. */
+function showContents(route: Route, unknownId: string | null = null): void {
+  handleDroppedFiles();
+  mountWithFonts(
     h(ContentsPage, { unknownId: unknownId || null, isChallengeLink: route.page === 'challenge' }),
-    element,
   );
 }
 
-async function startPlayground(
-  { tabs, play: assignment }: Route<'playground'>,
-  element: Element,
-): Promise<void> {
-  handleDroppedFiles(element);
+async function startPlayground({ tabs, play: assignment }: Route<'playground'>): Promise<void> {
+  handleDroppedFiles();
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
   // Show a notice first, because replaying a long run takes a while.
   const textContent = commonText.peek().working;
-  element.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
+  root.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   let customProtocol: AnyProtocol | undefined;
   if (assignment !== null) {
     // A link carries no code, and cannot start a draft for which the user has not pressed Play.
@@ -66,7 +66,7 @@ async function startPlayground(
     if (script === null) return location.replace(formatRoute('editor', { assignment }));
     customProtocol = await chooseDraft(assignment, script);
   }
-  let unmount = (): void => element.replaceChildren();
+  let unmount = (): void => root.replaceChildren();
   const playground: Playground = new Playground({
     nodeCount: tabs,
     assignment,
@@ -74,12 +74,12 @@ async function startPlayground(
     onProgress: createReplayProgressBar(document.body),
     show: (stores, cluster) => {
       unmount();
-      unmount = mountCluster(stores, element, { playground });
+      unmount = mountCluster(stores, root, { playground });
       Object.assign(window, { quorate: createSimulationApi(cluster) });
     },
   });
   const isIntact = await playground.enter();
-  if (!isIntact) element.before(notice(branchesText.peek().damaged));
+  if (!isIntact) root.before(notice(branchesText.peek().damaged));
   const { stores } = playground;
   if (assignment !== null && stores.cluster.rewind?.branches.peek().length === 0)
     await startRunAndShowCluster(stores, (choice) => requireControl(stores.cluster).start(choice));
@@ -93,12 +93,12 @@ async function chooseDraft(assignment: string, script: string) {
   return loadDraftProtocol(assignment, script);
 }
 
-async function showFigure(route: Route<'figure'>, element: Element): Promise<void> {
+async function showFigure(route: Route<'figure'>): Promise<void> {
   try {
     const assignment = route.play ?? '';
     const script = assignment === '' ? null : readPlaygroundScript(assignment);
     const { startFigure } = await import('./start-figure.js');
-    await startFigure(route, element, script === null ? undefined : await chooseDraft(assignment, script));
+    await startFigure(route, root, script === null ? undefined : await chooseDraft(assignment, script));
   } catch (error) {
     // The export dialog may be waiting for an image.
     parent.postMessage('failed', '*');
@@ -106,35 +106,29 @@ async function showFigure(route: Route<'figure'>, element: Element): Promise<voi
   }
 }
 
-async function startQuiz(first: Route<'quiz'>, element: Element): Promise<void> {
+async function startQuiz(first: Route<'quiz'>): Promise<void> {
   const found = findQuiz(first.quiz);
-  if (found === undefined) return showContents(first, element, first.quiz);
+  if (found === undefined) return showContents(first, first.quiz);
   const { QuizPage } = await import('../activities/quiz/views/QuizPage.js');
-  loadFonts();
-  mountPage(
-    h(QuizPage, { ...found, first, nextLink: h(NextLink, { after: `quiz:${first.quiz}` }) }),
-    element,
-  );
+  mountWithFonts(h(QuizPage, { ...found, first, nextLink: h(NextLink, { after: `quiz:${first.quiz}` }) }));
 }
 
-async function showSummary(route: Route<'summary'>, element: Element): Promise<void> {
-  if (!summaryNames.includes(route.summary)) return showContents(route, element, route.summary);
+async function showSummary(route: Route<'summary'>): Promise<void> {
+  if (!summaryNames.includes(route.summary)) return showContents(route, route.summary);
   const { SummaryPage } = await import('./summary/SummaryPage.js');
-  loadFonts();
-  mountPage(h(SummaryPage, { name: route.summary }), element);
+  mountWithFonts(h(SummaryPage, { name: route.summary }));
 }
 
-async function showSheet(route: Route<'sheet'>, element: Element): Promise<void> {
+async function showSheet(route: Route<'sheet'>): Promise<void> {
   const lab = findLab(route.sheet);
-  if (lab === undefined) return showContents(route, element, route.sheet);
+  if (lab === undefined) return showContents(route, route.sheet);
   const { TeacherSheet } = await import('./summary/TeacherSheet.js');
-  loadFonts();
-  mountPage(h(TeacherSheet, { id: route.sheet, lab }), element);
+  mountWithFonts(h(TeacherSheet, { id: route.sheet, lab }));
 }
 
-async function showRecorded(element: Element): Promise<void> {
+async function showRecorded(): Promise<void> {
   const runs = await recordedRuns();
-  mountRecordingViewer(runs, element);
+  mountRecordingViewer(runs, root);
   await runs.enter(new URLSearchParams(location.search));
 }
 
@@ -165,14 +159,14 @@ function showFailure(error: unknown): void {
  * Opens a recording that is dropped on the page. If the file is unreadable, it shows an error and leaves the
  * playground running.
  */
-function handleDroppedFiles(element: Element): void {
+function handleDroppedFiles(): void {
   const alert = notice();
   const open = async (file: File): Promise<void> => {
     alert.remove();
     const runs = await recordedRuns();
     if (await runs.open(file)) return location.reload();
     alert.textContent = runs.error.peek();
-    element.before(alert);
+    root.before(alert);
   };
   onFileDropped((file) => {
     open(file).catch(showFailure);
@@ -180,50 +174,50 @@ function handleDroppedFiles(element: Element): void {
 }
 
 /** Shows the page for a route, with a notice if the link is from another version. */
-async function show(route: Route, element: Element): Promise<void> {
+async function show(route: Route): Promise<void> {
   // In other builds, the editor is a page of its own, and the bundler removes this branch.
   if (import.meta.env.MODE === 'file' && route.page === 'editor')
-    return (await import('../editor/mount.js')).mountEditor(route, element);
-  if (route.page === 'figure') return showFigure(route, element);
+    return (await import('../editor/mount.js')).mountEditor(route, root);
+  if (route.page === 'figure') return showFigure(route);
   await restoreLanguage();
   const text = branchesText.peek();
   if (route.page === 'unsupported' || hasUnsupportedRun(location.hash)) {
-    element.before(notice(text.otherFormat));
+    root.before(notice(text.otherFormat));
     history.replaceState(null, '', formatRoute('playground', { tabs: defaultTabCount }));
-    return show(parseRoute(), element);
+    return show(parseRoute());
   }
   if ('v' in route && route.v !== null && route.v !== quorateVersion)
-    element.before(notice(text.otherVersion(route.v)));
-  if (hasRunSavedFromClass(location.hash)) element.before(notice(text.savedFromClass));
-  return showPage(route, element);
+    root.before(notice(text.otherVersion(route.v)));
+  if (hasRunSavedFromClass(location.hash)) root.before(notice(text.savedFromClass));
+  return showPage(route);
 }
 
-async function showPage(route: Route, element: Element): Promise<void> {
+async function showPage(route: Route): Promise<void> {
   switch (route.page) {
     case 'lab': {
       const lab = findLab(route.lab);
-      if (lab === undefined) return showContents(route, element, route.lab);
-      return startLab(route.lab, lab, route.round ?? 0, element);
+      if (lab === undefined) return showContents(route, route.lab);
+      return startLab(route.lab, lab, route.round ?? 0, root);
     }
     case 'lesson':
     case 'freePlay': {
       const entry = findLesson(route.lesson);
-      if (entry === undefined) return showContents(route, element, route.lesson);
-      return startLesson(entry, route, element);
+      if (entry === undefined) return showContents(route, route.lesson);
+      return startLesson(entry, route, root);
     }
     case 'quiz':
-      return startQuiz(route, element);
+      return startQuiz(route);
     case 'summary':
-      return showSummary(route, element);
+      return showSummary(route);
     case 'sheet':
-      return showSheet(route, element);
+      return showSheet(route);
     case 'recording':
-      return showRecorded(element);
+      return showRecorded();
     case 'playground':
-      return startPlayground(route, element);
+      return startPlayground(route);
     default:
-      return showContents(route, element);
+      return showContents(route);
   }
 }
 
-show(parseRoute(), root).catch(showFailure);
+show(parseRoute()).catch(showFailure);

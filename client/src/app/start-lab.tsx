@@ -7,14 +7,12 @@ import { loadLabs, markCompleted, saveLab } from '../activities/progress.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { browserScheduler } from '../net/browser/ports.js';
 import { formatRoute } from '../ui/platform/routes.js';
-import { restoreLanguage } from '../ui/text/language.js';
 import { createStores } from '../workbench/stores/index.js';
 import { NextLink } from './contents/NextLink.js';
 import { mountCluster } from './mount.js';
 
 /** Shows a lab in a simulated cluster, and saves its progress. Without a valid `first` round, it resumes. */
-export async function startLab(id: string, lab: Lab, first: number, element: Element): Promise<void> {
-  await restoreLanguage();
+export function startLab(id: string, lab: Lab, first: number, element: Element): void {
   const { driver, cluster } = startSoloLab(lab, browserScheduler, {
     saved: loadLabs()[id],
     ...(first - 1 in lab.rounds && { round: first }),

@@ -7,8 +7,7 @@ const empty: QrDrawing = { size: 1, path: '' };
  * Renders a QR code, loading the encoder on first use. It is dark on white in every theme, because some
  * cameras cannot read inverted codes.
  */
-export function QrCode(props: { readonly text: string; readonly label: string }) {
-  const { text, label } = props;
+export function QrCode({ text }: { readonly text: string }) {
   const [{ size, path }, setDrawing] = useState(empty);
   useEffect(() => {
     let isShown = true;
@@ -24,13 +23,7 @@ export function QrCode(props: { readonly text: string; readonly label: string })
     };
   }, [text]);
   return (
-    <svg
-      class="qr"
-      viewBox={`0 0 ${size} ${size}`}
-      role="img"
-      aria-label={label}
-      shape-rendering="crispEdges"
-    >
+    <svg class="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={text} shape-rendering="crispEdges">
       <rect width={size} height={size} fill="#fff" />
       <path d={path} fill="#1c2229" />
     </svg>

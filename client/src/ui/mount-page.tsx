@@ -42,3 +42,10 @@ function LanguageStatus() {
     </p>
   );
 }
+
+/** Returns the element into which every HTML file renders its page. */
+export function getAppElement(): HTMLElement {
+  const element = document.getElementById('app');
+  if (element === null) throw new Error('the page has no #app element');
+  return element;
+}

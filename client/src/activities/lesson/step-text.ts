@@ -106,3 +106,8 @@ export function fillTemplate(template: string, facts: Facts, mapLiteral = (text:
   }
   return filled.slice(0, maxFilledLength);
 }
+
+/** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
+export function getChoiceLetter(index: number): string {
+  return String.fromCharCode(65 + index);
+}

@@ -100,22 +100,17 @@ export class RoomStorage {
     const version = decoded !== null && (await isSigned(decoded)) ? decoded : null;
     if (hostKey !== null && !version?.document.host.startsWith(hostKey))
       return { ...emptyStoredRoom, wasDiscarded };
-    const tabs = v.safeParse(v.array(StoredTabSchema), stored.tabs);
-    const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
-    const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
-    const groups = v.safeParse(StoredGroupsSchema, stored.groups);
-    const recovery = v.safeParse(StoredRecoverySchema, stored.recovery);
-    const admitted = v.safeParse(StoredMembersSchema, stored.admitted);
+
     return {
       version,
-      tabs: tabs.success ? tabs.output : [],
+      tabs: parseOrNull(v.array(StoredTabSchema), stored.tabs) ?? [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
-      byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
-      answers: answers.success ? answers.output : emptyStoredAnswers,
-      groups: groups.success ? groups.output : emptyStoredGroups,
-      recovery: recovery.success ? recovery.output : emptyStoredRecovery,
-      admitted: admitted.success ? admitted.output : [],
+      byzantine: parseOrNull(ByzantineRecordsSchema, stored.byzantine) ?? emptyByzantineRecords,
+      answers: parseOrNull(StoredPollAnswersSchema, stored.answers) ?? emptyStoredAnswers,
+      groups: parseOrNull(StoredGroupsSchema, stored.groups) ?? emptyStoredGroups,
+      recovery: parseOrNull(StoredRecoverySchema, stored.recovery) ?? emptyStoredRecovery,
+      admitted: parseOrNull(StoredMembersSchema, stored.admitted) ?? [],
       ticket: v.is(TicketSchema, stored.ticket) ? stored.ticket : null,
       byLink: stored.byLink,
       savedAtMs: stored.savedAtMs,
@@ -190,12 +185,17 @@ function isSigned(version: RoomDocumentVersion): Promise<boolean> {
 }
 
 function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
-  const signed = v.safeParse(SignedDocumentSchema, stored.document);
-  if (!signed.success) return null;
+  const signed = parseOrNull(SignedDocumentSchema, stored.document);
+  if (signed === null) return null;
   try {
-    return decodeDocumentVersion(signed.output, room);
+    return decodeDocumentVersion(signed, room);
   } catch (error) {
     if (error instanceof InvalidDocumentVersionError) return null;
     throw error;
   }
+}
+
+function parseOrNull<Value>(schema: v.GenericSchema<unknown, Value>, stored: unknown): Value | null {
+  const parsed = v.safeParse(schema, stored);
+  return parsed.success ? parsed.output : null;
 }

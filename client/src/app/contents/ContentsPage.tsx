@@ -71,7 +71,7 @@ export function ContentsPage({ unknownId, isChallengeLink }: ContentsPageProps) 
   );
 }
 
-// The home page loads this module without the features, and the class plan needs the course.
+// This page loads no features, and the class plan needs the course.
 setCurriculum(curriculum);
 
 const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import type { RefObject } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { browserScheduler } from '../../net/index.js';
 import { Button } from '../../ui/Button.js';
 import { reducedMotion } from '../../ui/hooks/media-queries.js';
-import { useIsVisible } from '../../ui/hooks/observers.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { ClusterScene } from '../../workbench/ClusterView.js';
 import { topBarText } from '../../workbench/frame/text.js';
@@ -27,8 +27,8 @@ export function DemoPanel() {
     createStores({ cluster: demo.displayed, room: null, connection: null }, signal(reducers)),
   );
   const [isPaused, setPaused] = useState(reducedMotion.peek());
-  const { ref, isVisible } = useIsVisible<HTMLElement>();
-  const isPlaying = useIsTabVisible() && isVisible && !isPaused;
+  const ref = useRef<HTMLElement>(null);
+  const isPlaying = useIsOnScreen(ref) && !isPaused;
   useEffect(() => (isPlaying ? demo.play(browserScheduler) : undefined), [isPlaying]);
   // The first download has no space for this, and the demo should load first anyway.
   useEffect(startWarmUp, []);
@@ -54,13 +54,22 @@ export function DemoPanel() {
   );
 }
 
-function useIsTabVisible(): boolean {
-  const [isVisible, setVisible] = useState(!document.hidden);
+/** Returns whether this tab is visible and any part of the element is scrolled into view. */
+function useIsOnScreen(ref: RefObject<Element | null>): boolean {
+  const [isOnScreen, setOnScreen] = useState(false);
   useEffect(() => {
-    const update = (): void => setVisible(!document.hidden);
-    update();
+    let isIntersecting = false;
+    const update = (): void => setOnScreen(isIntersecting && !document.hidden);
+    const observer = new IntersectionObserver((entries) => {
+      isIntersecting = entries.at(-1)?.isIntersecting ?? false;
+      update();
+    });
+    if (ref.current !== null) observer.observe(ref.current);
     document.addEventListener('visibilitychange', update);
-    return () => document.removeEventListener('visibilitychange', update);
-  }, []);
-  return isVisible;
+    return () => {
+      observer.disconnect();
+      document.removeEventListener('visibilitychange', update);
+    };
+  }, [ref]);
+  return isOnScreen;
 }

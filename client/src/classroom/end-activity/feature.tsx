@@ -10,7 +10,7 @@ import { EndActivityDialog } from '../groups/overview/dialogs.js';
 import { groupsText } from '../groups/text.js';
 import { latestTeachingSession } from '../lesson/actions.js';
 import { leaveLesson } from '../lesson/teaching-session.js';
-import { hasActivity } from '../lobby/room-activity.js';
+import { hasActivity, withdrawPoll } from '../lobby/room-activity.js';
 
 /** The way from every activity of a class back to the lobby. */
 export const activityEnd: Feature = {
@@ -49,7 +49,7 @@ export const endActivity: Action = {
     api.groups.show();
     if (api.room().groupWork?.assignment) await api.groups.stop();
     if (api.room().lesson !== null) await leaveLesson(api);
-    if (api.room().poll !== null) await api.polls.withdraw();
+    await withdrawPoll(api);
     if (api.status().run !== null) await api.stop();
     // Every other fault has ended with its run. The next activity retries a restart that fails.
     await api

@@ -15,7 +15,7 @@ import {
   showsLessonOrLab,
 } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { withdrawLobbyPoll } from '../lobby/room-activity.js';
+import { withdrawPoll } from '../lobby/room-activity.js';
 import { describeActivity, withExampleLanguage } from './activity.js';
 import { showGroupPage } from './group-page.js';
 import { listStudents } from './members.js';
@@ -27,8 +27,8 @@ export const defaultGroupSize = 4;
 export const formGroups: Action = {
   label: () => groupLobbyText.value.formGroups,
   kind: () => 'main',
-  perform: controlRoom(async (api, { room, navigation }) => {
-    await withdrawLobbyPoll(room);
+  perform: controlRoom(async (api, { navigation }) => {
+    await withdrawPoll(api);
     if (api.room().groupWork === null) await api.groups.split(defaultGroupSize, { seating: 'choice' });
     navigation.groupPage.value = { name: 'setup' };
   }),

@@ -7,7 +7,7 @@ import { enterRoom, loadParticipantName, parseInvitation } from './enter-room.js
 import { homeText } from './text.js';
 import './home.css';
 
-const maxNameLength = 32;
+export const maxNameLength = 32;
 const requiredField = { required: true, autocomplete: 'off', spellcheck: false } as const;
 
 /** Asks for a room code, and then for a name. Submitting it moves the focus to the first empty field, if any. */

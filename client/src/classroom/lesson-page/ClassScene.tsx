@@ -113,7 +113,7 @@ function SettingUp({ entry, isRunning }: { readonly entry: CourseEntry; readonly
   return (
     <section class="panel setting-up">
       <p>{entry.lesson.text.value.summary}</p>
-      <QrCode text={invite.link} label={invite.link} />
+      <QrCode text={invite.link} />
       <p class="muted">{lobbyText.value.scan}</p>
     </section>
   );

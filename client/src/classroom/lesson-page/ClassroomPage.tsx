@@ -1,5 +1,4 @@
-import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { playerText } from '../../activities/lesson/text.js';
 import { ExperimentView, TrialList } from '../../activities/lesson/views/ExperimentView.js';
 import { LessonLayout } from '../../activities/lesson/views/LessonLayout.js';
@@ -9,19 +8,13 @@ import {
   StepQuestion,
   useStepText,
 } from '../../activities/lesson/views/StepView.js';
-import type { LessonInfo } from '../../api/types.js';
+import { ErrorBoundary } from '../../ui/ErrorBoundary.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { languageCodes } from '../../ui/text/language.js';
 import { useStores } from '../../workbench/stores/index.js';
-import {
-  getCurrentGroup,
-  getRoomInfo,
-  getRoomLesson,
-  isStudyGroup,
-  isTeacher,
-} from '../../workbench/stores/room.js';
+import { getCurrentGroup, getRoomInfo, isStudyGroup, isTeacher } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
 import {
   type ClassLesson,
@@ -34,7 +27,7 @@ import {
   resolveClassLesson,
 } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { JoinAddress } from '../lobby/invite/InvitePanel.js';
 import { ClassScene } from './ClassScene.js';
 import { GroupLesson } from './GroupLesson.js';
 import { LessonCluster } from './LessonCluster.js';
@@ -82,24 +75,10 @@ export function ClassroomPage() {
     return <GroupLesson info={info} entry={assigned} progress={info.group.lesson} Page={Page} />;
   if (lesson === null) return <UnknownLesson />;
   return (
-    <MalformedStepBoundary>
+    <ErrorBoundary resetKey={info?.lesson} fallback={<UnknownLesson />}>
       <LessonCluster lesson={lesson} Page={Page} />
-    </MalformedStepBoundary>
+    </ErrorBoundary>
   );
-}
-
-/**
- * An error boundary that shows `UnknownLesson` if rendering a step throws, because another tab has
- * published malformed data.
- */
-function MalformedStepBoundary({ children }: { readonly children: ComponentChildren }) {
-  const published = getRoomLesson(useStores().room);
-  const [failed, setFailed] = useState<LessonInfo | null>(null);
-  useErrorBoundary((error: unknown) => {
-    console.warn('The lesson’s step could not be displayed:', error);
-    setFailed(published);
-  });
-  return failed === published ? <UnknownLesson /> : children;
 }
 
 function UnknownLesson() {
@@ -164,7 +143,6 @@ function TabLesson({ lesson }: Props) {
 
 /** The lesson in the projector view: one sentence, the figure, and a strip for the poll, a task or the experiment. */
 function ProjectorLesson({ lesson }: Props) {
-  const invite = useInvite();
   const shown = getShownLesson(lesson);
   const { entry, scenes, scene, result } = shown;
   const { steps, text } = entry.lesson;
@@ -186,9 +164,7 @@ function ProjectorLesson({ lesson }: Props) {
         <LessonNotices lesson={lesson} />
       </div>
       <footer>
-        <p>
-          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
-        </p>
+        <JoinAddress />
         <InviteBack lesson={lesson} />
         <h1>{text.value.title}</h1>
         {scene !== undefined && (

@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import type { StepText } from '../../activities/lesson/lesson.js';
+import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import { waitText } from '../../activities/lesson/text.js';
 import { PredictionFeedback, StepQuestion, useStepText } from '../../activities/lesson/views/StepView.js';
 import type { PollInfo } from '../../api/types.js';
@@ -11,7 +12,6 @@ import { answerQuestion, askAgain, isTeaching } from '../lesson/actions.js';
 import { type ClassLesson, isPollOpen, listUnanswered, recordLessonPoll } from '../lesson/class-lesson.js';
 import { startDiscussion } from '../polls/PollControls.js';
 import { usePollAnswer } from '../polls/poll-state.js';
-import { getChoiceLetter } from '../polls/poll-text.js';
 import { pollsText } from '../polls/text.js';
 import { getResultKey } from '../record/record-poll.js';
 import './classroom.css';

@@ -16,6 +16,7 @@ import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInf
 import type { Cluster } from '../../cluster/cluster.js';
 import { hasRestarted } from '../../cluster/state/view-state/restarted.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
+import { isPollAcceptingAnswers } from '../../room/document/poll.js';
 import { getCurriculum } from '../curriculum.js';
 import { getAnonymousName, recordPollResult } from '../record/record-poll.js';
 
@@ -113,7 +114,7 @@ export function listChangedFacts(shown: Scene, replayed: Scene): readonly unknow
 
 /** Returns whether the current step's poll accepts answers. */
 export function isPollOpen({ poll }: ClassLesson): boolean {
-  return poll?.phase === 'open' || poll?.phase === 'discuss';
+  return poll !== null && isPollAcceptingAnswers(poll);
 }
 
 /** Returns the names of a group's other members whose tabs respond and who have not answered. A class waits for nobody. */

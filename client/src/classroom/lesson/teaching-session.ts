@@ -18,6 +18,7 @@ import type { LessonProgress, LessonWording, QuorateApi } from '../../api/types.
 import type { Cluster } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
 import { exampleLanguage } from '../../ui/text/example-values.js';
+import { withdrawPoll } from '../lobby/room-activity.js';
 import {
   type ClassLesson,
   countMissingTabs,
@@ -494,10 +495,6 @@ export async function leaveLesson(api: QuorateApi): Promise<void> {
   await withdrawPoll(api);
   if (api.status().run !== null) await api.stop();
   await api.setLesson(null);
-}
-
-async function withdrawPoll(api: QuorateApi): Promise<void> {
-  if (api.room().poll !== null) await api.polls.withdraw();
 }
 
 function createDisturbanceError(): QuorateError {

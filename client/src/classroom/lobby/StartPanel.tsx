@@ -20,7 +20,7 @@ import { chosenSpeed } from '../../workbench/setup/speed.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
 import { getLobbyText } from './lobby-text.js';
-import { withdrawLobbyPoll } from './room-activity.js';
+import { withdrawPoll } from './room-activity.js';
 import { lobbyText, roomSettingsText } from './text.js';
 import '../../ui/styles/select.css';
 import './lobby.css';
@@ -57,7 +57,7 @@ export function StartPanel() {
       <Slot name="startOptions" />
 
       <VoterSummary />
-      <RunButtons action={isRunning ? stopRun : startRun} />
+      <RunButtons />
     </section>
   );
 }
@@ -94,16 +94,16 @@ function describeFaultTolerance(protocol: string, voters: number): string {
 }
 
 /** The button that starts or stops a run, with the reason why it is disabled, and the Settings button. */
-function RunButtons({ action }: { readonly action: Action }) {
+function RunButtons() {
   const stores = useStores();
   const isRunning = isRunActive(stores.cluster);
-  const problem = isRunning ? null : (action.disabledReason?.(stores) ?? null);
+  const problem = isRunning ? null : (startRun.disabledReason?.(stores) ?? null);
   // A teacher's primary action is to start a group lab.
   const kind = () => (canManageRoom(stores.room) ? 'plain' : 'main');
   return (
     <>
       <div class="buttons">
-        {canControl(stores.cluster) && <ActionButton action={isRunning ? action : { ...action, kind }} />}
+        {canControl(stores.cluster) && <ActionButton action={isRunning ? stopRun : { ...startRun, kind }} />}
         <SettingsButton />
       </div>
       {problem !== null && <p class="hint">{problem}</p>}
@@ -147,7 +147,7 @@ export async function startRunAndShowCluster(
   isStarting = true;
   const protocol = getLobbyProtocol(stores);
   try {
-    await withdrawLobbyPoll(stores.room);
+    if (stores.room !== null) await withdrawPoll(stores.room.api);
     await requireControl(stores.cluster).speed.set(chosenSpeed.peek());
     await start({
       protocol,

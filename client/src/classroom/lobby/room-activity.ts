@@ -1,3 +1,4 @@
+import type { QuorateApi } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
 import { getAssignment, getRoomLesson } from '../../workbench/stores/room.js';
 
@@ -6,7 +7,7 @@ export function hasActivity(room: RoomSignals | null): boolean {
   return room !== null && (getRoomLesson(room) ?? getAssignment(room) ?? room.status.value.run) !== null;
 }
 
-/** Withdraws a poll that was asked in the lobby, which would otherwise cover the next activity. */
-export async function withdrawLobbyPoll(room: RoomSignals | null): Promise<void> {
-  if (room?.api.room().poll) await room.api.polls.withdraw();
+/** Withdraws the room's poll, if any. It would otherwise cover the next activity. */
+export async function withdrawPoll(api: QuorateApi): Promise<void> {
+  if (api.room().poll !== null) await api.polls.withdraw();
 }

@@ -50,11 +50,7 @@ function RehearsedPoll({ poll }: { readonly poll: PlannedPoll }) {
         (answer === undefined ? (
           <p>{choices[chosen]?.reply || text.noneIsRight}</p>
         ) : (
-          <ChoiceReply
-            {...{ choices, chosen, answer }}
-            isCorrect={chosen === answer}
-            formatCaption={text.yourAnswer}
-          />
+          <ChoiceReply {...{ choices, chosen, answer }} formatCaption={text.yourAnswer} />
         ))}
     </div>
   );

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { playerText } from '../../activities/lesson/text.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupActivity } from '../../api/types.js';
+import { isPollAcceptingAnswers } from '../../room/document/poll.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { chosenSpeed } from '../../workbench/setup/speed.js';
 import type { Stores } from '../../workbench/stores/index.js';
@@ -49,7 +50,7 @@ export function getRoomPosition({ room }: Stores<'room'>): number {
 export function describeUnfinishedActivity({ room }: Stores<'room'>): string | null {
   if (getAssignment(room) !== null) return plansText.value.groupsAreWorking;
   const poll = getRoomInfo(room)?.poll;
-  const isCollecting = (poll?.phase === 'open' || poll?.phase === 'discuss') && poll.answered > 0;
+  const isCollecting = poll && isPollAcceptingAnswers(poll) && poll.answered > 0;
   return isCollecting ? plansText.value.pollIsOpen : null;
 }
 

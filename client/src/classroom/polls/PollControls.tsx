@@ -1,5 +1,7 @@
 import { useState } from 'preact/hooks';
+import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import type { PollInfo, PollInput } from '../../api/types.js';
+import { isPollAcceptingAnswers } from '../../room/document/poll.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -7,7 +9,7 @@ import { type Action, ActionButton, controlRoom } from '../../workbench/actions/
 import { useStores } from '../../workbench/stores/index.js';
 import { getAnswerKey } from './answer-key.js';
 import { getPoll, isPollOwner } from './poll-state.js';
-import { getChoiceLetter, getPollText } from './poll-text.js';
+import { getPollText, maxChoices } from './poll-text.js';
 import { pollsText } from './text.js';
 import './polls.css';
 import { isRunActive } from '../../cluster/cluster.js';
@@ -17,28 +19,31 @@ import { canManageRoom, getPresets, requireRoom } from '../../workbench/stores/r
  * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
  * Response counts are hidden by default, because this screen may be projected. `listsChoices` keeps the choices in view.
  */
-export function PollControls(props: { readonly question: PollInfo; readonly listsChoices?: boolean }) {
-  const { question, listsChoices = false } = props;
-  const showsResult = listsChoices && question.phase === 'revealed';
+export function PollControls({
+  poll,
+  listsChoices,
+}: {
+  readonly poll: PollInfo;
+  readonly listsChoices?: boolean;
+}) {
+  const showsResult = listsChoices && poll.phase === 'revealed';
   const text = pollsText.value;
   const [isOpen, setIsOpen] = useState(false);
-  const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
+
   return (
     <div class="buttons poll-controls">
-      {question.counts !== null && !showsResult && (
+      {poll.counts !== null && !showsResult && (
         <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? text.hideAnswers : text.showAnswers}
         </Button>
       )}
-      {question.phase === 'open' && <ActionButton action={startDiscussion} />}
-      {takesAnswers ? (
-        <ActionButton action={closePoll(question)} />
+      {poll.phase === 'open' && <ActionButton action={startDiscussion} />}
+      {isPollAcceptingAnswers(poll) ? (
+        <ActionButton action={closePoll(poll)} />
       ) : (
-        <WithdrawButton poll={question} kind="main" />
+        <WithdrawButton poll={poll} kind="main" />
       )}
-      {(isOpen || listsChoices) && (
-        <Counts question={isOpen || showsResult ? question : { ...question, counts: null }} />
-      )}
+      {(isOpen || listsChoices) && <Counts poll={isOpen || showsResult ? poll : { ...poll, counts: null }} />}
     </div>
   );
 }
@@ -77,20 +82,20 @@ export function WithdrawButton({ poll, kind }: { readonly poll: PollInfo; readon
 }
 
 /** Shows how many students picked each choice, before and after the discussion. */
-function Counts({ question }: { readonly question: PollInfo }) {
-  const { choices } = getPollText(question);
-  const { first, last } = question.counts ?? { first: null, last: [] };
+function Counts({ poll }: { readonly poll: PollInfo }) {
+  const { choices } = getPollText(poll);
+  const { first, last } = poll.counts ?? { first: null, last: [] };
   const most = Math.max(1, ...last, ...(first ?? []));
   return (
     <ul class="counts">
       {choices.map(({ letter, text }, i) => (
-        <li key={letter} class={question.correctChoice === i ? 'correct-choice' : ''}>
-          <strong>{question.correctChoice === i ? '✓' : letter}</strong>
+        <li key={letter} class={poll.correctChoice === i ? 'correct-choice' : ''}>
+          <strong>{poll.correctChoice === i ? '✓' : letter}</strong>
           <span>{text}</span>
           <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
           <span>
             {first !== null && `${first[i] ?? 0} → `}
-            <strong>{question.counts && (last[i] ?? 0)}</strong>
+            <strong>{poll.counts && (last[i] ?? 0)}</strong>
           </span>
         </li>
       ))}
@@ -101,9 +106,9 @@ function Counts({ question }: { readonly question: PollInfo }) {
 /** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {
   const { room } = useStores();
-  const question = getPoll(room);
-  if (question === null || !isPollOwner(room)) return null;
-  const { ask, scenario } = getPollText(question);
+  const poll = getPoll(room);
+  if (poll === null || !isPollOwner(room)) return null;
+  const { ask, scenario } = getPollText(poll);
   return (
     <section class="poll-bar">
       <div>
@@ -111,15 +116,12 @@ export function PollBar() {
           <Sentence text={ask} />
         </h2>
         {scenario !== '' && <p class="muted">{scenario}</p>}
-        <p>{pollsText.value.answered(question.answered, question.participants)}</p>
+        <p>{pollsText.value.answered(poll.answered, poll.participants)}</p>
       </div>
-      <PollControls question={question} listsChoices />
+      <PollControls poll={poll} listsChoices />
     </section>
   );
 }
-
-/** Maximum number of choices in a custom poll. */
-const maxChoices = 6;
 
 /**
  * Creates a warm-up poll, which the teacher uses to check that every phone works and that the back row can
@@ -146,9 +148,9 @@ export function NewPollForm() {
   const [choices, setChoices] = useState<readonly string[]>(['', '']);
   const given = choices.map((choice) => choice.trim()).filter((choice) => choice !== '');
   const isComplete = about.trim() !== '' && given.length >= 2;
-  const ask = (question: PollInput): void => {
+  const ask = (poll: PollInput): void => {
     navigation.overlay.value = null;
-    commands.act(() => requireRoom(room).api.polls.open(question));
+    commands.act(() => requireRoom(room).api.polls.open(poll));
   };
   return (
     <form

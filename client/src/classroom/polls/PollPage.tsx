@@ -6,51 +6,42 @@ import { Sentence } from '../../ui/Sentence.js';
 import { ClusterScene } from '../../workbench/ClusterView.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom } from '../../workbench/stores/room.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { JoinAddress } from '../lobby/invite/InvitePanel.js';
 import { WithdrawButton } from './PollControls.js';
 import { dismissedPoll, getPoll, usePollAnswer } from './poll-state.js';
-import type { PollText } from './poll-text.js';
+import type { ChoiceText, PollText } from './poll-text.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
 import './polls.css';
 
+type Props = { readonly poll: PollInfo; readonly texts: PollText };
+
+const phaseViews = { open: OpenPoll, discuss: OpenPoll, closed: ClosedPoll, revealed: PollResult };
+
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
   const { room, navigation } = useStores();
-  const question = getPoll(room);
-  if (question === null) return null;
-  const texts = getPollText(question);
-  if (navigation.isProjector) return <ProjectorPoll question={question} texts={texts} />;
+  const poll = getPoll(room);
+  if (poll === null) return null;
+  const texts = getPollText(poll);
+  const Phase = phaseViews[poll.phase];
+  if (navigation.isProjector) return <ProjectorPoll poll={poll} texts={texts} />;
   return (
     <>
-      <Step question={question} texts={texts} />
+      <Phase poll={poll} texts={texts} />
       {/* A co-host can withdraw the poll, because its owner may have left. */}
       {canManageRoom(room) && (
         <div class="poll-withdraw">
-          <WithdrawButton poll={question} kind="quiet" />
+          <WithdrawButton poll={poll} kind="quiet" />
         </div>
       )}
     </>
   );
 }
 
-function Step({ question, texts }: Props) {
-  switch (question.phase) {
-    case 'open':
-    case 'discuss':
-      return <OpenPoll question={question} texts={texts} />;
-    case 'closed':
-      return <ClosedPoll question={question} texts={texts} />;
-    case 'revealed':
-      return <PollResult question={question} texts={texts} />;
-  }
-}
-
-type Props = { readonly question: PollInfo; readonly texts: PollText };
-
-function OpenPoll({ question, texts }: Props) {
+function OpenPoll({ poll, texts }: Props) {
   const text = pollsText.value;
-  const { chosen, isPending, isDelayed, answer } = usePollAnswer(question);
+  const { chosen, isPending, isDelayed, answer } = usePollAnswer(poll);
   return (
     <main class={`poll-page ${isDense(texts) ? 'dense' : ''}`}>
       <h1>
@@ -73,16 +64,16 @@ function OpenPoll({ question, texts }: Props) {
           {text.stillSending}
         </p>
       )}
-      {question.phase === 'discuss' && <p class="poll-discussion">{text.discussNow}</p>}
+      {poll.phase === 'discuss' && <p class="poll-discussion">{text.discussNow}</p>}
       <p class="muted">{text.canChange}</p>
     </main>
   );
 }
 
 /** Asks the student to watch the projector while the run continues. */
-function ClosedPoll({ question, texts }: Props) {
+function ClosedPoll({ poll, texts }: Props) {
   const text = pollsText.value;
-  const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
+  const own = poll.ownAnswer === null ? undefined : texts.choices[poll.ownAnswer];
   return (
     <main class="poll-page poll-waiting">
       <h1>{text.watchProjector}</h1>
@@ -91,9 +82,9 @@ function ClosedPoll({ question, texts }: Props) {
   );
 }
 
-function PollResult({ question, texts }: Props) {
+function PollResult({ poll, texts }: Props) {
   const text = pollsText.value;
-  const { ownAnswer, correctChoice } = question;
+  const { ownAnswer, correctChoice } = poll;
   // A student who scrolled down to a choice would miss the verdict.
   useLayoutEffect(() => {
     scrollTo(0, 0);
@@ -102,7 +93,7 @@ function PollResult({ question, texts }: Props) {
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
   return (
     <main class={`poll-page poll-waiting ${isDense(texts) ? 'dense' : ''}`}>
-      <p class="poll-before">
+      <p class="muted">
         <Sentence text={texts.ask} />
       </p>
       <h1>
@@ -125,7 +116,7 @@ function PollResult({ question, texts }: Props) {
       <Button
         kind="main"
         onClick={() => {
-          dismissedPoll.value = question.serial;
+          dismissedPoll.value = poll.serial;
         }}
       >
         {text.back}
@@ -134,13 +125,7 @@ function PollResult({ question, texts }: Props) {
   );
 }
 
-function ChoiceEntry({
-  term,
-  choice,
-}: {
-  readonly term: string;
-  readonly choice: PollText['choices'][number];
-}) {
+function ChoiceEntry({ term, choice }: { readonly term: string; readonly choice: ChoiceText }) {
   return (
     <div>
       <dt>{term}</dt>
@@ -166,16 +151,14 @@ function measureText({ ask, choices }: PollText, note: string): number {
 }
 
 /** Shows a poll in the projector view, in type that is large enough for the back row. */
-function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {
-  const { question, texts } = props;
+function ProjectorPoll({ poll, texts }: Props) {
   const text = pollsText.value;
-  const invite = useInvite();
-  const note = texts.choices[question.correctChoice ?? -1]?.reply || texts.scenario;
+  const note = texts.choices[poll.correctChoice ?? -1]?.reply || texts.scenario;
   const width = measureText(texts, note);
-  const showsRun = question.run !== null && width <= projectorCapacity.withRun;
+  const showsRun = poll.run !== null && width <= projectorCapacity.withRun;
   const scale = Math.min(1, Math.sqrt(projectorCapacity.alone / width));
   // The poll's owner has the counts all along, and may be using the projector view.
-  const counts = question.phase === 'revealed' ? question.counts : null;
+  const counts = poll.phase === 'revealed' ? poll.counts : null;
   const total = Math.max(1, counts?.last.reduce((sum, count) => sum + count, 0) ?? 0);
   return (
     <main
@@ -190,23 +173,21 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
           {note !== '' && <p class="poll-note">{note}</p>}
         </div>
         <p class="count">
-          <strong>{question.answered}</strong> / {question.participants}
+          <strong>{poll.answered}</strong> / {poll.participants}
           <small>{text.haveAnswered}</small>
         </p>
       </header>
       <div class="poll-body">
-        {question.topic === 'warm-up' && (
-          <strong class="projector-value">{redact(question.about[0] ?? '')}</strong>
-        )}
+        {poll.topic === 'warm-up' && <strong class="projector-value">{redact(poll.about[0] ?? '')}</strong>}
         {showsRun && <ClusterScene />}
         <ol>
           {texts.choices.map(({ letter, text: choice }, i) => (
             <li
               key={letter}
-              class={`projected-choice ${i === question.correctChoice ? 'correct' : ''}`}
+              class={`projected-choice ${i === poll.correctChoice ? 'correct' : ''}`}
               style={{ '--fraction': (counts?.last[i] ?? 0) / total }}
             >
-              <span class="key">{i === question.correctChoice ? '✓' : letter}</span> {choice}
+              <span class="key">{i === poll.correctChoice ? '✓' : letter}</span> {choice}
               {counts !== null && (
                 <strong>
                   {counts.first !== null && `${counts.first[i] ?? 0} → `}
@@ -218,11 +199,8 @@ function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: Pol
         </ol>
       </div>
       <footer class="poll-footer">
-        <p>{question.phase === 'discuss' && text.discussNow}</p>
-        {/* The join address, for students who arrive late. */}
-        <p>
-          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
-        </p>
+        <p>{poll.phase === 'discuss' && text.discussNow}</p>
+        <JoinAddress />
       </footer>
     </main>
   );

@@ -22,7 +22,7 @@ export const polls: Feature = {
       getAssignment(room) === null && <ActionButton action={newPoll} />,
     headlineControls: ({ room }) => {
       const poll = getPoll(room);
-      return poll !== null && isPollOwner(room) && <PollControls question={poll} />;
+      return poll !== null && isPollOwner(room) && <PollControls poll={poll} />;
     },
   },
   headline: ({ room }) => {

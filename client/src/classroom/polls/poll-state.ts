@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import type { PollInfo, QuorateApi } from '../../api/types.js';
+import { isPollAcceptingAnswers } from '../../room/document/poll.js';
 import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo, getRoomLesson, getTabs, requireRoom } from '../../workbench/stores/room.js';
@@ -27,9 +28,7 @@ export function isPollFullScreen({ room, navigation }: Stores<'room' | 'navigati
   const poll = getPoll(room);
   if (poll === null) return false;
   if (navigation.isProjector)
-    return (
-      poll.run === null || poll.correctChoice !== null || poll.phase === 'open' || poll.phase === 'discuss'
-    );
+    return poll.run === null || poll.correctChoice !== null || isPollAcceptingAnswers(poll);
   return !isPollOwner(room) && poll.serial !== dismissedPoll.value;
 }
 

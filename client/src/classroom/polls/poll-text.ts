@@ -1,16 +1,22 @@
+import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import type { PollInfo, PollInput } from '../../api/types.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { HeadlineText } from '../../workbench/feature.js';
 import { pollsText } from './text.js';
 
+export type ChoiceText = { readonly letter: string; readonly text: string; readonly reply: string };
+
 /** The text of a poll in the UI's language. */
 export type PollText = {
   readonly ask: string;
   /** The situation that the question is about. It may be empty, as may a choice's `reply`. */
   readonly scenario: string;
-  readonly choices: readonly { readonly letter: string; readonly text: string; readonly reply: string }[];
+  readonly choices: readonly ChoiceText[];
 };
+
+/** Maximum number of choices in a poll that a teacher writes. More would not fit on the projector. */
+export const maxChoices = 6;
 
 /** Returns a poll's question and choices, without the words that the teacher has hidden. */
 export function getPollText({
@@ -28,11 +34,6 @@ export function getPollText({
       reply: redact(replies?.[i] ?? ''),
     })),
   };
-}
-
-/** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
-export function getChoiceLetter(index: number): string {
-  return String.fromCharCode(65 + index);
 }
 
 /** Returns the headline during a poll: the question with the number of answers, and then with the result. */

@@ -11,7 +11,8 @@ import { useStores } from '../../workbench/stores/index.js';
 import { getGroups, getRoomInfo } from '../../workbench/stores/room.js';
 import { tabName } from '../../workbench/stores/roster.js';
 import { groupText } from '../../workbench/stores/text.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { JoinAddress } from '../lobby/invite/InvitePanel.js';
+import { useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { ProjectedPanel } from './projector-sync.js';
 import './projector.css';
@@ -22,7 +23,6 @@ import './projector.css';
  */
 export function ProjectorView() {
   const { cluster, navigation } = useStores();
-  const invite = useInvite();
   const { protocol } = cluster.status.value;
   if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
@@ -32,11 +32,8 @@ export function ProjectorView() {
         <ProjectedPanel />
       </ClusterScene>
 
-      {/* The join address, for students who arrive late. */}
       <footer class="projector-footer">
-        <p>
-          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
-        </p>
+        <JoinAddress />
         <InvariantsStatus onlyIfViolated />
         <PlaybackIndicator />
         <ClientCount />
@@ -57,14 +54,14 @@ function ProjectorLobby() {
     <main class="projector-lobby">
       <section>
         <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
-        <QrCode text={invite.link} label={invite.link} />
+        <QrCode text={invite.link} />
       </section>
       <section>
         <p>
           {text.orOpen} <strong>{invite.address}</strong>
         </p>
         <p>
-          {text.andType} <strong class="code">{formatRoomCode(invite.code)}</strong>
+          {text.andType} <strong class="code">{invite.code}</strong>
         </p>
         <h2>{narrationText.value.joinedCount(here.length)}</h2>
         <ul aria-live="polite">

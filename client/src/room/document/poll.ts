@@ -66,7 +66,7 @@ export const PollAnswerSchema = v.object({ serial: CounterSchema, choice: Choice
 export type PollAnswer = v.InferOutput<typeof PollAnswerSchema>;
 
 /** Returns true if answers can still be submitted or changed. */
-export function isPollAcceptingAnswers({ phase }: Poll): boolean {
+export function isPollAcceptingAnswers({ phase }: Pick<Poll, 'phase'>): boolean {
   return phase === 'open' || phase === 'discuss';
 }
 

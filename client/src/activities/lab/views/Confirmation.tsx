@@ -37,3 +37,15 @@ export function RestartRound({ view, ...props }: LabViewProps & Pick<Props, 'as'
     />
   );
 }
+
+/** The button that opens the next round. */
+export function SkipRound({ view, ...props }: LabViewProps & Pick<Props, 'as' | 'title'>) {
+  return (
+    <Confirmation
+      {...props}
+      warning={labsText.value.warnings.skip}
+      isShared={!view.isAlone}
+      onConfirm={() => view.intervene('skip', (seen) => view.driver.open(seen.round + 1, seen))}
+    />
+  );
+}

@@ -1,5 +1,5 @@
-import type { ComponentChildren } from 'preact';
-import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
+import { ErrorBoundary } from '../../../ui/ErrorBoundary.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { Notice } from '../../../ui/Notice.js';
 import { PausedByNotice } from '../../../workbench/frame/PausedByNotice.js';
@@ -7,16 +7,18 @@ import { formatErrorMessage } from '../../../workbench/stores/commands.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
+import { SkipRound } from './Confirmation.js';
 import { LabSummary } from './LabSummary.js';
 import { createLabView, type LabSource, type LabViewProps } from './lab-view.js';
 import { Play } from './Play.js';
 import { Prediction } from './Prediction.js';
 import { Result } from './Result.js';
+import { UnknownRound } from './RoundScreen.js';
 import { StartingNodes } from './StartingNodes.js';
 import './lab.css';
 import { Submenu } from '../../../ui/Menu.js';
 import { Slot } from '../../../workbench/feature.js';
-import { Confirmation, RestartRound } from './Confirmation.js';
+import { RestartRound } from './Confirmation.js';
 import '../../../workbench/frame/bar.css';
 
 /** The page of a lab: for a member, a learner who plays alone, a teacher who has opened a group, or the projector. */
@@ -46,9 +48,9 @@ export function LabPage(source: LabSource) {
           <p class="error">{labsText.value.retrying(formatErrorMessage(error))}</p>
         </Notice>
       )}
-      <MalformedRoundBoundary revision={revision}>
+      <ErrorBoundary resetKey={revision} fallback={<UnknownRound />}>
         <Phase view={view} />
-      </MalformedRoundBoundary>
+      </ErrorBoundary>
     </div>
   );
 }
@@ -72,28 +74,6 @@ function Phase({ view }: LabViewProps) {
     case 'finished':
       return <LabSummary view={view} />;
   }
-}
-
-/** Shows a notice if rendering a round throws, because another member's tab has recorded malformed facts. */
-function MalformedRoundBoundary({
-  revision,
-  children,
-}: {
-  readonly revision: number;
-  readonly children: ComponentChildren;
-}) {
-  const [failed, setFailed] = useState<number | null>(null);
-  useErrorBoundary((error: unknown) => {
-    console.warn('The lab’s round could not be displayed:', error);
-    setFailed(revision);
-  });
-  return failed === revision ? (
-    <p class="lab-text" role="alert">
-      {labsText.value.unknown}
-    </p>
-  ) : (
-    children
-  );
 }
 
 /** The top bar of a lab: the round, Pause, and the round's items in the menu. The projector has only the round. */
@@ -123,17 +103,11 @@ function LabBar({ view, group }: LabViewProps & { readonly group: number | undef
 
 function MenuItems({ view }: LabViewProps) {
   const text = labsText.value;
-  const { driver, progress, intervene } = view;
+
   return (
     <>
-      {progress.phase !== 'predict' && <RestartRound view={view} as={Submenu} title={text.restart} />}
-      <Confirmation
-        as={Submenu}
-        title={text.skip}
-        warning={text.warnings.skip}
-        isShared={!view.isAlone}
-        onConfirm={() => intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
-      />
+      {view.progress.phase !== 'predict' && <RestartRound view={view} as={Submenu} title={text.restart} />}
+      <SkipRound view={view} as={Submenu} title={text.skip} />
     </>
   );
 }

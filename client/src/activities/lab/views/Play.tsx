@@ -15,7 +15,7 @@ import { labsText } from '../text.js';
 import { Confirmation, RestartRound } from './Confirmation.js';
 import type { LabView, LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
-import { RoundScreen } from './RoundScreen.js';
+import { RoundScreen, UnknownRound } from './RoundScreen.js';
 import './lab.css';
 
 type GoalProps = LabViewProps & { readonly goalText: GoalText };
@@ -35,12 +35,7 @@ export function Play({ view }: LabViewProps) {
       />
     );
   const goalText = getOwn(round.text().goals, progress.goal ?? '')?.(view.markUp());
-  if (goal === undefined || goalText === undefined)
-    return (
-      <p class="lab-text" role="alert">
-        {text.unknown}
-      </p>
-    );
+  if (goal === undefined || goalText === undefined) return <UnknownRound />;
   const { instruction, isOwnTurn } = chooseInstruction(view, goalText);
   const label = isOwnTurn ? text.yourTurn : goal.View === undefined && text.goal;
   const sentence = (

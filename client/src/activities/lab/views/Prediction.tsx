@@ -4,7 +4,7 @@ import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
-import { Confirmation } from './Confirmation.js';
+import { SkipRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
 import './lab.css';
 
@@ -70,12 +70,7 @@ export function Prediction({ view }: LabViewProps) {
       {round.isOptional === true && view.hasControls && (
         <div class="lab-aside">
           <p>{text.optional}</p>
-          <Confirmation
-            title={text.skipOptional}
-            warning={text.warnings.skip}
-            isShared={!view.isAlone}
-            onConfirm={() => view.intervene('skip', (seen) => driver.open(seen.round + 1, seen))}
-          />
+          <SkipRound view={view} title={text.skipOptional} />
         </div>
       )}
       {view.isAlone && progress.attemptId === 0 && <p class="hint">{text.alone}</p>}

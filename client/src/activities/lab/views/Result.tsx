@@ -13,7 +13,7 @@ import { labsText } from '../text.js';
 import { RestartRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
 import { Proceed } from './Proceed.js';
-import { RoundScreen } from './RoundScreen.js';
+import { RoundScreen, UnknownRound } from './RoundScreen.js';
 import './lab.css';
 
 /** Shows a round's verdict above its picture. The reply to the prediction waits until the round is solved. */
@@ -24,12 +24,7 @@ export function Result({ view }: LabViewProps) {
   const stores = useStores();
   const isLarge = useIsLarge();
   const outcome = findOutcome(driver.lab, progress);
-  if (outcome === undefined)
-    return (
-      <p class="lab-text" role="alert">
-        {text.unknown}
-      </p>
-    );
+  if (outcome === undefined) return <UnknownRound />;
   const { isSolved, verdict } = outcome;
   const isLive = round.Result === undefined && !view.isProjector;
   const showResult = (): void => {

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { NoticeArea } from '../../../ui/Notice.js';
 import { ClusterScene, ClusterView } from '../../../workbench/ClusterView.js';
 import type { Goal } from '../lab.js';
+import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 import '../../../workbench/cluster-view.css';
 import './lab.css';
@@ -42,5 +43,14 @@ export function RoundScreen({ view, View, ...parts }: Props) {
       <NoticeArea />
       <footer>{actions}</footer>
     </main>
+  );
+}
+
+/** Replaces a round whose recorded progress this page cannot display. */
+export function UnknownRound() {
+  return (
+    <p class="lab-text" role="alert">
+      {labsText.value.unknown}
+    </p>
   );
 }

@@ -5,7 +5,7 @@ import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import type { CourseEntry, Lesson, Scene, StepText } from '../lesson.js';
-import { getRoomWording, getStepText, RehearsedWording } from '../step-text.js';
+import { getChoiceLetter, getRoomWording, getStepText, RehearsedWording } from '../step-text.js';
 import { playerText } from '../text.js';
 import './step.css';
 
@@ -74,7 +74,7 @@ export function StepQuestion({ text: { question, choices = {} }, chosen, onChoos
       <div class={`step-choices ${isDense ? 'dense' : ''}`}>
         {Object.entries(choices).map(([id, { label }], i) => (
           <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onChoose?.(id)}>
-            <kbd>{String.fromCharCode('A'.charCodeAt(0) + i)}</kbd>
+            <kbd>{getChoiceLetter(i)}</kbd>
             <span>
               <Sentence text={label} />
             </span>
@@ -94,24 +94,24 @@ export function PredictionFeedback(props: {
   const { lesson, asked, chosen } = props;
   const { choices = {} } = useStepText(lesson)(asked);
   const answer = lesson.steps[asked.step]?.answer;
-  return <ChoiceReply choices={choices} chosen={chosen} isCorrect={answer === chosen} answer={answer} />;
+  return <ChoiceReply choices={choices} chosen={chosen} answer={answer} />;
 }
 
 /** Shows the reply to a prediction. Renders nothing if `chosen` is not one of the choices. */
 export function ChoiceReply(props: {
   readonly choices: NonNullable<StepText['choices']>;
   readonly chosen: string;
-  readonly isCorrect: boolean;
-  /** The correct choice, if a wrong one should reveal it. */
-  readonly answer?: string | undefined;
+  /** The correct choice. */
+  readonly answer: string | undefined;
   /** Returns the line above the reply. The default calls the choice a prediction. */
   readonly formatCaption?: (label: string) => string;
 }) {
   const text = playerText.value;
-  const { choices, chosen, isCorrect, formatCaption = text.yourPrediction } = props;
+  const { choices, chosen, answer, formatCaption = text.yourPrediction } = props;
   const choice = getOwn(choices, chosen);
   if (choice === undefined) return null;
-  const correction = isCorrect ? undefined : getOwn(choices, props.answer ?? '');
+  const isCorrect = chosen === answer;
+  const correction = isCorrect ? undefined : getOwn(choices, answer ?? '');
   return (
     <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
       <small>

@@ -147,10 +147,7 @@ async function checkRemoteServer(url: string): Promise<SignalingServerInfo> {
  * this file itself, while a statically hosted client has one that names a remote server. Rejects if that file
  * is misconfigured, but not if the server is offline.
  */
-async function findSignalingServer(
-  folder = new URL('.', location.href),
-  request = fetchJson,
-): Promise<SignalingServerInfo> {
+async function findSignalingServer(folder: URL, request: typeof fetchJson): Promise<SignalingServerInfo> {
   const file = new URL('config.json', folder);
   const response = await request(file);
   if (response === null || response.status >= 500) return { url: folder.href, config: null };

@@ -4,7 +4,7 @@ import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { getGroups, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { formatRoomCode, useInvite } from '../../lobby/invite/invite.js';
+import { useInvite } from '../../lobby/invite/invite.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
 import { lobbyText } from '../../lobby/text.js';
 import { compareResults, toggleAllPaused } from '../actions.js';
@@ -82,7 +82,7 @@ function Latecomers({ hasQrCode }: { readonly hasQrCode: boolean }) {
           {getRoomInfo(room)?.locked ? `${lobbyText.value.locked} ·` : groupsText.value.latecomers}{' '}
           {invite.address}
         </span>{' '}
-        <strong>{formatRoomCode(invite.code)}</strong>
+        <strong>{invite.code}</strong>
       </p>
       {names.length > 0 && <p>{groupStatusText.value.unseated(names.join(', '))}</p>}
       {!navigation.isProjector && (
@@ -90,7 +90,7 @@ function Latecomers({ hasQrCode }: { readonly hasQrCode: boolean }) {
           <MembersButton />
         </div>
       )}
-      {hasQrCode && <QrCode text={invite.link} label={invite.link} />}
+      {hasQrCode && <QrCode text={invite.link} />}
     </footer>
   );
 }

@@ -1,3 +1,4 @@
+import { getChoiceLetter } from '../../../activities/lesson/step-text.js';
 import type { GroupActivity } from '../../../api/types.js';
 import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
@@ -75,10 +76,6 @@ export function ResultsPage({
   );
 }
 
-function getLetter(choice: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + choice);
-}
-
 function Comparison({
   results: { round, choices, groups },
   isHidden,
@@ -103,7 +100,7 @@ function Comparison({
             class={i === correct ? 'class-prediction is-correct' : 'class-prediction'}
             style={{ '--share': `${(100 * (totals[i] ?? 0)) / answerCount}%` }}
           >
-            <strong>{getLetter(i)}</strong>{' '}
+            <strong>{getChoiceLetter(i)}</strong>{' '}
             <span>
               {label} {i === correct && <strong>✓ {text.correct}</strong>}
             </span>{' '}
@@ -185,7 +182,7 @@ function GroupCard({ round, group: { number, counts, outcome }, correct }: CardP
         {predictions.length === 0 && '–'}
         {predictions.map((choice, i) => (
           <span key={i} class={choice === correct ? 'member-prediction is-correct' : 'member-prediction'}>
-            {getLetter(choice)}
+            {getChoiceLetter(choice)}
           </span>
         ))}
       </p>

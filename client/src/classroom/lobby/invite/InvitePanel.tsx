@@ -17,7 +17,7 @@ import {
 } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
 import { lobbyText, roomControlText, signalingText } from '../text.js';
-import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
+import { mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';
 import './invite.css';
 import { loadParticipantName, placeholderName, saveParticipantName } from '../../home/enter-room.js';
@@ -52,8 +52,8 @@ export function InvitePanel() {
         {host}
       </p>
       <p class="muted">{text.andType}</p>
-      <p class="code">{formatRoomCode(invite.code)}</p>
-      <QrCode text={invite.link} label={invite.link} />
+      <p class="code">{invite.code}</p>
+      <QrCode text={invite.link} />
       <CopyLink link={invite.link} />
       {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint">{text.certificateWarning}</p>}
       {invite.isLocal && <p class="hint">{text.noLan}</p>}
@@ -126,12 +126,12 @@ export function RoomCodeDialog() {
   if (founder !== null) return <FounderNameForm node={founder} onNamed={() => setFounder(null)} />;
   return (
     <div class="code-overlay">
-      <QrCode text={invite.link} label={invite.link} />
+      <QrCode text={invite.link} />
       <div>
         <p class="muted">{text.orOpen}</p>
         <p class="address">{invite.address}</p>
         <p class="muted">{text.andType}</p>
-        <p class="code">{formatRoomCode(invite.code)}</p>
+        <p class="code">{invite.code}</p>
         {!navigation.isProjector && isStudyGroup(room) && (
           <div class="friend-options">
             <CopyLink link={invite.link} />
@@ -214,5 +214,15 @@ function FounderNameForm({ node, onNamed }: { readonly node: string; readonly on
         <Button kind="main">{text.showInvitation}</Button>
       </div>
     </form>
+  );
+}
+
+/** The address and the room code in a projector's footer, for students who arrive late. */
+export function JoinAddress() {
+  const { address, code } = useInvite();
+  return (
+    <p>
+      {address} <strong>{code}</strong>
+    </p>
   );
 }

@@ -11,17 +11,18 @@ import { getRoomInfo } from '../../../workbench/stores/room.js';
 export function useInvite(): {
   /** The address for typing by hand. It omits `http://`, the only scheme that browsers add automatically. */
   readonly address: string;
+  /** The room code, formatted for reading aloud. */
   readonly code: string;
   readonly link: string;
   readonly isLocal: boolean;
 } {
   const room = useRoom();
   const base = useConnection()?.addresses.value[0] ?? new URL('.', location.href);
-  const code = getRoomInfo(room)?.code ?? '';
+
   const url = new URL(base);
   return {
     address: `${url.origin}${url.pathname === '/' ? '' : url.pathname}`.replace('http://', ''),
-    code,
+    code: formatRoomCode(getRoomInfo(room)?.code ?? ''),
     link: new URL(formatRoute('home', getInvitation(room)), url).href,
     isLocal: isLoopback(url),
   };

@@ -12,12 +12,11 @@ import { canManageRoom, isHost, isStudyGroup, requireRoom } from '../../../workb
 import { tabName } from '../../../workbench/stores/roster.js';
 import { linkText, nodeStateText } from '../../../workbench/text.js';
 import { saveHostName, saveParticipantName } from '../../home/enter-room.js';
+import { maxNameLength } from '../../home/JoinForm.js';
 import { homeText } from '../../home/text.js';
 import { getLobbyText } from '../lobby-text.js';
 import { roomControlText } from '../text.js';
 import './participants.css';
-
-const maxNameLength = 32;
 
 /** The checkbox that makes a tab a voter of the next run. */
 export function VoterCheckbox({

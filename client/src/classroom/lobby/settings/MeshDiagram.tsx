@@ -1,4 +1,3 @@
-import { useMemo } from 'preact/hooks';
 import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/availability.js';
 import type { TabInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
@@ -38,10 +37,7 @@ export function MeshDiagram() {
   const there = tabs.filter(isTabReachable);
   const fontPx = rootFontPx();
   const disc = Math.max(8, Math.min(1.36 * fontPx, (0.9 * size.height) / tabs.length));
-  const places = useMemo(
-    () => layOutUnlabelledRing(tabs.length, size.width, size.height, disc),
-    [tabs.length, size, disc],
-  );
+  const places = layOutUnlabelledRing(tabs.length, size.width, size.height, disc);
   return (
     <div class="mesh">
       <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
@@ -90,32 +86,24 @@ export function MeshDiagram() {
 
 type Point = { readonly x: number; readonly y: number };
 
-/** Returns `count` evenly spaced angles, clockwise from the top. */
-function computeRingAngles(count: number): readonly number[] {
-  return Array.from({ length: count }, (_, i) => (i / count) * 2 * Math.PI - Math.PI / 2);
-}
-
-/** Returns the centres of unlabelled discs on the largest ellipse that fits. */
+/** Returns the centres of unlabelled discs on the largest ellipse that fits, clockwise from the top. */
 function layOutUnlabelledRing(count: number, width: number, height: number, disc: number): readonly Point[] {
   const [radiusX, radiusY] = [Math.max(0, width / 2 - disc * 1.3), Math.max(0, height / 2 - disc * 1.3)];
   const [centreX, centreY] = [width / 2, height / 2];
   if (count === 1) return [{ x: centreX, y: centreY }];
   const narrow = Math.min(radiusX, radiusY) * 1.5;
-  return computeRingAngles(count).map((angle) => ({
-    x: centreX + Math.min(radiusX, narrow) * Math.cos(angle),
-    y: centreY + Math.min(radiusY, narrow) * Math.sin(angle),
-  }));
-}
-
-/** Returns the point at distance `radius` from `from` in the direction of `to`. */
-function pointTowards(from: Point, to: Point, radius: number): Point {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  if (length === 0) return from;
-  return { x: from.x + ((to.x - from.x) * radius) / length, y: from.y + ((to.y - from.y) * radius) / length };
+  return Array.from({ length: count }, (_, i) => {
+    const angle = (i / count) * 2 * Math.PI - Math.PI / 2;
+    return {
+      x: centreX + Math.min(radiusX, narrow) * Math.cos(angle),
+      y: centreY + Math.min(radiusY, narrow) * Math.sin(angle),
+    };
+  });
 }
 
 /** Returns the attributes of an SVG line between two points that stops `gap` short of each. */
 function computeLineEnds(from: Point, to: Point, gap: number) {
-  const [start, end] = [pointTowards(from, to, gap), pointTowards(to, from, gap)];
-  return { x1: start.x, y1: start.y, x2: end.x, y2: end.y };
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const [dx, dy] = [gap * Math.cos(angle), gap * Math.sin(angle)];
+  return { x1: from.x + dx, y1: from.y + dy, x2: to.x - dx, y2: to.y - dy };
 }

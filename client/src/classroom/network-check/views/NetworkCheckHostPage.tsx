@@ -81,7 +81,7 @@ function Invitation({ opened: { code, addresses } }: { readonly opened: RunningN
   return (
     <section class="check-invite" aria-label={text.scan}>
       <h2>{text.scan}</h2>
-      <QrCode text={link} label={link} />
+      <QrCode text={link} />
       <p class="muted">{orOpen}</p>
       <p class="address">{formatAddress(addresses.page)}</p>
       <p class="muted">{andType}</p>

@@ -1,4 +1,5 @@
 import { getCurriculum } from '../../curriculum.js';
+import { maxChoices } from '../../polls/poll-text.js';
 import type { Plan, PlanItem, PlannedPoll, PlanProblem } from '../plan.js';
 import { plansText } from '../text.js';
 import { checkNotes, checkText, findNearest, shorten } from './check-text.js';
@@ -18,8 +19,6 @@ import { planFileText } from './text.js';
 const maxKib = 256;
 const maxLines = 3_000;
 const maxItems = 100;
-/** Maximum number of a poll's choices. More would not fit on the projector. */
-const maxChoices = 6;
 
 /** `plan` is null if the file has no usable item. */
 type Result = { readonly plan: Plan | null; readonly problems: readonly PlanProblem[] };
