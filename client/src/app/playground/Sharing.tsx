@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import { lobbyText } from '../../classroom/lobby/text.js';
 import { Button } from '../../ui/Button.js';
-import { CopyField } from '../../ui/CopyField.js';
-import { copyText } from '../../ui/platform/copy-text.js';
+import { CopyField, copyText } from '../../ui/CopyField.js';
 import { commonText } from '../../ui/text/common.text.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';

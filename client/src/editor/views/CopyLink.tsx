@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { CopyField } from '../../ui/CopyField.js';
-import { copyText } from '../../ui/platform/copy-text.js';
+import { CopyField, copyText } from '../../ui/CopyField.js';
 import { editorText } from '../text.js';
 import '../replay/replay.css';
 

@@ -1,8 +1,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
-import { CopyField } from '../../ui/CopyField.js';
-import { copyText } from '../../ui/platform/copy-text.js';
+import { CopyField, copyText } from '../../ui/CopyField.js';
 import { isOfflineFile } from '../../ui/platform/routes.js';
 import { saveFile } from '../../ui/platform/save.js';
 import { commonText } from '../../ui/text/common.text.js';

@@ -1,9 +1,8 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { usesRelay } from '../../../api/availability.js';
 import { Button } from '../../../ui/Button.js';
-import { CopyField } from '../../../ui/CopyField.js';
+import { CopyField, copyText } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/timers.js';
-import { copyText } from '../../../ui/platform/copy-text.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { type Action, controlRoom } from '../../../workbench/actions/action.js';

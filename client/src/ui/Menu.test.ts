@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placeMenu } from './menu-placement.js';
+import { placeMenu } from './Menu.js';
 
 const phone = { width: 390, height: 800 };
 const buttonAt = (left: number, top: number) => ({ left, top, right: left + 40, bottom: top + 30 });
