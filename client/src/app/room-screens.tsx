@@ -14,8 +14,7 @@ import { ClusterView } from '../workbench/ClusterView.js';
 import { CommandDialog } from '../workbench/commands/CommandDialog.js';
 import { type Feature, Slot } from '../workbench/feature.js';
 import { ExportDialog } from '../workbench/figure-export/ExportDialog.js';
-import { ScreenWakeLock } from '../workbench/frame/ScreenWakeLock.js';
-import { TabTitle } from '../workbench/frame/TabTitle.js';
+import { ScreenWakeLock, TabTitle } from '../workbench/frame/tab-effects.js';
 import { Panels } from '../workbench/panels/Panels.js';
 import { useStores } from '../workbench/stores/index.js';
 import {

@@ -1,4 +1,4 @@
-import type { ReadonlySignal } from '@preact/signals';
+import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
@@ -180,4 +180,15 @@ export function toleratesByzantine({ status }: Cluster): boolean {
 /** Whether the running protocol supports changing its voters and leader. */
 export function supportsReconfiguration({ status }: Cluster): boolean {
   return findManifest(status.value.protocol ?? '')?.voters.canChange ?? false;
+}
+
+/** Calls `then` whenever a different run starts. Stopping a run does not call it. */
+export function onRunChange({ status }: Cluster, then: () => void): void {
+  let last: string | null = null;
+  effect(() => {
+    const { run } = status.value;
+    if (run === null || run === last) return;
+    last = run;
+    untracked(then);
+  });
 }

@@ -6,7 +6,7 @@ import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
-import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/node-appearance.js';
+import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/member.js';
 import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../cluster/state/view-state/state.js';

@@ -1,6 +1,6 @@
 import type { ClusterStatus } from '../api/types.js';
 import type { Member, MembershipRole } from '../cluster/state/membership/member.js';
-import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/node-appearance.js';
+import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/member.js';
 import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { listAnnouncements } from './announcements.js';
 import { wasSilent } from './run-protocol.js';

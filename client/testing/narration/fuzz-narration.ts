@@ -6,10 +6,10 @@ import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-f
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { performAction } from '../../src/workbench/actions/action.js';
-import { switchProtocol } from '../../src/workbench/actions/switch-protocol.js';
 import { adoptStrategy, followProtocol, listBehaviours } from '../../src/workbench/byzantine/actions.js';
 import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
+import { switchProtocol } from '../../src/workbench/frame/ProtocolMenu.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
 import { membership } from '../../src/workbench/membership/feature.js';
 import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';

@@ -2,7 +2,7 @@ import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protoco
 import { isKnownToBeDown } from '../../api/availability.js';
 import type { NodeSummary } from '../../api/types.js';
 import { requireControl } from '../../cluster/cluster.js';
-import { isNodeIsolated } from '../../cluster/state/membership/node-appearance.js';
+import { isNodeIsolated } from '../../cluster/state/membership/member.js';
 import type { Stage } from '../stage/stage.js';
 import type { LabMove, RoundContext } from './lab.js';
 

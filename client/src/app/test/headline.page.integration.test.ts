@@ -5,10 +5,9 @@ import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { performAction } from '../../workbench/actions/action.js';
-import { changeLink } from '../../workbench/actions/link-actions.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
-import { cutOrRestoreLinks } from '../../workbench/inspector/node-actions.js';
+import { changeLink, cutOrRestoreLinks } from '../../workbench/inspector/node-actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { createStores } from '../../workbench/stores/index.js';
 

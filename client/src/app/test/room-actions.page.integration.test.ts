@@ -12,7 +12,7 @@ import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import { type Action, isActionAvailable } from '../../workbench/actions/action.js';
 import { replaySlowly } from '../../workbench/actions/run-actions.js';
-import { hasSharedWork, switchProtocol } from '../../workbench/actions/switch-protocol.js';
+import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import {
   crashOrRestart,

@@ -6,7 +6,7 @@ import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot
 import { SceneView } from '../../activities/lesson/views/SceneView.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
 import { isNodeUp, isTabResponding } from '../../api/availability.js';
-import { getLinkState } from '../../cluster/state/membership/link-state.js';
+import { getLinkState } from '../../cluster/state/membership/member.js';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Figure } from '../../figure/figure.js';
 import { cluster as clusterPanel } from '../../figure/parts/cluster.js';

@@ -14,7 +14,7 @@ import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { hasRestarted } from '../../cluster/state/view-state/restarted.js';
+import { hasRestarted } from '../../cluster/state/membership/member.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { isPollAcceptingAnswers } from '../../room/document/poll.js';
 import { getCurriculum } from '../curriculum.js';

@@ -2,7 +2,7 @@ import { createSeedOptions, formatSeedQuery, runSeedSimulation } from '@quorate/
 import { describe, expect, it } from 'vitest';
 import { buildFinishedRun } from '../../workbench/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';
-import type { RecordedRun } from './index.js';
+import type { RecordedRun } from './recorded-run.js';
 import { runSimulationFromSeed } from './simulated-run.js';
 
 const task = {

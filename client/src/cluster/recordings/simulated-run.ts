@@ -9,7 +9,7 @@ import {
   type SeedSimulationOptions,
   simulatedRunId,
 } from '@quorate/simulator';
-import type { PresenceEvent, RecordedRun } from './index.js';
+import type { PresenceEvent, RecordedRun } from './recorded-run.js';
 
 /**
  * The result of running the simulator with a given seed in the browser. A shared URL can include a hash of

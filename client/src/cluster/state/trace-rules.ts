@@ -3,8 +3,8 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import type { CommandLogEntry } from './narration/command-entry.js';
 import type { Narration } from './narration/narration-state.js';
 import type { EventTime } from './timeline/timeline-events.js';
+import type { BroadcastCopy } from './view-state/deliveries.js';
 import type { EventLogRules } from './view-state/event-log.js';
-import type { BroadcastCopy } from './view-state/spread-stats.js';
 import type { EventLogItem } from './view-state/state.js';
 
 /**

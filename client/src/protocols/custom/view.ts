@@ -4,7 +4,7 @@ import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
-import { describeSubmission } from '../common/describe-event.js';
+import { describeSubmission } from '../common/log/describe.js';
 import { logText } from '../common/log/text.js';
 import { combineText } from '../protocol-text.js';
 import type {

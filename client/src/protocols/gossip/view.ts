@@ -1,7 +1,24 @@
+import { broadcastFigure } from '../common/broadcast/figure.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
+import type { ProtocolFigure } from '../protocol-figure.js';
 import type { ProtocolView } from '../protocol-view.js';
-import { gossipFigure } from './figure.js';
 import { gossipText } from './text.js';
+
+/** The messages with which Plumtree repairs and trims its tree. */
+const treeKinds = ['Graft', 'Prune'];
+
+const gossipFigure: ProtocolFigure = {
+  ...broadcastFigure,
+  describeMessage: (message, run) =>
+    treeKinds.includes(message.info.kind)
+      ? { label: message.info.kind }
+      : broadcastFigure.describeMessage(message, run),
+  listNeighbours: ({
+    observation: {
+      detail: { eager },
+    },
+  }) => (typeof eager === 'string' ? eager.split(' ') : []),
+};
 
 export const gossipView: ProtocolView = {
   ...createBroadcastView({

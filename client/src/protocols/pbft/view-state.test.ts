@@ -1,7 +1,7 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
-import { getNodeAppearance } from '../../cluster/state/membership/node-appearance.js';
+import { getNodeAppearance } from '../../cluster/state/membership/member.js';
 import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../cluster/state/view-state/state.js';

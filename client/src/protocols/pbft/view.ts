@@ -5,8 +5,7 @@ import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { pbftFigure } from './figure.js';
-import { computePbftPrepareProgress, describeLoneViewChange } from './narration.js';
-import { logPhaseChange } from './phase-changes.js';
+import { computePbftPrepareProgress, describeLoneViewChange, logPhaseChange } from './narration.js';
 import { pbftText } from './text.js';
 
 function findLeaderChange(

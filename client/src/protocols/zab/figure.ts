@@ -1,5 +1,5 @@
 import { type Epoch, getOwn, type Index, type Observation } from '@quorate/protocols/core';
-import { getStoreContents } from '../../cluster/state/narration/store-contents.js';
+import { getStoreContents } from '../../cluster/state/narration/current-state.js';
 import type { Panel } from '../../figure/figure.js';
 import {
   type Box,

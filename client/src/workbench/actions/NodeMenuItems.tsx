@@ -1,8 +1,9 @@
+import { useState } from 'preact/hooks';
 import { canControl, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import type { ClockFaultPreset } from '../../cluster/state/faults/node-faults.js';
 import type { Member } from '../../cluster/state/membership/member.js';
+import { Button } from '../../ui/Button.js';
 import { Submenu } from '../../ui/Menu.js';
-import { broadcastBurst } from '../commands/broadcast-numbers.js';
 import { Slot } from '../feature.js';
 import {
   crashOrRestart,
@@ -10,6 +11,7 @@ import {
   dropNodeMessages,
   expireTimer,
   nodeDownDisabledReason,
+  partitionNodes,
   skewClock,
   submitCommandVia,
   submitValueVia,
@@ -19,7 +21,7 @@ import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';
 import { type Action, ActionButton } from './action.js';
 import { actionText } from './action.text.js';
-import { PartitionMenu } from './PartitionMenu.js';
+import { broadcastBurst } from './run-actions.js';
 
 type Props = { readonly member: Member };
 
@@ -91,6 +93,28 @@ function ClockMenu({ member }: Props) {
         .map((timer) => (
           <ActionButton key={timer} action={expireTimer(member.id, timer)} />
         ))}
+    </Submenu>
+  );
+}
+
+/** Lets the user choose one side of a partition. `nodes` are selected at first. */
+export function PartitionMenu({ nodes }: { readonly nodes: readonly string[] }) {
+  const { roster } = useStores();
+  const text = actionText.value;
+  const [side, setSide] = useState(nodes);
+  const toggle = (id: string) =>
+    setSide(side.includes(id) ? side.filter((each) => each !== id) : [...side, id]);
+  return (
+    <Submenu title={text.partitionNetwork}>
+      <p class="hint">{text.chooseSide}</p>
+      <fieldset class="buttons keeps-menu-open" aria-label={text.chooseSide}>
+        {roster.nodes.value.map((id) => (
+          <Button key={id} pressed={side.includes(id)} onClick={() => toggle(id)}>
+            {roster.nameOf(id)}
+          </Button>
+        ))}
+      </fieldset>
+      <ActionButton action={partitionNodes(side)} />
     </Submenu>
   );
 }

@@ -1,21 +1,19 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
-import { getLinkState } from '../../cluster/state/membership/link-state.js';
+import { getLinkState } from '../../cluster/state/membership/member.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { LinkEnds } from '../../figure/shapes.js';
 import { Button } from '../../ui/Button.js';
 import { ContextMenu } from '../../ui/Menu.js';
 import { MessageStepButtons } from '../inspector/MessageInspector.js';
-import { getMessageName } from '../inspector/node-actions.js';
+import { changeLink, getMessageName, restoreAllLinks } from '../inspector/node-actions.js';
 import { messageText } from '../inspector/text.js';
 import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
 import { pictureText } from '../text.js';
 import { ActionButton } from './action.js';
 import { actionText } from './action.text.js';
-import { changeLink, restoreAllLinks } from './link-actions.js';
-import { NodeMenuItems } from './NodeMenuItems.js';
-import { PartitionMenu } from './PartitionMenu.js';
+import { NodeMenuItems, PartitionMenu } from './NodeMenuItems.js';
 import './link-menu.css';
 
 /** The actions of the node, link or message that was passed to `selection.openMenu`. */

@@ -2,14 +2,13 @@ import { isRunActive } from '../../cluster/cluster.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { forcedTheme, setTheme, theme } from '../../ui/theme.js';
 import { features } from '../feature.js';
-import { themeText, topBarText } from '../frame/text.js';
+import { shortcutText, themeText, topBarText } from '../frame/text.js';
 import { requireConnection } from '../stores/connection.js';
 import type { Stores } from '../stores/index.js';
 import { getAssignment, getHostName } from '../stores/room.js';
 import { groupText } from '../stores/text.js';
 import type { Action } from './action.js';
 import { controlRun } from './action.js';
-import { shortcutText } from './text.js';
 
 /* The actions that are part of the first download. The others come with the features. */
 

@@ -1,3 +1,4 @@
+import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../cluster/state/membership/tabs.js';
 import { computeReplayRange, type ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
@@ -5,9 +6,8 @@ import { narrationText } from '../headline/text.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
 import { canTypeFreely, getRoomInfo } from '../stores/room.js';
-import { runControlsText } from '../text.js';
-import type { Action } from './action.js';
-import { controlRun } from './action.js';
+import { chatText, runControlsText } from '../text.js';
+import { type Action, controlRun } from './action.js';
 import { actionText } from './action.text.js';
 
 /* The actions of the screens that show a run. */
@@ -101,4 +101,30 @@ export const clearFaults: Action = {
     commands.setScript(null);
     return control.clearFaults(run);
   }),
+};
+
+/** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
+const numberedMessageCount = 5;
+
+/**
+ * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
+ * see.
+ */
+export async function broadcastNumberedMessages(client: ClientApi, name: string): Promise<void> {
+  const numbers = Array.from({ length: numberedMessageCount }, (_, i) => i + 1);
+  await Promise.all(numbers.map((number) => client.broadcast(`${name} ${number}`)));
+}
+
+/**
+ * Broadcasts a series of numbered messages. If two users do this at the same time, the result shows whether
+ * all nodes deliver in the same order.
+ */
+export const broadcastBurst: Action = {
+  label: () => chatText.value.numbered(numberedMessageCount),
+  title: () => chatText.value.numberedHint,
+  isAvailable: ({ cluster }) => ['log', 'broadcast'].includes(getProtocolKind(cluster)),
+  disabledReason: ({ commands }) => commands.sendDisabledReason(),
+  perform: async ({ roster, commands }) => {
+    await broadcastNumberedMessages(commands.client(), roster.self?.name ?? '');
+  },
 };

@@ -13,7 +13,7 @@ import { redact } from '../../ui/redaction/redact.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
-import { describeDigest } from './sent-messages.js';
+import { describeDigest } from './causes.js';
 import { behaviourText, evidenceText } from './text.js';
 import './evidence.css';
 

@@ -3,10 +3,10 @@ import { Button } from '../../ui/Button.js';
 import { FallbackNoticeArea, Notice } from '../../ui/Notice.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, isActionAvailable } from '../actions/action.js';
-import { shortcutText } from '../actions/text.js';
 import { LoadingMessage, Slot } from '../feature.js';
 import { useCommands, useStores } from '../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../stores/room.js';
+import { shortcutText } from './text.js';
 import './overlay.css';
 
 /**

@@ -1,13 +1,17 @@
 import { listProtocolNames } from '@quorate/protocols/manifest';
-import { canControl } from '../../cluster/cluster.js';
+import { canControl, getProtocolKind } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Menu } from '../../ui/Menu.js';
 import { actionText } from '../actions/action.text.js';
 import { ErasingItem } from '../actions/ErasingItem.js';
-import { hasSharedWork, switchProtocol } from '../actions/switch-protocol.js';
-import { useStores } from '../stores/index.js';
-import { getAssignment } from '../stores/room.js';
+import { type Stores, useStores } from '../stores/index.js';
+import { canActAsAnyNode, getAssignment, getCurrentGroup, requireRoom } from '../stores/room.js';
 import './bar.css';
+import type { Json } from '../../api/types.js';
+import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
+import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
+import { type Action, controlRun } from '../actions/action.js';
+import { chooseProtocol, getChosenOptions } from '../setup/run-choices.js';
 
 /** Names the running protocol. If this tab may, it opens a menu that starts another, or this one again. */
 export function ProtocolMenu() {
@@ -46,4 +50,45 @@ export function ProtocolMenu() {
 
 function ProtocolItem({ protocol, label }: { readonly protocol: string; readonly label: string }) {
   return <ErasingItem action={switchProtocol(protocol)} title={label} erases={hasSharedWork(useStores())} />;
+}
+
+/** Replaces the displayed run with a new run of a protocol, at the same speed. */
+export function switchProtocol(protocol: string): Action {
+  return {
+    label: () => actionText.value.eraseAndStart(getProtocolName(protocol)),
+    isAvailable: ({ room }) => protocol !== 'custom' || canActAsAnyNode(room),
+    perform: controlRun(async (control, run, stores) => {
+      const { cluster, commands, room, roster } = stores;
+      const status = cluster.status.value;
+      const group = getCurrentGroup(room);
+      const size = group
+        ? Math.max(group.members.length, status.voters.length)
+        : getEligibleVoterTabs(roster.tabs).length;
+      const options =
+        protocol === status.protocol ? (status.options as Json) : getChosenOptions(protocol, size);
+      commands.startingProtocol.value = protocol;
+      try {
+        if (group !== null) return await requireRoom(room).api.groups.restart({ protocol, options });
+        const voters = keepOrSuggestVoters(roster.tabs, status.voters, protocol);
+        chooseProtocol(protocol);
+        await control.stop(run);
+        await control.start({ protocol, options, voters });
+      } finally {
+        commands.startingProtocol.value = null;
+      }
+    }),
+  };
+}
+
+/** Returns whether a new run could erase something that was submitted in a room with other people. */
+export function hasSharedWork({ cluster, room, roster, viewStore }: Stores): boolean {
+  if (room === null || roster.tabs.filter(({ holder }) => !holder).length < 2) return false;
+  const { committed, uncommitted, broadcasts, events, members } = viewStore.now.value.narration;
+  return (
+    // A page that has just opened does not know yet.
+    cluster.status.value.voters.every((node) => node === roster.self?.id || !members.has(node)) ||
+    committed.size + uncommitted.size + broadcasts.size > 0 ||
+    events.some(({ kind }) => kind === 'proposes') ||
+    getProtocolKind(cluster) === 'custom'
+  );
 }

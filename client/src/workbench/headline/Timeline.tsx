@@ -8,13 +8,13 @@ import {
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
 } from '../../cluster/state/timeline/timeline-position.js';
-import { getEventLabel } from '../../protocols/common/describe-event.js';
 import { rootFontPx } from '../../ui/font.js';
-import { getNarratedRun, getQuorumConfig } from '../run-protocol.js';
-import type { Stores } from '../stores/index.js';
-import { useStores } from '../stores/index.js';
+import { getNarratedRun, getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
+import { type Stores, useStores } from '../stores/index.js';
 import { narrationText } from './text.js';
 import './timeline.css';
+import { eventText } from '../../protocols/common/text.js';
+import { redact } from '../../ui/redaction/redact.js';
 
 /** The width reserved for an event's label, such as "partition: Minji, Tomás", in rem. */
 const labelRem = 12;
@@ -88,16 +88,6 @@ export function Timeline() {
   );
 }
 
-/** Returns a label of two or three words for a timeline event. */
-export function getTimelineEventLabel(
-  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
-  timelineEvent: TimelineEvent | undefined,
-): string {
-  if (timelineEvent === undefined) return '';
-  if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
-  return getEventLabel(getNarratedRun(stores), timelineEvent);
-}
-
 /** Returns a label of two or three words for a set of cut links. */
 function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
   const { roster } = stores;
@@ -125,4 +115,45 @@ function formatTrack(spans: readonly LeadershipSpan[], first: number, end: numbe
     ({ from, to }) => `var(--line) 0 ${percent(from)}, var(--faint) 0 ${percent(to)}, `,
   );
   return `linear-gradient(to right, ${stops.join('')}var(--line) 0 100%)`;
+}
+
+/** Returns a label of two or three words for a timeline event. */
+export function getTimelineEventLabel(
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
+  event: TimelineEvent | undefined,
+): string {
+  if (event === undefined) return '';
+  if (event.kind === 'cut') return getPartitionLabel(stores, event.links);
+  const { wording } = getRunProtocolText(stores.cluster);
+  const { nameOf, wasSilent } = getNarratedRun(stores);
+  const text = eventText.value.labels;
+  switch (event.kind) {
+    case 'elected':
+      return wording.electedLabel(nameOf(event.node));
+    case 'crashed':
+      return text[event.nodes.some((node) => wasSilent(node, event.atMs)) ? 'silent' : 'crashed'](
+        event.nodes.map(nameOf),
+      );
+    case 'restarted':
+      return text[event.isReconnection ? 'reconnected' : 'restarted'](nameOf(event.node));
+    case 'committed':
+      return event.count === 1 ? redact(event.entry.text) : text.commands(event.count);
+    case 'overwritten':
+      return wording.overwrittenLabel(redact(event.entry.text));
+    case 'retried':
+    case 'deduplicated':
+      return text[event.kind](redact(event.entry.text));
+    case 'equivocation':
+      return text.equivocation;
+    case 'prepare':
+      return text.prepares(nameOf(event.node));
+    case 'proposes':
+      return text[event.isBound ? 'bound' : 'proposes'](redact(event.value));
+    case 'chosen':
+      return text.chosen(redact(event.value));
+    case 'broadcast':
+      return event.count === 1 ? redact(event.text) : text.broadcasts(event.count);
+    case 'delivered-by-all':
+      return text.deliveredByAll(redact(event.text));
+  }
 }

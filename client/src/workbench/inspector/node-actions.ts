@@ -9,15 +9,17 @@ import {
   type ClockFaultPreset,
   createBidirectionalFaults,
   createClockFault,
+  exemptLink,
   findActiveFaultsBetween,
+  listLinkFaults,
   presetDelayMs,
   presetDropRate,
 } from '../../cluster/state/faults/node-faults.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
-import type { Member } from '../../cluster/state/membership/member.js';
-import { isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
+import { isNodeShownAsRunning, type Member } from '../../cluster/state/membership/member.js';
 import { isNextMessageOnLink } from '../../cluster/state/view-state/flights.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
+import type { LinkEnds } from '../../figure/shapes.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { type Action, controlRun } from '../actions/action.js';
@@ -29,7 +31,7 @@ import { errorsText } from '../stores/text.js';
 import { stepText } from '../text.js';
 import { faultsText, messageText } from './text.js';
 
-/* The actions on one node, one message or one timer. */
+/* The actions on one node, link, message or timer. */
 
 /** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
 export function crashOrRestart(member: Member): Action {
@@ -290,3 +292,41 @@ function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action
 export function outOfOrderDisabledReason({ viewStore }: Stores, message: TrackedMessage): string | null {
   return isNextMessageOnLink(viewStore.panels.value, message) ? null : errorsText.value['not-first'];
 }
+
+/** Cuts, slows or restores one link. A fault that also affects other links remains on those. */
+export function changeLink(ends: LinkEnds, change: 'cut' | 'delay' | 'restore'): Action {
+  return {
+    label: () => actionText.value.link[change],
+    kind: () => (change === 'restore' ? 'main' : 'plain'),
+    isAvailable: ({ cluster }) => {
+      const active = listLinkFaults(cluster.faults.value, ends);
+      return change === 'restore' ? active.length > 0 : active.every(({ fault }) => fault.kind !== change);
+    },
+    perform: controlRun(({ faults }, run, { cluster, roster }) => {
+      const active = listLinkFaults(cluster.faults.value, ends);
+      const nodes = roster.nodes.value.filter((id) => roster.tab(id) !== undefined);
+      const kept = active.flatMap(({ fault }) => exemptLink(fault, ends, nodes));
+      const added = change === 'restore' ? [] : createBidirectionalFaults(change, ...ends);
+      return faults.replace(
+        active.map(({ id }) => id),
+        [...kept, ...added],
+        run,
+      );
+    }),
+  };
+}
+
+const listAllLinkFaults = ({ cluster }: Stores) =>
+  cluster.faults.value.filter(({ fault }) => fault.kind !== 'clock');
+
+export const restoreAllLinks: Action = {
+  label: () => actionText.value.link.restoreAll,
+  isAvailable: (stores) => listAllLinkFaults(stores).length > 0,
+  perform: controlRun(({ faults }, run, stores) =>
+    faults.replace(
+      listAllLinkFaults(stores).map(({ id }) => id),
+      [],
+      run,
+    ),
+  ),
+};

@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/protocols/core';
 import { isNodeUp } from '../../api/availability.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/node-appearance.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/member.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LinkEnds } from '../../figure/shapes.js';

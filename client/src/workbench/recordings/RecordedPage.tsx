@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import type { RecordedFailure } from '../../cluster/recordings/recorded-run.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Button } from '../../ui/Button.js';
@@ -17,8 +17,8 @@ import { PanelsButton } from '../panels/Panels.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, StoresProvider, useStores } from '../stores/index.js';
 import { runControlsText } from '../text.js';
-import { replayFailure, showFailure } from './failure.js';
-import { SaveRunButtons } from './SaveRunButtons.js';
+import { SaveRunButtons } from './feature.js';
+import { replayFailure, showFailure } from './finished-run.js';
 import { recordingsText } from './text.js';
 import '../../ui/styles/chip.css';
 import './recorded.css';

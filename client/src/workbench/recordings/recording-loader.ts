@@ -4,15 +4,14 @@ import { RecordedCluster } from '../../cluster/recorded-cluster.js';
 import {
   maxRecordingBytes,
   parseRecording,
-  type RecordedRun,
   UnreadableRecordingError,
-} from '../../cluster/recordings/index.js';
+} from '../../cluster/recordings/json-lines.js';
+import type { RecordedRun } from '../../cluster/recordings/recorded-run.js';
 import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { reducers } from '../reducers.js';
 import { createStores, type Stores } from '../stores/index.js';
-import { showFailure } from './failure.js';
-import { buildFinishedRun } from './finished-run.js';
+import { buildFinishedRun, showFailure } from './finished-run.js';
 import type { RecordingLoader } from './RecordedPage.js';
 import { recordingsText } from './text.js';
 

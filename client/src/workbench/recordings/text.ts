@@ -1,4 +1,4 @@
-import type { RecordingParseProblem } from '../../cluster/recordings/index.js';
+import type { RecordingParseProblem } from '../../cluster/recordings/json-lines.js';
 import { defineText } from '../../ui/text/language.js';
 import { formatCount } from '../../ui/text/sentence.js';
 

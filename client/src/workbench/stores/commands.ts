@@ -7,6 +7,7 @@ import {
   canControl,
   getProtocolKind,
   isRunActive,
+  onRunChange,
   requireControl,
 } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
@@ -14,7 +15,6 @@ import { commonText } from '../../ui/text/common.text.js';
 import { language } from '../../ui/text/language.js';
 import { getTabs, isSpectator } from './room.js';
 import type { Roster } from './roster.js';
-import { onRunChange } from './run-change.js';
 import { errorsText, groupText } from './text.js';
 import type { ViewStore } from './view-store.js';
 
@@ -83,15 +83,12 @@ export class CommandStore {
     this.#room = room;
     this.#viewStore = viewStore;
     this.#roster = roster;
-    onRunChange(
-      () => cluster.status.value.run,
-      () => {
-        this.sent.value = [];
-        this.#lastMessage.value = null;
-        this.actionError.value = null;
-        this.#repeatRequests();
-      },
-    );
+    onRunChange(cluster, () => {
+      this.sent.value = [];
+      this.#lastMessage.value = null;
+      this.actionError.value = null;
+      this.#repeatRequests();
+    });
   }
 
   /** The last message submitted from this tab and its outcome. Null while the user is viewing the past. */

@@ -1,9 +1,9 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Cluster } from '../../cluster/cluster.js';
+import { onRunChange } from '../../cluster/cluster.js';
 import type { InspectorSubject, Subject } from '../../figure/shapes.js';
 import type { RoomSignals } from '../../room/index.js';
 import { isSpectator } from './room.js';
-import { onRunChange } from './run-change.js';
 
 /** What the user has selected in the displayed run. The selection is cleared when a new run starts. */
 export class SelectionStore {
@@ -16,10 +16,7 @@ export class SelectionStore {
 
   constructor(cluster: Cluster, room: RoomSignals | null) {
     this.#room = room;
-    onRunChange(
-      () => cluster.status.value.run,
-      () => this.clear(),
-    );
+    onRunChange(cluster, () => this.clear());
   }
 
   clear(): void {

@@ -1,7 +1,7 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/runtime/trace';
 import type { ActiveFault } from '../../api/types.js';
-import type { RecordedRun } from '../../cluster/recordings/index.js';
+import type { RecordedRun } from '../../cluster/recordings/recorded-run.js';
 import {
   clusterToLocalTime,
   type DisplayClock,

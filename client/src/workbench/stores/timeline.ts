@@ -1,5 +1,12 @@
 import { type Signal, signal } from '@preact/signals';
-import { type Cluster, canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import {
+  type Cluster,
+  canControl,
+  getRunId,
+  isRunActive,
+  onRunChange,
+  requireControl,
+} from '../../cluster/cluster.js';
 import {
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
@@ -9,7 +16,6 @@ import {
 import type { RoomSignals } from '../../room/index.js';
 import type { CommandStore } from './commands.js';
 import { getCurrentGroup, isTeacher } from './room.js';
-import { onRunChange } from './run-change.js';
 import type { ViewStore } from './view-store.js';
 
 /** A trace event to jump to, with a description to display. `atMs` is in cluster time. */
@@ -38,12 +44,9 @@ export class TimelineStore {
     this.#room = room;
     this.#viewStore = viewStore;
     this.#commands = commands;
-    onRunChange(
-      () => cluster.status.value.run,
-      () => {
-        this.jumpedTo.value = null;
-      },
-    );
+    onRunChange(cluster, () => {
+      this.jumpedTo.value = null;
+    });
   }
 
   /**

@@ -2,7 +2,7 @@ import type { Observation } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
 import { newNodeView } from '../view-state/reduce.js';
-import { getNodeAppearance, isNodeIsolated } from './node-appearance.js';
+import { getNodeAppearance, isNodeIsolated } from './member.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,

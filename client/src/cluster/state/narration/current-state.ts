@@ -1,5 +1,7 @@
 import type { Epoch, NodeId } from '@quorate/protocols/core';
+import { formatValueText } from '@quorate/runtime/store';
 import type { NodeInfo } from '../../../api/types.js';
+import { parseCommand } from '../parse-command.js';
 import { summarizeCommand } from './command-entry.js';
 import { isActingAsLeader } from './narration.js';
 import type { Narration } from './narration-state.js';
@@ -102,4 +104,29 @@ export function findSubmissionMs(
   const isEarlier = (each: Submission): boolean =>
     each.author === author && each.text === text && each.seenMs >= notedMs && each.seenMs < seenMs;
   return [...committed.values()].some(isEarlier) ? seenMs : notedMs;
+}
+
+/**
+ * Returns the value at each path according to the committed commands in the trace, with the latest write last. A
+ * busy cluster traces only some of its commands.
+ */
+export function getStoreContents({ committed }: Narration): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  const write = (path: string, value: string): void => {
+    values.delete(path);
+    values.set(path, value);
+  };
+  for (const { path, text } of [...committed.values()].sort((a, b) => a.index - b.index)) {
+    const parsed = parseCommand(text);
+    const command = parsed.ok ? parsed.command : undefined;
+    if (path !== undefined) write(`/${path}`, text);
+    else if (command?.op === 'delete') values.delete(command.path);
+    else if (command?.op === 'cas') {
+      const [from, to = ''] = [command.from, command.to].map((value) =>
+        summarizeCommand(`put ${command.path} ${formatValueText(value)}`),
+      );
+      if (values.get(command.path) === from) write(command.path, to);
+    }
+  }
+  return values;
 }

@@ -1,6 +1,7 @@
 import { evictOldest, type Index, type NodeId, type Observation } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
+import { withTimelineEvent } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
 import {
   type CommandLogEntry,
@@ -10,7 +11,6 @@ import {
   summarizeCommand,
 } from './command-entry.js';
 import type { Narration } from './narration-state.js';
-import { withTimelineEvent } from './with-timeline-event.js';
 
 /* Follows each log entry from the trace until it is committed, overwritten, retried or deduplicated. */
 

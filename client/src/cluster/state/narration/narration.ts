@@ -1,13 +1,12 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { leftRoomCrashReason } from '../../../api/availability.js';
-import { type EventTime, markLeadershipEnded } from '../timeline/timeline-events.js';
+import { type EventTime, markLeadershipEnded, withTimelineEvent } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
 import { findCutLinksReportedByMajority } from './cuts.js';
 import { applyWrittenEntries, detectCommits, detectOverwrites } from './log-entries.js';
 import type { Narration, NodeStateForNarration } from './narration-state.js';
 import { addProposal, hasEquivocated } from './proposals.js';
-import { withTimelineEvent } from './with-timeline-event.js';
 
 const maxNotes = 256;
 

@@ -138,3 +138,11 @@ function isSymmetric(links: CutLinks): boolean {
   const keys = new Set(links.map((link) => link.join()));
   return links.every(([from, to]) => keys.has(`${to},${from}`));
 }
+
+/** Returns the narration with an event added to its timeline, or unchanged if the event is null. */
+export function withTimelineEvent<Narration extends { readonly events: readonly TimelineEvent[] }>(
+  narration: Narration,
+  event: TimelineEvent | null,
+): Narration {
+  return event === null ? narration : { ...narration, events: appendTimelineEvent(narration.events, event) };
+}

@@ -17,15 +17,13 @@ import {
   startClock,
 } from './clock.js';
 import { estimateClockOffsets } from './clock-offsets.js';
-import { addDeliveredMessage } from './deliveries.js';
+import { addDeliveredMessage, recordBroadcastCopy } from './deliveries.js';
 import { addNodeDigests, removeNodeDigests } from './digests.js';
 import { addEventLogItem, toEventLogItem, toRetryLogItems } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
-import { endLeases, noLeases, updateLeases } from './leases.js';
 import { trackEntries, trackOverwrites } from './log-entries.js';
-import { recordBroadcastCopy } from './spread-stats.js';
 import { emptyViewState, type NodeView, type ViewState } from './state.js';
-import { alignPausedTimers, convertTimers } from './timers.js';
+import { alignPausedTimers, convertTimers, endLeases, noLeases, updateLeases } from './timers.js';
 import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
 /**

@@ -5,17 +5,17 @@ import type {
   MessageId,
   MessageLossReason,
 } from '@quorate/runtime/trace';
-import type { Narration } from '../narration/narration-state.js';
-import { emptyNarration } from '../narration/narration-state.js';
+import { emptyNarration, type Narration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
-import type { DeliveriesByNode } from './deliveries.js';
+import type { DeliveriesByNode, SpreadByBroadcast } from './deliveries.js';
 import type { NodeDigests } from './digests.js';
-import type { LeaseDeadlines } from './leases.js';
-import type { SpreadByBroadcast } from './spread-stats.js';
 import type { TraceCounts } from './trace-counts.js';
 
 /** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
+
+/** When the latest leases that a node has held and granted end, on the view's clock. 0 means that it had none. */
+export type LeaseDeadlines = { readonly heldUntilMs: number; readonly grantedUntilMs: number };
 
 /** A command or, for an entry without one, its kind. */
 export type EntryContent = {

@@ -1,5 +1,6 @@
+import type { LeaseStatus } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import type { NodeView, ViewState } from './state.js';
+import type { LeaseDeadlines, NodeView, ViewState } from './state.js';
 
 /** A timer that is off by less than this many ms is not corrected, because the error is not visible. */
 const toleranceMs = 1;
@@ -41,4 +42,30 @@ export function alignPausedTimers(nodes: ViewState['nodes'], viewMs: number): Vi
     return [[node.id, { ...node, timerShiftMs, timers: Object.fromEntries(timers) }] as const];
   });
   return aligned.length === 0 ? nodes : new Map([...nodes, ...aligned]);
+}
+
+export const noLeases: LeaseDeadlines = { heldUntilMs: 0, grantedUntilMs: 0 };
+
+/**
+ * Updates a node's lease deadlines from the state that it reported at `atMs`. `shiftMs` is the offset from
+ * the node's clock to the view's clock.
+ */
+export function updateLeases(
+  leases: LeaseDeadlines,
+  atMs: number,
+  reported: LeaseStatus | undefined,
+  shiftMs: number,
+): LeaseDeadlines {
+  if (reported === undefined) return leases;
+  const update = (knownMs: number, reportedMs: number | null): number =>
+    reportedMs !== null && reportedMs + shiftMs > atMs ? reportedMs + shiftMs : Math.min(knownMs, atMs);
+  return {
+    heldUntilMs: update(leases.heldUntilMs, reported.heldUntilMs),
+    grantedUntilMs: update(leases.grantedUntilMs, reported.grantedUntilMs),
+  };
+}
+
+/** Ends all of a node's leases at `atMs`, when it goes down. */
+export function endLeases(leases: LeaseDeadlines, atMs: number): LeaseDeadlines {
+  return updateLeases(leases, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }

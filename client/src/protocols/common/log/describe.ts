@@ -21,9 +21,8 @@ import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { joinSentences } from '../../../ui/text/sentence.js';
 import type { ConsensusText } from '../../protocol-text.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
-import { describeSubmission } from '../describe-event.js';
 import { countSupporters, describeMissingQuorum, hasQuorum, isAwaitingReports } from '../quorum.js';
-import { quorumText } from '../text.js';
+import { eventText, quorumText } from '../text.js';
 import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
 
@@ -240,6 +239,14 @@ function describePending<Step extends string>(
     countdown,
   };
   return { ...wait, text: submission };
+}
+
+/** Says who has submitted a command. */
+export function describeSubmission(
+  run: NarratedRun,
+  { author, text }: { readonly author: string; readonly text: string },
+): string {
+  return eventText.value.submitted(author === run.self ? null : run.name(author), quoteUserText(text));
 }
 
 /** Names the command of another author that was committed together with this one. Returns null if there is none. */

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { getStoreContents } from '../../../cluster/state/narration/store-contents.js';
+import { getStoreContents } from '../../../cluster/state/narration/current-state.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';

@@ -1,8 +1,9 @@
 import { useEffect } from 'preact/hooks';
 import { isRunActive } from '../../cluster/cluster.js';
+import { keepScreenAwake, playWakeLockVideo } from '../../ui/platform/wake-lock.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { usePicture } from '../picture/use-picture.js';
-import { useStores } from '../stores/index.js';
+import { useRoom, useStores } from '../stores/index.js';
 import { showsLessonOrLab } from '../stores/room.js';
 
 /** Puts the node's name and role in the tab's title, so that a user with several tabs can find the leader. */
@@ -20,5 +21,17 @@ export function TabTitle() {
       document.title = before;
     };
   }, [title]);
+  return null;
+}
+
+/** Keeps the screen on for as long as it is mounted. Renders nothing. */
+export function ScreenWakeLock() {
+  const isInRoom = useRoom() !== null;
+  useEffect(() => {
+    const unmounted = new AbortController();
+    void keepScreenAwake(unmounted.signal);
+    if (isInRoom) playWakeLockVideo(unmounted.signal);
+    return () => unmounted.abort();
+  }, [isInRoom]);
   return null;
 }

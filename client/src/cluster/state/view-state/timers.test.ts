@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endLeases, noLeases, updateLeases } from './leases.js';
+import { endLeases, noLeases, updateLeases } from './timers.js';
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 const leases = updateLeases(noLeases, 100, held(1_200), -1_000);

@@ -2,7 +2,7 @@ import { listProtocolNames } from '@quorate/protocols/manifest';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
-import { broadcastNumberedMessages } from './broadcast-numbers.js';
+import { broadcastNumberedMessages } from './run-actions.js';
 
 /** Returns the messages that this tab's node has delivered, in delivery order. */
 function deliveredInOrder({ id, quorate }: VirtualTab): readonly string[] {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { SafetyReport } from '../../../api/types.js';
-import { createDisplayClock } from './clock.js';
-import { getSafetyReportAtTime } from './safety-at-time.js';
+import type { SafetyReport } from '../../api/types.js';
+import { createDisplayClock } from '../../cluster/state/view-state/clock.js';
+import { getSafetyReportAtTime } from './displayed-safety.js';
 
 test('shows an invariant as violated only from the time of the event that violates it', () => {
   const side = (node: string, wallMs: number) => ({

@@ -1,6 +1,6 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
-import { detectPbftPhaseChange, logPhaseChange } from './phase-changes.js';
+import { detectPbftPhaseChange, logPhaseChange } from './narration.js';
 
 function seen(
   executed: number,
